@@ -23,7 +23,6 @@
     <maven.compiler.release>25</maven.compiler.release>
     <netty.version>4.2.20.Final</netty.version>
     <jackson.version>2.22.4</jackson.version>
-    <grpc.version>1.83.0</grpc.version>
     <protobuf.version>4.35.1</protobuf.version>
     <ratis.version>3.3.0</ratis.version>
     <bc.version>1.86</bc.version>
@@ -45,7 +44,6 @@
     <dependencies>
       <dependency><groupId>io.netty</groupId><artifactId>netty-bom</artifactId><version>${netty.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>com.fasterxml.jackson</groupId><artifactId>jackson-bom</artifactId><version>${jackson.version}</version><type>pom</type><scope>import</scope></dependency>
-      <dependency><groupId>io.grpc</groupId><artifactId>grpc-bom</artifactId><version>${grpc.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-bom</artifactId><version>${protobuf.version}</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.junit</groupId><artifactId>junit-bom</artifactId><version>6.1.3</version><type>pom</type><scope>import</scope></dependency>
       <dependency><groupId>org.testcontainers</groupId><artifactId>testcontainers-bom</artifactId><version>${testcontainers.version}</version><type>pom</type><scope>import</scope></dependency>

@@ -16,9 +16,6 @@
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-toml</artifactId></dependency>
     <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId></dependency>
-    <dependency><groupId>io.grpc</groupId><artifactId>grpc-netty</artifactId></dependency>
-    <dependency><groupId>io.grpc</groupId><artifactId>grpc-protobuf</artifactId></dependency>
-    <dependency><groupId>io.grpc</groupId><artifactId>grpc-stub</artifactId></dependency>
     <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-server</artifactId></dependency>
     <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-grpc</artifactId></dependency>
     <dependency><groupId>org.apache.ratis</groupId><artifactId>ratis-metrics-default</artifactId></dependency>
@@ -64,7 +61,6 @@
         <configuration>
           <protocVersion>${protobuf.version}</protocVersion>
           <sourceDirectories><sourceDirectory>src/main/proto</sourceDirectory></sourceDirectories>
-          <binaryMavenPlugins><binaryMavenPlugin><groupId>io.grpc</groupId><artifactId>protoc-gen-grpc-java</artifactId><version>${grpc.version}</version><options>@generated=omit</options></binaryMavenPlugin></binaryMavenPlugins>
         </configuration>
         <executions><execution><goals><goal>generate</goal></goals></execution></executions></plugin>
     </plugins>

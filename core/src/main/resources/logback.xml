@@ -21,7 +21,6 @@
   <!-- It recommends an option of the JVM that nobody has to set. -->
   <logger name="org.apache.lucene.internal.vectorization" level="ERROR"/>
   <logger name="io.netty" level="ERROR"/>
-  <logger name="io.grpc" level="ERROR"/>
   <logger name="org.apache.kafka" level="ERROR"/>
   <root level="WARN"><appender-ref ref="${format}"/></root>
 </configuration>

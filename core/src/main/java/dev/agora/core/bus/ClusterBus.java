@@ -19,8 +19,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One node's end of the bus. Owns the bus lane, on which all that events pass lives, and {@code BusWatch} beside it; foreign threads enqueue
- * and return, or run what is little on the idle lane. Each heartbeat one of each pair of live nodes calls the other, and both learn the other's
- * position; while the coordinator is not up, or a publish failed or was slow, peers are told at once and fetch the frames. Of what arrives, at
+ * and return, or run what is little on the idle lane. A node that has published tells each peer its position within a
+ * heartbeat; while the coordinator is not up, or a publish failed or was slow, peers are told at once and fetch the frames. Of what arrives, at
  * most 16 384 payloads or 64 MiB wait; more are dropped, counted, and fetched later. Safe for all threads.
  */
 public final class ClusterBus implements AutoCloseable {
@@ -55,7 +55,8 @@ public final class ClusterBus implements AutoCloseable {
         this.receiver = calls.receiver();
         this.watch = new BusWatch(parts, backends, receiver, publisher::last);
         var _ = lane.every(
-                settings.heartbeat().dividedBy(TICKS_PER_HEARTBEAT), () -> receiver.step(new ReceiveEvent.Tick()));
+                settings.heartbeat().dividedBy(TICKS_PER_HEARTBEAT),
+                () -> receiver.step(new ReceiveEvent.Tick(publisher.last())));
     }
 
     /**

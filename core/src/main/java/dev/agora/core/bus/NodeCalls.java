@@ -16,9 +16,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -28,7 +26,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The bus's calls to and from other nodes: hello (who are you now, and up to where have you published) and fetch (frames of an origin, from it
- * or from any peer). State confined to the bus lane; served calls wait for the lane on their own threads.
+ * or from any peer). State confined to the bus lane.
  */
 final class NodeCalls implements Receiver.Calls {
     /** Node call that asks for frames. */
@@ -67,9 +65,9 @@ final class NodeCalls implements Receiver.Calls {
         this.epoch = epoch;
         this.isUp = isUp;
         this.receiver = new Receiver(parts, listeners, this, publisher.echoes());
-        rpc.serve(FETCH, (caller, bytes) -> FetchCodec.encode(onLane(() -> frames(FetchCodec.request(bytes)))));
-        rpc.serve(
-                HELLO, (caller, bytes) -> HelloCodec.encode(onLane(() -> welcome(caller, HelloCodec.request(bytes)))));
+        rpc.serveAsync(FETCH, (_, bytes) -> onLane(() -> FetchCodec.encode(frames(FetchCodec.request(bytes)))));
+        rpc.serveAsync(
+                HELLO, (caller, bytes) -> onLane(() -> HelloCodec.encode(welcome(caller, HelloCodec.request(bytes)))));
     }
 
     Receiver receiver() {
@@ -216,36 +214,26 @@ final class NodeCalls implements Receiver.Calls {
                 .toList();
     }
 
-    /** @throws RpcException when the lane is held up: too many calls wait for it, or this one has waited too long */
-    private <T> T onLane(Supplier<T> work) {
+    /** Fails when the lane is held up: too many calls wait for it, or this one has waited too long. */
+    private CompletionStage<byte[]> onLane(Supplier<byte[]> work) {
         if (waiting.incrementAndGet() > MAX_WAITING) {
             waiting.decrementAndGet();
             throw new RpcException(RpcException.Kind.NOT_SENT, MAX_WAITING + " calls wait for the bus already", null);
         }
-        CompletableFuture<T> result = new CompletableFuture<>();
+        CompletableFuture<byte[]> result = new CompletableFuture<>();
         parts.lane().execute(() -> {
             waiting.decrementAndGet();
             try {
                 result.complete(work.get());
             } catch (RuntimeException failure) {
-                result.completeExceptionally(failure);
+                result.completeExceptionally(new RpcException(RpcException.Kind.FAILED, words(failure), failure));
             }
         });
-        try {
-            return result.get(ANSWER_LIMIT_SECONDS, TimeUnit.SECONDS);
-        } catch (TimeoutException late) {
-            throw new RpcException(
-                    RpcException.Kind.UNKNOWN, "the bus did not answer within " + ANSWER_LIMIT_SECONDS + " s", late);
-        } catch (ExecutionException failed) {
-            throw new RpcException(RpcException.Kind.FAILED, words(failed), failed);
-        } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
-            throw new RpcException(RpcException.Kind.UNKNOWN, "the call was cancelled", stopped);
-        }
+        return result.orTimeout(ANSWER_LIMIT_SECONDS, TimeUnit.SECONDS);
     }
 
     private static String words(Throwable failure) {
-        Throwable cause = failure instanceof CompletionException || failure instanceof ExecutionException
+        Throwable cause = failure instanceof CompletionException
                 ? Objects.requireNonNullElse(failure.getCause(), failure)
                 : failure;
         String message = cause.getMessage();

@@ -4,6 +4,7 @@ import dev.agora.core.model.BootId;
 import dev.agora.core.model.NodeId;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.function.UnaryOperator;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -14,12 +15,13 @@ final class PlaneKey {
     private static final byte[] HINT_LABEL = "hint".getBytes(StandardCharsets.UTF_8);
 
     private final ClusterKey source;
-    private final byte[] root;
+    private final UnaryOperator<byte[]> keys;
     private final int hint;
 
     PlaneKey(ClusterKey key, Plane plane) {
         this.source = key;
-        this.root = key.derive("plane " + plane.name() + " version " + SealHeader.VERSION, Hkdf.KEY_BYTES);
+        byte[] root = key.derive("plane " + plane.name() + " version " + SealHeader.VERSION, Hkdf.KEY_BYTES);
+        this.keys = Hkdf.keysOf(root);
         this.hint = ByteBuffer.wrap(Hkdf.expand(root, HINT_LABEL, HINT_BYTES)).getInt();
     }
 
@@ -41,6 +43,6 @@ final class PlaneKey {
                 .putLong(boot.high())
                 .putLong(boot.low())
                 .array();
-        return new SecretKeySpec(Hkdf.expand(root, info, Hkdf.KEY_BYTES), "AES");
+        return new SecretKeySpec(keys.apply(info), "AES");
     }
 }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,9 @@ public final class ClusterClock implements WallClock, AutoCloseable {
     private static final int CALM_LOOKS = 3;
 
     private static final Duration READING_AGE = Duration.ofSeconds(10);
+
+    /** The clock of a node that does not vote moves no time, and that node notices a jump of it by itself. */
+    private static final Duration BYSTANDER_AGE = Duration.ofMinutes(1);
 
     private final WallClock machine;
     private final Ticker ticker;
@@ -82,12 +86,12 @@ public final class ClusterClock implements WallClock, AutoCloseable {
         this.rpc = rpc;
         this.timeout = timeout;
         this.voters = voters;
-        rpc.serve(
+        rpc.serveAsync(
                 METHOD,
-                (caller, request) -> ClockAnswer.newBuilder()
+                (_, _) -> CompletableFuture.completedFuture(ClockAnswer.newBuilder()
                         .setUnixMillis(machine.instant().toEpochMilli())
                         .build()
-                        .toByteArray());
+                        .toByteArray()));
         var _ = lane.every(LOOK_PERIOD, this::lookUnlessCalm);
     }
 
@@ -161,7 +165,8 @@ public final class ClusterClock implements WallClock, AutoCloseable {
 
     private boolean isDue(NodeId node, long now) {
         Reading reading = readings.get(node);
-        return !asked.contains(node) && (reading == null || now - reading.nanos > READING_AGE.toNanos());
+        Duration age = agreed == null || !faults.isEmpty() || voters.get().contains(node) ? READING_AGE : BYSTANDER_AGE;
+        return !asked.contains(node) && (reading == null || now - reading.nanos > age.toNanos());
     }
 
     private void ask(NodeId node) {

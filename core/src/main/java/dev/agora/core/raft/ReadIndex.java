@@ -52,10 +52,10 @@ final class ReadIndex {
 
     /** Lets other nodes ask this one. */
     void serve() {
-        rpc.serveAtOnce(
+        rpc.serveAsync(
                 TERM,
-                (caller, request) ->
-                        own().orElseGet(TermAnswer::getDefaultInstance).toByteArray());
+                (_, _) -> CompletableFuture.completedFuture(
+                        own().orElseGet(TermAnswer::getDefaultInstance).toByteArray()));
     }
 
     /** The index; empty when no leader was confirmed by a majority in time. */

@@ -2,13 +2,9 @@ package dev.agora.core.raft;
 
 import dev.agora.core.crypto.ClusterAuthority;
 import dev.agora.core.model.NodeId;
-import dev.agora.core.rpc.GrpcNodeRpc;
 import dev.agora.core.rpc.RpcDispatcher;
 import dev.agora.core.rpc.RpcException;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
+import dev.agora.core.rpc.RpcMethods;
 import java.security.cert.X509Certificate;
 import java.util.EnumSet;
 import java.util.Optional;
@@ -24,7 +20,6 @@ import org.apache.ratis.thirdparty.io.grpc.Attributes;
 import org.apache.ratis.thirdparty.io.grpc.Grpc;
 import org.apache.ratis.thirdparty.io.grpc.HandlerRegistry;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
-import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 import org.apache.ratis.thirdparty.io.grpc.ServerCall;
 import org.apache.ratis.thirdparty.io.grpc.ServerCallHandler;
 import org.apache.ratis.thirdparty.io.grpc.ServerMethodDefinition;
@@ -65,7 +60,7 @@ final class RpcPort implements GrpcServices.Customizer {
 
     /** Ratis' calls may block. Ours stay on the event loop, which is what null says: the dispatcher gives them a thread where they need one. */
     private static <Q, A> @Nullable Executor executor(ServerCall<Q, A> call, Metadata headers) {
-        return GrpcNodeRpc.SERVICE.equals(call.getMethodDescriptor().getServiceName()) ? null : RAFT_CALLS;
+        return RpcMethods.SERVICE.equals(call.getMethodDescriptor().getServiceName()) ? null : RAFT_CALLS;
     }
 
     private static Optional<NodeId> peer(Attributes attributes) {
@@ -86,17 +81,12 @@ final class RpcPort implements GrpcServices.Customizer {
     private final class Methods extends HandlerRegistry {
         @Override
         public @Nullable ServerMethodDefinition<?, ?> lookupMethod(String fullName, @Nullable String authority) {
-            String prefix = GrpcNodeRpc.SERVICE + "/";
+            String prefix = RpcMethods.SERVICE + "/";
             if (!fullName.startsWith(prefix) || !dispatcher.serves(fullName.substring(prefix.length()))) {
                 return null;
             }
-            MethodDescriptor<byte[], byte[]> descriptor = MethodDescriptor.<byte[], byte[]>newBuilder()
-                    .setType(MethodDescriptor.MethodType.UNARY)
-                    .setFullMethodName(fullName)
-                    .setRequestMarshaller(new Bytes())
-                    .setResponseMarshaller(new Bytes())
-                    .build();
-            return ServerMethodDefinition.create(descriptor, new Calls(fullName.substring(prefix.length())));
+            String method = fullName.substring(prefix.length());
+            return ServerMethodDefinition.create(RpcMethods.descriptor(method), new Calls(method));
         }
     }
 
@@ -189,23 +179,6 @@ final class RpcPort implements GrpcServices.Customizer {
         public void transportTerminated(@Nullable Attributes attributes) {
             if (attributes != null) {
                 peer(attributes).ifPresent(onDisconnect);
-            }
-        }
-    }
-
-    /** Bytes as they are. */
-    private static final class Bytes implements MethodDescriptor.Marshaller<byte[]> {
-        @Override
-        public InputStream stream(byte[] value) {
-            return new ByteArrayInputStream(value);
-        }
-
-        @Override
-        public byte[] parse(InputStream stream) {
-            try {
-                return stream.readAllBytes();
-            } catch (IOException broken) {
-                throw new UncheckedIOException(broken);
             }
         }
     }

@@ -4,7 +4,6 @@ import dev.agora.core.crypto.ClusterAuthority;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
 import dev.agora.spi.TlsMaterial;
-import io.netty.handler.ssl.SslContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,6 +18,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.net.ssl.X509ExtendedKeyManager;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,8 +28,6 @@ import org.slf4j.LoggerFactory;
  * call by node id is answered only by the holder of a certificate of that id. Safe for all threads.
  */
 public final class GrpcNodeRpc implements NodeRpc, AutoCloseable {
-    /** Name of the gRPC service whose methods are ours. */
-    public static final String SERVICE = "agora.NodeRpc";
 
     private static final Logger log = LoggerFactory.getLogger(GrpcNodeRpc.class);
     private static final int MAX_ADDRESS_CHANNELS = 64;
@@ -95,8 +93,8 @@ public final class GrpcNodeRpc implements NodeRpc, AutoCloseable {
     }
 
     @Override
-    public void serveAtOnce(String method, Handler handler) {
-        dispatcher.serveAtOnce(method, handler);
+    public void serveAsync(String method, AsyncHandler handler) {
+        dispatcher.serveAsync(method, handler);
     }
 
     /** Calls {@code listener} with the node id whenever a connection to or from a node ends; it must not block. Crash evidence, not proof. */

@@ -13,9 +13,12 @@ public interface NodeRpc {
     /** Serves {@code method}; to be called before the server starts. Names are lower case with dashes, such as {@code store-submit}. */
     void serve(String method, Handler handler);
 
-    /** The same for a handler that waits for nothing: it runs on the thread that took the call, which spares waking another one. */
-    default void serveAtOnce(String method, Handler handler) {
-        serve(method, handler);
+    /** The same for a handler that does not block: it begins on the thread that took the call, which spares waking another one. */
+    default void serveAsync(String method, AsyncHandler handler) {
+        serve(
+                method,
+                (caller, request) ->
+                        handler.handle(caller, request).toCompletableFuture().join());
     }
 
     /**
@@ -27,10 +30,17 @@ public interface NodeRpc {
     /** Calls whoever listens at an address, before it is known as a member. */
     CompletionStage<byte[]> callAddress(HostPort address, String method, byte[] request, Duration timeout);
 
-    /** Answers calls of one method. Runs on a virtual thread and may block, unless it was given to {@link #serveAtOnce}. */
+    /** Answers calls of one method. Runs on a virtual thread and may block. */
     @FunctionalInterface
     interface Handler {
         /** Answers a request of {@code caller}, whose node id its certificate proves (possession of the cluster key). */
         byte[] handle(NodeId caller, byte[] request);
+    }
+
+    /** Answers calls of one method without blocking. */
+    @FunctionalInterface
+    interface AsyncHandler {
+        /** As {@link Handler#handle}; the stage must end within a bounded time. */
+        CompletionStage<byte[]> handle(NodeId caller, byte[] request);
     }
 }

@@ -1,20 +1,6 @@
 package dev.agora.core.rpc;
 
 import dev.agora.core.model.HostPort;
-import io.grpc.CallOptions;
-import io.grpc.ClientStreamTracer;
-import io.grpc.ConnectivityState;
-import io.grpc.ManagedChannel;
-import io.grpc.Metadata;
-import io.grpc.MethodDescriptor;
-import io.grpc.Status;
-import io.grpc.StatusRuntimeException;
-import io.grpc.netty.GrpcSslContexts;
-import io.grpc.netty.NettyChannelBuilder;
-import io.grpc.stub.ClientCalls;
-import io.grpc.stub.StreamObserver;
-import io.netty.handler.ssl.SslContext;
-import io.netty.handler.ssl.SslContextBuilder;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
@@ -24,6 +10,19 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.TrustManager;
+import org.apache.ratis.thirdparty.io.grpc.CallOptions;
+import org.apache.ratis.thirdparty.io.grpc.ClientStreamTracer;
+import org.apache.ratis.thirdparty.io.grpc.ConnectivityState;
+import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.thirdparty.io.grpc.Metadata;
+import org.apache.ratis.thirdparty.io.grpc.Status;
+import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
+import org.apache.ratis.thirdparty.io.grpc.netty.GrpcSslContexts;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
+import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
+import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContextBuilder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,7 +108,7 @@ final class RpcChannel {
         CallOptions options = CallOptions.DEFAULT
                 .withDeadlineAfter(timeout.toNanos(), TimeUnit.NANOSECONDS)
                 .withStreamTracerFactory(new SentWatch(sent));
-        var call = channel.newCall(RpcWire.method(method), options);
+        var call = channel.newCall(RpcMethods.descriptor(method), options);
         CompletableFuture<byte[]> answer = new CompletableFuture<>();
         ClientCalls.asyncUnaryCall(call, request, new StreamObserver<byte[]>() {
             @Override
@@ -126,8 +125,10 @@ final class RpcChannel {
 
             @Override
             public void onCompleted() {
-                answer.completeExceptionally(
-                        new RpcException(RpcException.Kind.UNKNOWN, "'" + method + "' brought no answer", null));
+                if (!answer.isDone()) {
+                    answer.completeExceptionally(
+                            new RpcException(RpcException.Kind.UNKNOWN, "'" + method + "' brought no answer", null));
+                }
             }
         });
         var _ = answer.whenComplete((bytes, failure) -> {
@@ -207,18 +208,6 @@ final class RpcChannel {
                     sent.set(true);
                 }
             };
-        }
-    }
-
-    /** The gRPC shape of a method that carries bytes. */
-    private static final class RpcWire {
-        static MethodDescriptor<byte[], byte[]> method(String method) {
-            return MethodDescriptor.<byte[], byte[]>newBuilder()
-                    .setType(MethodDescriptor.MethodType.UNARY)
-                    .setFullMethodName(GrpcNodeRpc.SERVICE + "/" + method)
-                    .setRequestMarshaller(new BytesMarshaller())
-                    .setResponseMarshaller(new BytesMarshaller())
-                    .build();
         }
     }
 }

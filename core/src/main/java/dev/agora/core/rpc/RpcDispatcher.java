@@ -2,17 +2,18 @@ package dev.agora.core.rpc;
 
 import dev.agora.core.model.NodeId;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,7 +29,7 @@ public final class RpcDispatcher implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(RpcDispatcher.class);
     private static final long CLOSE_SECONDS = 3;
 
-    private final Map<String, Served> methods = new ConcurrentHashMap<>();
+    private final Map<String, Method> methods = new ConcurrentHashMap<>();
     /** Methods whose last call was late. */
     private final Set<String> late = ConcurrentHashMap.newKeySet();
 
@@ -36,22 +37,28 @@ public final class RpcDispatcher implements AutoCloseable {
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("rpc-", 0).factory());
 
-    /** A handler, and whether it waits for nothing, so that the caller's thread may run it. */
-    private record Served(NodeRpc.Handler handler, boolean isAtOnce) {}
+    /** Begins a call, which ends in {@link RpcDispatcher#end}. */
+    private interface Method {
+        void begin(Call call);
+    }
+
+    private record Call(NodeId caller, String method, byte[] request, CompletableFuture<byte[]> answer) {}
 
     /** Serves {@code method}. @throws IllegalStateException when it is served already */
     public void serve(String method, NodeRpc.Handler handler) {
-        serve(method, new Served(handler, false));
+        register(method, call -> threads.execute(() -> run(handler, call)));
     }
 
-    /** The same for a handler that waits for nothing, on the thread that hands the call in. */
-    public void serveAtOnce(String method, NodeRpc.Handler handler) {
-        serve(method, new Served(handler, true));
+    /** The same for a handler that does not block, on the thread that hands the call in. */
+    public void serveAsync(String method, NodeRpc.AsyncHandler handler) {
+        register(
+                method,
+                call -> handler.handle(call.caller, call.request)
+                        .whenComplete((reply, failure) -> end(call, reply, failure)));
     }
 
-    private void serve(String method, Served served) {
-        Served before = methods.putIfAbsent(method, served);
-        if (before != null) {
+    private void register(String method, Method served) {
+        if (methods.putIfAbsent(method, served) != null) {
             throw new IllegalStateException("method '" + method + "' is served already");
         }
     }
@@ -63,72 +70,77 @@ public final class RpcDispatcher implements AutoCloseable {
 
     /** Runs a call. The future fails with {@link RpcException}; cancelling it interrupts the handler. */
     public CompletableFuture<byte[]> dispatch(NodeId caller, String method, byte[] request) {
-        Served served = methods.get(method);
+        Method served = methods.get(method);
         if (served == null) {
             return refused("method '" + method + "' is not served here; the nodes run different versions");
+        }
+        if (threads.isShutdown()) {
+            return refused("the node stops");
         }
         if (!running.tryAcquire()) {
             return refused(MAX_RUNNING + " calls run already");
         }
-        CompletableFuture<byte[]> answer = new CompletableFuture<>();
-        if (served.isAtOnce) {
-            run(served.handler, caller, method, request, answer);
-            return answer;
-        }
+        Call call = new Call(caller, method, request, new CompletableFuture<>());
         try {
-            Future<?> task = threads.submit(() -> run(served.handler, caller, method, request, answer));
-            var _ = answer.whenComplete((bytes, failure) -> {
-                if (answer.isCancelled()) {
-                    task.cancel(true);
-                }
-            });
+            served.begin(call);
         } catch (RejectedExecutionException closed) {
             running.release();
             return refused("the node stops");
+        } catch (RuntimeException | Error failure) {
+            end(call, null, failure);
         }
-        return answer;
+        return call.answer;
     }
 
-    private void run(
-            NodeRpc.Handler handler, NodeId caller, String method, byte[] request, CompletableFuture<byte[]> answer) {
+    private void run(NodeRpc.Handler handler, Call call) {
+        Thread own = Thread.currentThread();
+        var _ = call.answer.whenComplete((_, _) -> {
+            if (call.answer.isCancelled()) {
+                own.interrupt();
+            }
+        });
         try {
-            byte[] reply = handler.handle(caller, request);
-            sayInTime(method);
-            answer.complete(reply);
-        } catch (RuntimeException failure) {
-            answer.completeExceptionally(failed(method, caller, failure));
-        } catch (Error broken) {
-            // Such as classes that do not fit: the caller must not wait for nothing.
-            log.error("call {} of node {} broke", method, caller, broken);
-            answer.completeExceptionally(
-                    new RpcException(RpcException.Kind.FAILED, "'" + method + "' broke: " + broken, broken));
-        } finally {
-            running.release();
+            end(call, call.answer.isCancelled() ? null : handler.handle(call.caller, call.request), null);
+        } catch (RuntimeException | Error failure) {
+            end(call, null, failure);
+        }
+    }
+
+    private void end(Call call, byte @Nullable [] reply, @Nullable Throwable failure) {
+        running.release();
+        if (failure != null) {
+            Throwable cause = failure instanceof CompletionException ? failure.getCause() : null;
+            call.answer.completeExceptionally(failed(call, Objects.requireNonNullElse(cause, failure)));
+        } else if (reply != null) {
+            sayInTime(call.method);
+            call.answer.complete(reply);
         }
     }
 
     /** What the caller hears; logged here only when it is news. */
-    private RpcException failed(String method, NodeId caller, RuntimeException failure) {
-        if (isLate(failure)) {
-            sayLate(method, caller, failure);
-            return failure instanceof RpcException known
-                    ? known
-                    : new RpcException(RpcException.Kind.UNKNOWN, "'" + method + "' is not done in time", failure);
+    private RpcException failed(Call call, Throwable failure) {
+        String method = call.method;
+        if (failure instanceof Error) {
+            // Such as classes that do not fit: the caller must not wait for nothing.
+            log.error("call {} of node {} broke", method, call.caller, failure);
+            return new RpcException(RpcException.Kind.FAILED, "'" + method + "' broke: " + failure, failure);
+        }
+        if (failure instanceof TimeoutException) {
+            return failed(
+                    call, new RpcException(RpcException.Kind.UNKNOWN, "'" + method + "' is not done in time", failure));
         }
         if (failure instanceof RpcException known) {
+            if (known.getCause() instanceof TimeoutException) {
+                sayLate(method, call.caller, known);
+            }
             return known;
         }
         if (Thread.currentThread().isInterrupted()) {
-            log.debug("call {} of node {} was given up by its caller", method, caller);
+            log.debug("call {} of node {} was given up by its caller", method, call.caller);
         } else {
-            log.warn("call {} of node {} failed", method, caller, failure);
+            log.warn("call {} of node {} failed", method, call.caller, failure);
         }
         return new RpcException(RpcException.Kind.FAILED, "'" + method + "' failed: " + failure.getMessage(), failure);
-    }
-
-    private static boolean isLate(RuntimeException failure) {
-        boolean isWrapped = failure instanceof RpcException || failure instanceof CompletionException;
-        return isWrapped && failure.getCause() instanceof TimeoutException;
     }
 
     private void sayLate(String method, NodeId caller, RuntimeException failure) {

@@ -20,13 +20,16 @@ record LeaderDestination(NodeRpc rpc, NodeId leader, Duration timeout) implement
     /** Method under which it takes one operation; earlier versions know only this one. */
     static final String SINGLE = "store-submit";
 
-    /** Answers the calls of other nodes; {@code commit} blocks until it has an outcome for each operation. */
-    static void serve(NodeRpc rpc, Function<List<Operation>, List<CommitOutcome<Applied>>> commit) {
-        rpc.serve(BATCH, (_, request) -> SubmitCodec.replies(commit.apply(SubmitCodec.requests(request))));
-        rpc.serve(
+    /** Answers the calls of other nodes; {@code commit} does not block, and gives an outcome for each operation. */
+    static void serve(NodeRpc rpc, Function<List<Operation>, List<CompletableFuture<CommitOutcome<Applied>>>> commit) {
+        rpc.serveAsync(
+                BATCH,
+                (_, request) -> all(commit.apply(SubmitCodec.requests(request))).thenApply(SubmitCodec::replies));
+        rpc.serveAsync(
                 SINGLE,
-                (_, request) -> SubmitCodec.reply(
-                        commit.apply(List.of(SubmitCodec.request(request))).getFirst()));
+                (_, request) -> commit.apply(List.of(SubmitCodec.request(request)))
+                        .getFirst()
+                        .thenApply(SubmitCodec::reply));
     }
 
     @Override
@@ -39,12 +42,15 @@ record LeaderDestination(NodeRpc rpc, NodeId leader, Duration timeout) implement
     }
 
     private CompletionStage<List<CommitOutcome<Applied>>> sendSingly(List<OperationRecord> operations) {
-        List<CompletableFuture<CommitOutcome<Applied>>> calls = operations.stream()
+        return all(operations.stream()
                 .map(operation -> rpc.call(leader, SINGLE, RowCodec.seal(operation), timeout)
                         .thenApply(SubmitCodec::reply)
                         .exceptionally(this::failed)
                         .toCompletableFuture())
-                .toList();
+                .toList());
+    }
+
+    private static <T> CompletionStage<List<T>> all(List<CompletableFuture<T>> calls) {
         return CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new))
                 .thenApply(_ -> calls.stream().map(CompletableFuture::resultNow).toList());
     }

@@ -11,7 +11,6 @@ import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Sources;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -64,7 +63,7 @@ public final class OperationWriter implements AutoCloseable {
         this.times = times;
         this.sources = sources;
         this.toLog = new OperationBatcher(new LogDestination(log, sources.clock()), lane);
-        LeaderDestination.serve(rpc, this::serve);
+        LeaderDestination.serve(rpc, toLog::submit);
     }
 
     /** Calls {@code listener} after each commit of an operation that was given to this node; on the writing thread, must not block. */
@@ -249,13 +248,6 @@ public final class OperationWriter implements AutoCloseable {
         return reply.isDone()
                 ? reply.resultNow()
                 : new CommitOutcome.Unknown<>("node " + leader + " was asked and did not answer in time");
-    }
-
-    private List<CommitOutcome<Applied>> serve(List<Operation> operations) {
-        long deadline = deadline();
-        return toLog.submit(operations).stream()
-                .map(outcome -> await(outcome, deadline))
-                .toList();
     }
 
     private CommitOutcome<Applied> fate(OperationId id) {

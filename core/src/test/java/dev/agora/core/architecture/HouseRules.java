@@ -12,6 +12,7 @@ import com.tngtech.archunit.core.domain.JavaCall;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.lang.ArchRule;
+import com.tngtech.archunit.lang.CompositeArchRule;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import java.util.List;
 import java.util.Set;
@@ -65,9 +66,17 @@ final class HouseRules {
                 .resideInAPackage(coordinators);
     }
 
-    /** R4: Ratis only in {@code raft}. */
+    /** R4: Ratis only in {@code raft}; the gRPC that it brings also in {@code rpc}. */
     static ArchRule r4Ratis(String base) {
-        return onlyIn(base, List.of("raft"), "org.apache.ratis..");
+        return CompositeArchRule.of(onlyIn(base, List.of("raft", "rpc"), "org.apache.ratis.."))
+                .and(noClasses()
+                        .that()
+                        .resideOutsideOfPackage(base + ".raft..")
+                        .and()
+                        .resideInAPackage(base + "..")
+                        .should()
+                        .dependOnClassesThat(resideInAnyPackage("org.apache.ratis..")
+                                .and(DescribedPredicate.not(resideInAnyPackage("org.apache.ratis.thirdparty..")))));
     }
 
     /** R4: RocksDB only in {@code store.rocks}. */

@@ -1,6 +1,7 @@
 package dev.agora.core.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -10,9 +11,11 @@ import dev.agora.core.model.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -106,6 +109,32 @@ class LateCallsTest {
         assertThat(failure().kind()).isEqualTo(RpcException.Kind.UNKNOWN);
 
         assertThat(lines(Level.INFO)).hasSize(3).element(1).asString().contains("in time again");
+    }
+
+    /** Seen in reading: a call that was given up before its thread began kept its place for ever. */
+    @Test
+    void callsThatAreGivenUpLeaveTheirPlaces() {
+        dispatcher.serve("echo", (_, request) -> request);
+        for (int call = 0; call < RpcDispatcher.MAX_RUNNING; call++) {
+            dispatcher.dispatch(TWO, "echo", new byte[0]).cancel(true);
+        }
+        dispatcher.serveAsync("hold", (_, _) -> new CompletableFuture<>());
+        AtomicInteger held = new AtomicInteger();
+
+        await().atMost(LONG).untilAsserted(() -> {
+            while (!dispatcher.dispatch(TWO, "hold", new byte[0]).isDone()) {
+                held.incrementAndGet();
+            }
+            assertThat(held).hasValue(RpcDispatcher.MAX_RUNNING);
+        });
+    }
+
+    @Test
+    void areThoseWhoseStageTimesOutToo() {
+        dispatcher.serveAsync("hello", (_, _) -> CompletableFuture.failedFuture(new TimeoutException()));
+
+        assertThat(failure().kind()).isEqualTo(RpcException.Kind.UNKNOWN);
+        assertThat(lines(Level.WARN)).singleElement().asString().contains("not answered in time");
     }
 
     @Test

@@ -45,7 +45,8 @@ class LeaderDestinationTest {
         LeaderDestination.serve(new Calls(), operations -> {
             batches.add(operations.size());
             return operations.stream()
-                    .map(operation -> answer(operation.id().low()))
+                    .map(operation -> CompletableFuture.completedFuture(
+                            answer(operation.id().low())))
                     .toList();
         });
     }

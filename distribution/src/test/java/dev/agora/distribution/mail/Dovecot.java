@@ -44,7 +44,7 @@ final class Dovecot implements AutoCloseable {
               args = uid=mail gid=mail home=FOLDER/mail/%u allow_all_users=yes
             }
             service imap-login {
-              process_limit = 3000
+              process_limit = 5000
               inet_listener imap {
                 port = IMAP
               }
@@ -53,7 +53,7 @@ final class Dovecot implements AutoCloseable {
               }
             }
             service imap {
-              process_limit = 3000
+              process_limit = 5000
             }
             service lmtp {
               inet_listener lmtp {

@@ -9,7 +9,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Memory that each idling session adds to what a server needs. */
+/** Memory that each idling session adds to what a server needs that has as many already. */
 final class IdleMemory implements Row {
     private static final int OPENERS = 16;
     private static final int WARMING_PART = 10;
@@ -60,10 +60,14 @@ final class IdleMemory implements Row {
         close(open(sessions / WARMING_PART, opener));
         stage.pass(SETTLING);
         double resident = Footprint.resident(server);
+        // The code that is compiled for the first thousands of sessions is none of their memory.
+        List<Imap> first = open(sessions, opener);
+        stage.pass(SETTLING);
         double before = Footprint.needed(server);
         List<Imap> idling = open(sessions, opener);
         stage.pass(SETTLING);
         double after = Footprint.needed(server);
+        close(first);
         close(idling);
         stage.pass(SETTLING);
         return new Memory(resident, (after - before) / sessions);

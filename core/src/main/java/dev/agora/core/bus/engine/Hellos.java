@@ -5,25 +5,41 @@ import dev.agora.core.runtime.RandomSource;
 import java.util.OptionalLong;
 
 /**
- * The hellos to one other node: one a heartbeat, sooner when something of it is in doubt, rarely while it calls by itself; one under way at a
- * time. Confined to the bus lane.
+ * Decides when to call one other node. A hello tells both positions, so the node that has published calls within a heartbeat, and nodes without news call
+ * rarely. While something is in doubt they call each heartbeat or sooner. One hello is under way at a time. Confined to the bus lane.
  */
 final class Hellos {
     private static final int SLOW_HEARTBEATS = 8;
-    /** A call of the other node tells both positions; whether it can be called itself is tried this rarely then. */
-    private static final int SPARED_HEARTBEATS = 4;
+    /** Without news a node makes one hello in so many heartbeats, however many peers it has; that shows whether calls still work. */
+    private static final int QUIET_HEARTBEATS = 4;
+
+    private static final double LONGEST_STAGGER = 0.75;
 
     private final NodeId node;
     private final long heartbeatNanos;
     private final RandomSource random;
     private final Effects effects;
+
+    /** How long news waits, so that not all peers are called at once. */
+    private final long staggerNanos;
+
+    /** This node's position at the last tick, in the hello under way, and as far as the other node has been told. */
+    private long published;
+
+    private long telling;
+    private long told;
+    private long newsNanos;
+
+    /** When either node last called the other. */
+    private long exchangedNanos;
+
     private long pending;
     private boolean sent;
     private boolean isWanted;
     private long sentNanos;
     private OptionalLong answeredNanos = OptionalLong.empty();
     private OptionalLong roundTripNanos = OptionalLong.empty();
-    private OptionalLong calledNanos = OptionalLong.empty();
+
     private String trouble = "";
 
     Hellos(NodeId node, long heartbeatNanos, RandomSource random, Effects effects) {
@@ -31,20 +47,33 @@ final class Hellos {
         this.heartbeatNanos = heartbeatNanos;
         this.random = random;
         this.effects = effects;
+        this.staggerNanos = (long) (random.fraction() * LONGEST_STAGGER * heartbeatNanos);
     }
 
-    /** The regular one. */
-    void tick(long nowNanos) {
-        boolean isSpared = trouble.isEmpty()
-                && answeredNanos.isPresent()
-                && nowNanos - calledNanos.orElse(nowNanos - heartbeatNanos) < heartbeatNanos;
-        long pauseNanos = isSpared ? SPARED_HEARTBEATS * heartbeatNanos : heartbeatNanos;
-        sendUnless(nowNanos, isWanted ? heartbeatNanos / 8 : pauseNanos);
+    /** The one to a live node whose start is proven; this node has published up to {@code position}, and has so many peers. */
+    void tick(long position, int peers, long nowNanos) {
+        if (published == told) {
+            newsNanos = nowNanos;
+        }
+        published = position;
+        boolean isNewsDue =
+                published > told && nowNanos - newsNanos >= staggerNanos && nowNanos - exchangedNanos >= heartbeatNanos;
+        if (isNewsDue || isWanted || !trouble.isEmpty()) {
+            tickInDoubt(nowNanos);
+        } else {
+            sendUnless(nowNanos, heartbeatNanos * QUIET_HEARTBEATS * peers);
+        }
     }
 
-    /** The other node called and told its position. */
+    /** The one to a node of which something is in doubt. */
+    void tickInDoubt(long nowNanos) {
+        sendUnless(nowNanos, isWanted ? heartbeatNanos / 8 : heartbeatNanos);
+    }
+
+    /** The other node called, and is answered with this node's position. Should the answer be lost, it calls again. */
     void called(long nowNanos) {
-        calledNanos = OptionalLong.of(nowNanos);
+        exchangedNanos = nowNanos;
+        told = published;
     }
 
     /** The one to a node that is convicted: it may live all the same. */
@@ -69,6 +98,8 @@ final class Hellos {
         sent = true;
         isWanted = false;
         sentNanos = nowNanos;
+        exchangedNanos = nowNanos;
+        telling = published;
         effects.add(new ReceiveEffect.Hello(node, pending));
     }
 
@@ -78,6 +109,7 @@ final class Hellos {
             return false;
         }
         pending = 0;
+        told = Math.max(told, telling);
         answeredNanos = OptionalLong.of(nowNanos);
         roundTripNanos = OptionalLong.of(nowNanos - sentNanos);
         trouble = "";

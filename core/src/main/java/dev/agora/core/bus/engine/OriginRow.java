@@ -110,7 +110,9 @@ final class OriginRow {
 
     /** It told its position by a call of its own. */
     void called(ReceiveEvent.Told told, long nowNanos) {
-        hellos.called(nowNanos);
+        if (!told.urgent() && counts(told.boot())) { // Who calls urgently does not read the answer.
+            hellos.called(nowNanos);
+        }
         told(told, nowNanos);
     }
 
@@ -196,12 +198,17 @@ final class OriginRow {
         plan.postpone(pauseNanos);
     }
 
-    void tick(long nowNanos) {
+    /** Time passed; this node has published up to {@code position}, and has so many peers. */
+    void tick(long position, int peers, long nowNanos) {
         if (!isLive()) {
             tickWhileGone(nowNanos);
             return;
         }
-        hellos.tick(nowNanos);
+        if (doubtSinceNanos.isPresent() || starts.epoch() == 0) {
+            hellos.tickInDoubt(nowNanos);
+        } else {
+            hellos.tick(position, peers, nowNanos);
+        }
         long doubtNanos = nowNanos - doubtSinceNanos.orElse(nowNanos);
         if (doubtNanos > 2 * parts.heartbeatNanos() && !hellos.trouble().isEmpty() && !starts.isFormer(fact.boot())) {
             follow(fact.boot(), 0, fact.position(), nowNanos);
@@ -215,7 +222,7 @@ final class OriginRow {
             hellos.tickSlowly(nowNanos);
             return;
         }
-        hellos.tick(nowNanos);
+        hellos.tickInDoubt(nowNanos);
         ripenClaim(nowNanos);
         mend(nowNanos);
         if (nowNanos - heardWhileGone.getAsLong() > SILENT_HEARTBEATS * parts.heartbeatNanos()) {

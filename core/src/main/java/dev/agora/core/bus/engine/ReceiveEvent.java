@@ -43,6 +43,6 @@ public sealed interface ReceiveEvent {
     /** This node's own state was replaced, by an installed snapshot for instance. */
     record TruthReplaced(NodeId self, String why) implements ReceiveEvent {}
 
-    /** Time passed; at least eight a heartbeat. */
-    record Tick() implements ReceiveEvent {}
+    /** Time passed, and this node has published up to {@code position}; at least eight a heartbeat. */
+    record Tick(long position) implements ReceiveEvent {}
 }

@@ -61,7 +61,7 @@ public final class ReceivingEngine {
             case ReceiveEvent.Members members -> members(members.facts(), nowNanos);
             case ReceiveEvent.MaybeMissed _ -> rows.values().forEach(row -> row.maybeMissed(nowNanos));
             case ReceiveEvent.TruthReplaced replaced -> resyncs.resync(replaced.self(), replaced.why(), nowNanos);
-            case ReceiveEvent.Tick _ -> tick(nowNanos);
+            case ReceiveEvent.Tick tick -> tick(tick.position(), nowNanos);
         }
         return effects.drain();
     }
@@ -133,13 +133,13 @@ public final class ReceivingEngine {
         }
     }
 
-    private void tick(long nowNanos) {
+    private void tick(long position, long nowNanos) {
         long pauseNanos = lastTickNanos == 0 ? 0 : nowNanos - lastTickNanos;
         lastTickNanos = nowNanos;
         if (pauseNanos > heartbeatNanos / 2) { // This node stood still: its repairs get the time that it did not run.
             rows.values().forEach(row -> row.postpone(pauseNanos));
         }
-        rows.values().forEach(row -> row.tick(nowNanos));
+        rows.values().forEach(row -> row.tick(position, rows.size(), nowNanos));
         resyncs.tick(nowNanos);
         effects.count(ReceiveEffect.Count.UNPROVEN, unproven.expire(nowNanos - UNPROVEN_HEARTBEATS * heartbeatNanos));
     }

@@ -161,6 +161,7 @@ final class ImapConnection implements ConnectionHandler, Transport {
     @Override
     public void loggedIn(AccountId account) {
         loginDeadline.run();
+        loginDeadline = () -> {};
         connection.known();
         places = shared.places().of(account);
         framer.limits(

@@ -19,6 +19,8 @@ import dev.agora.core.runtime.RandomSource;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The engine's rules one by one: proof and baseline, quiet losses, whom to ask, restarts and convictions. */
 class ReceivingEngineTest {
@@ -30,6 +32,7 @@ class ReceivingEngineTest {
 
     private final ReceivingEngine engine = new ReceivingEngine(HEARTBEAT, BusBounds.STANDARD, RandomSource.seeded(1));
     private long nowNanos;
+    private long position;
 
     @Test
     void followsAStartFromThePositionThatItsHelloTells() {
@@ -59,57 +62,90 @@ class ReceivingEngineTest {
         for (int ticks = 0; ticks < 20; ticks++) {
             failHellos(effects);
             nowNanos += HEARTBEAT / 8;
-            effects.addAll(step(new ReceiveEvent.Tick()));
+            effects.addAll(step(new ReceiveEvent.Tick(position)));
         }
 
         assertThat(effects).contains(new Followed(ONE, BOOT, 0, 0));
         assertThat(give(frame(BOOT, 1))).anyMatch(Deliver.class::isInstance);
     }
 
-    /** Guarantee B2. Goal: a loss on a quiet topic is noticed within 1.5 heartbeats. Method: the worst phase of hello and tick. */
+    /** Guarantee B2, the origin's part of the 1.5 heartbeats. Method: news at each tick after the hello before. */
     @Test
-    void noticesAQuietLossWithinOneAndAHalfHeartbeats() {
+    void tellsWhatItPublishedWithinAHeartbeat() {
         follow();
-        for (long phase = 0; phase < 8; phase++) {
-            long position = phase + 1;
-            nowNanos += HEARTBEAT / 8 * 3 + phase * HEARTBEAT / 8;
-            long lostAt = nowNanos;
-            List<ReceiveEffect> effects = new ArrayList<>();
-            while (effects.stream().noneMatch(Missing.class::isInstance)) {
-                nowNanos += HEARTBEAT / 8;
-                List<ReceiveEffect> news = step(new ReceiveEvent.Tick());
-                effects.addAll(news);
-                news.stream()
-                        .filter(Hello.class::isInstance)
-                        .map(Hello.class::cast)
-                        .forEach(hello -> effects.addAll(answer(hello, BOOT, 1, position)));
-            }
-            assertThat(nowNanos - lostAt).isLessThanOrEqualTo(HEARTBEAT * 3 / 2);
-            effects.addAll(
-                    fetched(only(Fetch.class, effects), frame(BOOT, position).frame()));
-            assertThat(effects).anyMatch(Deliver.class::isInstance);
+        for (int phase = 0; phase < 20; phase++) {
+            answeredHellos(phase);
+            position++;
+
+            assertThat(answeredHellos(8)).as("phase %d", phase).isOne();
         }
     }
 
-    /** One of a pair calls; the other learns as much by it and calls again once it is called no more. */
+    /** Guarantee B2, the receiver's part. A position is told once, so it must not be forgotten behind an earlier one. */
     @Test
-    void leavesRegularHellosToAPeerThatCalls() {
+    void missesWhatItWasToldOfAQuarterOfAHeartbeatLater() {
         follow();
-        nowNanos += HEARTBEAT / 8;
-        answer(only(Hello.class, step(new ReceiveEvent.Tick())), BOOT, 1, 0);
-        List<ReceiveEffect> effects = new ArrayList<>();
-        for (int ticks = 0; ticks < 24; ticks++) {
-            nowNanos += HEARTBEAT / 8;
-            if (ticks % 7 == 0) {
-                effects.addAll(step(new ReceiveEvent.Told(ONE, BOOT, 0, false)));
-            }
-            effects.addAll(step(new ReceiveEvent.Tick()));
+        step(new ReceiveEvent.Told(ONE, BOOT, 1, false));
+        step(new ReceiveEvent.Told(ONE, BOOT, 2, false));
+        give(frame(BOOT, 1));
+
+        nowNanos += HEARTBEAT / 4;
+
+        assertThat(step(new ReceiveEvent.Tick(position))).contains(new Missing(ONE, 2, 2));
+    }
+
+    @Test
+    void tellsAgainWhenAHelloFailed() {
+        follow();
+        position++;
+        for (int ticks = 0; ticks < 8; ticks++) {
+            failHellos(tick());
         }
-        assertThat(effects).noneMatch(Hello.class::isInstance);
 
-        nowNanos += HEARTBEAT;
+        assertThat(answeredHellos(8)).isOne();
+    }
 
-        assertThat(step(new ReceiveEvent.Tick())).anyMatch(Hello.class::isInstance);
+    @Test
+    void callsRarelyWithoutNews() {
+        follow();
+        answeredHellos(1);
+
+        assertThat(answeredHellos(8 * 40)).isEqualTo(10);
+    }
+
+    /** The answer to a call tells the position too; that of an urgent call is not read. */
+    @ParameterizedTest
+    @CsvSource({"false, 0", "true, 3"})
+    void leavesItsNewsToAPeerThatCalls(boolean isUrgent, int expected) {
+        follow();
+        answeredHellos(1);
+        int hellos = 0;
+        for (int calls = 0; calls < 4; calls++) {
+            position++;
+            step(new ReceiveEvent.Told(ONE, BOOT, 0, isUrgent));
+            hellos += answeredHellos(7);
+        }
+
+        assertThat(hellos).isEqualTo(expected);
+    }
+
+    /** Lets so many eighths of a heartbeat pass; returns how many hellos were made. */
+    private int answeredHellos(int ticks) {
+        int hellos = 0;
+        for (int passed = 0; passed < ticks; passed++) {
+            for (ReceiveEffect effect : tick()) {
+                if (effect instanceof Hello hello) {
+                    answer(hello, BOOT, 1, 0);
+                    hellos++;
+                }
+            }
+        }
+        return hellos;
+    }
+
+    private List<ReceiveEffect> tick() {
+        nowNanos += HEARTBEAT / 8;
+        return step(new ReceiveEvent.Tick(position));
     }
 
     @Test
@@ -170,7 +206,7 @@ class ReceivingEngineTest {
         follow();
         assertThat(live(NEXT_BOOT)).isEmpty();
         nowNanos += HEARTBEAT / 8;
-        Hello hello = only(Hello.class, step(new ReceiveEvent.Tick()));
+        Hello hello = only(Hello.class, step(new ReceiveEvent.Tick(position)));
 
         assertThat(answer(hello, NEXT_BOOT, 2, 0)).contains(new Resync(ONE, "node 1 restarted"));
         assertThat(give(frame(BOOT, 1))).containsExactly(new ReceiveEffect.Counted(ReceiveEffect.Count.UNPROVEN, 1));
@@ -186,7 +222,7 @@ class ReceivingEngineTest {
         assertThat(members(fact(ONE, BOOT, Standing.GONE))).contains(new Resync(ONE, "node 1 is GONE"));
         assertThat(give(frame(BOOT, 1))).anyMatch(Deliver.class::isInstance);
         nowNanos += 11 * HEARTBEAT;
-        assertThat(step(new ReceiveEvent.Tick()))
+        assertThat(step(new ReceiveEvent.Tick(position)))
                 .contains(new Resync(ONE, "node 1 was heard after its conviction and is silent now"));
         assertThat(members()).isEmpty();
         assertThat(give(frame(BOOT, 2))).isEmpty();
@@ -199,7 +235,7 @@ class ReceivingEngineTest {
         effects.addAll(step(new ReceiveEvent.TruthReplaced(new NodeId(2), "a snapshot was installed")));
         for (int ticks = 0; ticks < 12; ticks++) {
             nowNanos += HEARTBEAT / 8;
-            effects.addAll(step(new ReceiveEvent.Tick()));
+            effects.addAll(step(new ReceiveEvent.Tick(position)));
         }
 
         assertThat(effects).filteredOn(Resync.class::isInstance).hasSize(2);

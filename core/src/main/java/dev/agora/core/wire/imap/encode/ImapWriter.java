@@ -30,7 +30,7 @@ public final class ImapWriter {
             List.of("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec");
 
     private final List<ByteBuffer> done = new ArrayList<>();
-    private final ByteArrayOutputStream current = new ByteArrayOutputStream();
+    private ByteArrayOutputStream current = new ByteArrayOutputStream();
     private boolean utf8;
     private long size;
 
@@ -68,7 +68,7 @@ public final class ImapWriter {
     private void cut() {
         if (current.size() > 0) {
             done.add(ByteBuffer.wrap(current.toByteArray()).asReadOnlyBuffer());
-            current.reset();
+            current = new ByteArrayOutputStream(); // The old one would stay as large as the longest answer.
         }
     }
 
