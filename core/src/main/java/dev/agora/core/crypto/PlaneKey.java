@@ -4,7 +4,6 @@ import dev.agora.core.model.BootId;
 import dev.agora.core.model.NodeId;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.function.UnaryOperator;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -15,13 +14,12 @@ final class PlaneKey {
     private static final byte[] HINT_LABEL = "hint".getBytes(StandardCharsets.UTF_8);
 
     private final ClusterKey source;
-    private final UnaryOperator<byte[]> keys;
+    private final byte[] root;
     private final int hint;
 
     PlaneKey(ClusterKey key, Plane plane) {
         this.source = key;
-        byte[] root = key.derive("plane " + plane.name() + " version " + SealHeader.VERSION, Hkdf.KEY_BYTES);
-        this.keys = Hkdf.keysOf(root);
+        this.root = key.derive("plane " + plane.name() + " version " + SealHeader.VERSION, Hkdf.KEY_BYTES);
         this.hint = ByteBuffer.wrap(Hkdf.expand(root, HINT_LABEL, HINT_BYTES)).getInt();
     }
 
@@ -43,6 +41,6 @@ final class PlaneKey {
                 .putLong(boot.high())
                 .putLong(boot.low())
                 .array();
-        return new SecretKeySpec(keys.apply(info), "AES");
+        return new SecretKeySpec(Hkdf.expand(root, info, Hkdf.KEY_BYTES), "AES");
     }
 }

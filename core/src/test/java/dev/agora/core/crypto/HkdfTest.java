@@ -3,7 +3,6 @@ package dev.agora.core.crypto;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.HexFormat;
-import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /** Vectors of RFC 5869, appendix A. */
@@ -28,16 +27,6 @@ class HkdfTest {
 
         assertThat(HEX.formatHex(output))
                 .isEqualTo("8da4e775a563c18f715f802a063c5a31b8a11f5c5ee1879ec3454e5f3c738d2d9d201395faa4b61a96c8");
-    }
-
-    @Test
-    void aPreparedKeyGivesWhatExpandGivesEachTime() {
-        byte[] key = HEX.parseHex("0b".repeat(32));
-        UnaryOperator<byte[]> keys = Hkdf.keysOf(key);
-
-        for (int length : new int[] {0, 24, 100, 24}) {
-            assertThat(keys.apply(new byte[length])).isEqualTo(Hkdf.expand(key, new byte[length], Hkdf.KEY_BYTES));
-        }
     }
 
     @Test
