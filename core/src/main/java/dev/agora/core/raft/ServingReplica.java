@@ -17,7 +17,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
@@ -63,8 +62,7 @@ public final class ServingReplica {
 
     /** Lets other nodes ask this one for its part in a group. */
     static void serve(NodeRpc rpc, RatisLog log) {
-        rpc.serveAsync(
-                GROUP, (_, _) -> CompletableFuture.completedFuture(answer(log).toByteArray()));
+        rpc.serve(GROUP, (caller, request) -> answer(log).toByteArray());
     }
 
     private static GroupAnswer answer(RatisLog log) {

@@ -76,7 +76,9 @@ final class HouseRules {
                         .resideInAPackage(base + "..")
                         .should()
                         .dependOnClassesThat(resideInAnyPackage("org.apache.ratis..")
-                                .and(DescribedPredicate.not(resideInAnyPackage("org.apache.ratis.thirdparty..")))));
+                                .and(DescribedPredicate.not(resideInAnyPackage(
+                                        "org.apache.ratis.thirdparty.io.grpc..",
+                                        "org.apache.ratis.thirdparty.io.netty.handler.ssl..")))));
     }
 
     /** R4: RocksDB only in {@code store.rocks}. */

@@ -59,14 +59,14 @@ final class Hellos {
         boolean isNewsDue =
                 published > told && nowNanos - newsNanos >= staggerNanos && nowNanos - exchangedNanos >= heartbeatNanos;
         if (isNewsDue || isWanted || !trouble.isEmpty()) {
-            tickInDoubt(nowNanos);
+            tickEachHeartbeat(nowNanos);
         } else {
             sendUnless(nowNanos, heartbeatNanos * QUIET_HEARTBEATS * peers);
         }
     }
 
-    /** The one to a node of which something is in doubt. */
-    void tickInDoubt(long nowNanos) {
+    /** The one to a node that has news to hear, or of which something is in doubt. */
+    void tickEachHeartbeat(long nowNanos) {
         sendUnless(nowNanos, isWanted ? heartbeatNanos / 8 : heartbeatNanos);
     }
 

@@ -205,7 +205,7 @@ final class OriginRow {
             return;
         }
         if (doubtSinceNanos.isPresent() || starts.epoch() == 0) {
-            hellos.tickInDoubt(nowNanos);
+            hellos.tickEachHeartbeat(nowNanos);
         } else {
             hellos.tick(position, peers, nowNanos);
         }
@@ -222,7 +222,7 @@ final class OriginRow {
             hellos.tickSlowly(nowNanos);
             return;
         }
-        hellos.tickInDoubt(nowNanos);
+        hellos.tickEachHeartbeat(nowNanos);
         ripenClaim(nowNanos);
         mend(nowNanos);
         if (nowNanos - heardWhileGone.getAsLong() > SILENT_HEARTBEATS * parts.heartbeatNanos()) {

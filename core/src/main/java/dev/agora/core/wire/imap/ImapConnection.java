@@ -161,7 +161,7 @@ final class ImapConnection implements ConnectionHandler, Transport {
     @Override
     public void loggedIn(AccountId account) {
         loginDeadline.run();
-        loginDeadline = () -> {};
+        loginDeadline = () -> {}; // Lets go of the timer.
         connection.known();
         places = shared.places().of(account);
         framer.limits(
