@@ -96,7 +96,8 @@ public final class UidSet {
 
     /** Those from {@code first} to {@code last}, both included. */
     public UidSet within(long first, long last) {
-        return first > last ? EMPTY : new UidSet(uids.selectRange(first, last + 1));
+        long end = Math.min(last, last()); // The library looks for each 65,536 numbers of the range, used or not.
+        return first > end ? EMPTY : new UidSet(uids.selectRange(first, end + 1));
     }
 
     /** The smallest ones, at most {@code most}. */
