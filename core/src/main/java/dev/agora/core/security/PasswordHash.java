@@ -5,6 +5,8 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Base64;
 import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
+import org.bouncycastle.crypto.generators.Argon2BytesGenerator.BlockPool;
+import org.bouncycastle.crypto.generators.Argon2BytesGenerator.FixedBlockPool;
 import org.bouncycastle.crypto.params.Argon2Parameters;
 
 /** Argon2id hashes of passwords as PHC strings. Source: RFC 9106, OWASP password storage (19 MiB, 2 passes, 1 lane). Safe for all threads. */
@@ -17,6 +19,9 @@ final class PasswordHash {
     private static final int PASSES = 2;
     private static final int LANES = 1;
     private static final int MAX_MEMORY_KIB = 256 * 1024;
+
+    /** Each thread hashes in the same memory again, wiped, until the thread ends. With new memory for each hash a wave of logins took 200 MB more. */
+    private static final ThreadLocal<BlockPool> MEMORY = ThreadLocal.withInitial(() -> new FixedBlockPool(MEMORY_KIB));
 
     private PasswordHash() {}
 
@@ -70,6 +75,7 @@ final class PasswordHash {
                 .withIterations(passes)
                 .withParallelism(lanes)
                 .withSalt(salt)
+                .withBlockPool(MEMORY.get())
                 .build());
         byte[] hash = new byte[bytes];
         generator.generateBytes(password.getBytes(StandardCharsets.UTF_8), hash);
