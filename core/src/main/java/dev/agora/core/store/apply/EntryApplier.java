@@ -32,6 +32,9 @@ public final class EntryApplier {
     private final List<AccountId> revoked = new ArrayList<>();
     private final long now;
 
+    /** The same for all operations of an entry; 0 until the first one needs it. */
+    private long floor;
+
     private EntryApplier(StateReader state, Instant time, long index) {
         this.writes = new WriteSet(state);
         this.index = index;
@@ -62,7 +65,10 @@ public final class EntryApplier {
         if (before.isPresent()) {
             return before.get();
         }
-        Step step = new Step(new WriteSet(writes), Place.of(floor(), index, ordinal, now), operation);
+        if (floor == 0) {
+            floor = readFloor();
+        }
+        Step step = new Step(new WriteSet(writes), Place.of(floor, index, ordinal, now), operation);
         Applied applied;
         try {
             OperationResult result = step.run(operation.command(), index);
@@ -91,20 +97,20 @@ public final class EntryApplier {
     }
 
     /** Where positions begin: the command time of the first operation of the epoch, never less than in the epoch before. */
-    private long floor() {
+    private long readFloor() {
         byte[] epoch = writes.get(Table.META, Keys.EPOCH);
         byte[] key = Keys.floor(epoch == null ? 0 : Keys.number(epoch));
         byte[] known = writes.get(Table.FLOORS, key);
         if (known != null) {
             return Keys.number(known);
         }
-        long[] floor = {now * Position.OPERATIONS_PER_ENTRY};
+        long[] highest = {now * Position.OPERATIONS_PER_ENTRY};
         writes.scanPrefix(Table.FLOORS, new byte[0], (before, value) -> {
-            floor[0] = Math.max(floor[0], Keys.number(value));
+            highest[0] = Math.max(highest[0], Keys.number(value));
             return true;
         });
-        writes.put(Table.FLOORS, key, Keys.number(floor[0]));
-        return floor[0];
+        writes.put(Table.FLOORS, key, Keys.number(highest[0]));
+        return highest[0];
     }
 
     /** One operation under way; its writes count only when it is not refused. */
