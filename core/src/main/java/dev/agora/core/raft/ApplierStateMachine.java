@@ -38,7 +38,6 @@ final class ApplierStateMachine extends BaseStateMachine {
     private volatile long appliedIndex;
     private volatile @Nullable String failure; // Set by the updater thread, published to all.
     private volatile @Nullable String divergence; // Set by Ratis' threads, read by the raft lane.
-    private volatile boolean isMoreExpected; // Set by the submitter, read by the appenders.
     private final AtomicBoolean logFailed = new AtomicBoolean();
     private volatile boolean isClosing; // Set by the thread that closes the replica, read by the updater thread.
 
@@ -51,15 +50,6 @@ final class ApplierStateMachine extends BaseStateMachine {
     /** Index of the last entry applied. Published to all threads. */
     long appliedIndex() {
         return appliedIndex;
-    }
-
-    /** {@link ReplicatedLog#expectMore}. */
-    void expectMore(boolean isExpected) {
-        isMoreExpected = isExpected;
-    }
-
-    boolean isMoreExpected() {
-        return isMoreExpected;
     }
 
     /** Whether an entry could not be applied: then the replica must stay closed. */

@@ -43,7 +43,8 @@ public final class PromptAppenders implements RpcType {
 
             @Override
             public LogAppender newLogAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
-                return new Appender(server, leader, follower);
+                return new Appender(
+                        server, leader, follower, parameters.getNonNull(NextEntry.PARAMETER, NextEntry.class));
             }
         };
     }
@@ -51,10 +52,12 @@ public final class PromptAppenders implements RpcType {
     /** Sends the log to one follower, on a thread of its own. */
     private static final class Appender extends GrpcLogAppender {
         private final AwaitForSignal signal = new KeptSignal(getFollowerId());
+        private final NextEntry next;
         private volatile long told = -1;
 
-        Appender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
+        Appender(RaftServer.Division server, LeaderState leader, FollowerInfo follower, NextEntry next) {
             super(server, leader, follower);
+            this.next = next;
         }
 
         /** The last entry of which the follower can be told that it is committed: it takes that only of what it has written. */
@@ -62,18 +65,15 @@ public final class PromptAppenders implements RpcType {
             return Math.min(getRaftLog().getLastCommittedIndex(), getFollower().getMatchIndex());
         }
 
-        /** Whether there is news of a commit that no entry will carry. */
+        /** Whether there is news of a commit that no entry is sure to carry. */
         private boolean owesNews() {
-            return news() > told
-                    && !hasAppendEntries()
-                    && !hasPendingDataRequests()
-                    && !(getServer().getStateMachine() instanceof ApplierStateMachine machine
-                            && machine.isMoreExpected());
+            return news() > told && !hasAppendEntries() && !hasPendingDataRequests() && !next.isWaiting();
         }
 
         @Override
         public long getHeartbeatWaitTimeMs() {
-            return owesNews() ? 0 : super.getHeartbeatWaitTimeMs();
+            long usual = super.getHeartbeatWaitTimeMs();
+            return owesNews() ? Math.min(usual, next.patienceMillis()) : usual;
         }
 
         @Override
@@ -84,7 +84,7 @@ public final class PromptAppenders implements RpcType {
         /** Ratis calls this at each commit and at each reply of any follower; mostly there is nothing to send. */
         @Override
         public void notifyLogAppender() {
-            if (shouldSendAppendEntries()) {
+            if (owesNews() || shouldSendAppendEntries()) {
                 signal.signal();
             }
         }

@@ -1,6 +1,7 @@
 package dev.agora.core.raft;
 
 import dev.agora.core.model.CommitOutcome;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -11,13 +12,15 @@ final class ProvenLog implements ReplicatedLog {
     private final Supplier<LogStatus> status;
     private final ReadIndex reads;
     private final ReadinessBoard readiness;
+    private final NextEntry next;
 
     /** A node without a replica has its {@code status} from another one. */
-    ProvenLog(RatisLog ratis, Supplier<LogStatus> status, ReadIndex reads, ReadinessBoard readiness) {
+    ProvenLog(RatisLog ratis, Supplier<LogStatus> status, ReadIndex reads, ReadinessBoard readiness, NextEntry next) {
         this.ratis = ratis;
         this.status = status;
         this.reads = reads;
         this.readiness = readiness;
+        this.next = next;
     }
 
     @Override
@@ -27,7 +30,12 @@ final class ProvenLog implements ReplicatedLog {
 
     @Override
     public void expectMore(boolean isExpected) {
-        ratis.expectMore(isExpected);
+        next.waits(isExpected);
+    }
+
+    @Override
+    public void expectMoreWithin(Duration time) {
+        next.isLikelyWithin(time);
     }
 
     @Override

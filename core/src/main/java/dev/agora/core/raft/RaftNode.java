@@ -92,7 +92,7 @@ public final class RaftNode implements AutoCloseable {
                 isReplica ? () -> Optional.ofNullable(ratis.division()).map(ReadIndex.Group::of) : serving::group,
                 rpc,
                 settings.raft().electionTimeout());
-        this.proven = new ProvenLog(ratis, isReplica ? ratis::status : serving::status, reads, readiness);
+        this.proven = new ProvenLog(ratis, isReplica ? ratis::status : serving::status, reads, readiness, parts.next());
         this.driver = new NodeDriver(
                 settings,
                 directory,
@@ -104,7 +104,7 @@ public final class RaftNode implements AutoCloseable {
     }
 
     /** What a node is made of beside its settings and state. */
-    private record Parts(GrpcNodeRpc rpc, PeerTls tls, Replica.Parts replica, Sources sources) {}
+    private record Parts(GrpcNodeRpc rpc, PeerTls tls, NextEntry next, Replica.Parts replica, Sources sources) {}
 
     /**
      * Starts the port and begins to look for a cluster. The replica on disk is opened once the other nodes have said that it may be.
@@ -137,6 +137,7 @@ public final class RaftNode implements AutoCloseable {
                 dispatcher,
                 settings.rpcInactivity());
         PeerTls peerTls = new PeerTls(tls);
+        NextEntry next = new NextEntry(sources.ticker());
         LogMark mark = LogMark.open(directory.path(), identity.data());
         Machines machines = new Machines(applier, mark);
         Path storage = directory.path().resolve(DataDirectory.RAFT);
@@ -149,8 +150,8 @@ public final class RaftNode implements AutoCloseable {
                     return machines.open();
                 })
                 .setProperties(RatisProperties.properties(settings.raft(), settings.listen(), storage))
-                .setParameters(
-                        RatisProperties.parameters(peerTls, new RpcPort(dispatcher, rpc::disconnected, peer, peerTls)))
+                .setParameters(RatisProperties.parameters(
+                        peerTls, next, new RpcPort(dispatcher, rpc::disconnected, peer, peerTls)))
                 .build();
         RatisProperties.storage(server.getProperties(), storage);
         RatisLog ratis = new RatisLog(server, settings.raft(), machines);
@@ -159,7 +160,7 @@ public final class RaftNode implements AutoCloseable {
                 directory,
                 membership,
                 applier,
-                new Parts(rpc, peerTls, new Replica.Parts(ratis, new RatisGroup(ratis), mark, check), sources));
+                new Parts(rpc, peerTls, next, new Replica.Parts(ratis, new RatisGroup(ratis), mark, check), sources));
         node.begin(settings);
         return node;
     }

@@ -69,11 +69,6 @@ final class RatisLog {
                         : failed(cause(reply, failure), submission.hasBegun()));
     }
 
-    /** {@link ReplicatedLog#expectMore}. */
-    void expectMore(boolean isExpected) {
-        machines.current().expectMore(isExpected);
-    }
-
     private CompletableFuture<RaftClientReply> send(Message message) {
         ClusterEpoch present = replica;
         if (present == null) {

@@ -104,9 +104,10 @@ final class RatisProperties {
         RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(to, SizeInBytes.valueOf(4L * MIB));
     }
 
-    static Parameters parameters(PeerTls tls, GrpcServices.Customizer port) {
+    static Parameters parameters(PeerTls tls, NextEntry next, GrpcServices.Customizer port) {
         Parameters parameters = new Parameters();
         parameters.put(PeerTls.PARAMETER, tls, PeerTls.class);
+        parameters.put(NextEntry.PARAMETER, next, NextEntry.class);
         GrpcConfigKeys.Server.setServicesCustomizer(parameters, port);
         return parameters;
     }

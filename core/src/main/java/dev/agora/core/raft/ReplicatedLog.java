@@ -1,6 +1,7 @@
 package dev.agora.core.raft;
 
 import dev.agora.core.model.CommitOutcome;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
@@ -17,6 +18,9 @@ public interface ReplicatedLog {
 
     /** Says whether another entry will be submitted as soon as the last one is applied. Followers then learn of the commit with it, and need no message for that. */
     default void expectMore(boolean isExpected) {}
+
+    /** Says that another entry is likely within that time from now. Followers learn of commits with it, or else when the time is over; with zero they learn of them at once. */
+    default void expectMoreWithin(Duration time) {}
 
     /**
      * A linearizable barrier (Raft read index): the index that this node must have applied to serve a read begun now. Committed only when a

@@ -41,6 +41,12 @@ record LeaderDestination(NodeRpc rpc, NodeId leader, Duration timeout) implement
                         : CompletableFuture.completedFuture(Collections.nCopies(operations.size(), failed(failure))));
     }
 
+    /** More than for the log, since each batch pays for a call too. */
+    @Override
+    public int fullBatch() {
+        return 32;
+    }
+
     private CompletionStage<List<CommitOutcome<Applied>>> sendSingly(List<OperationRecord> operations) {
         return all(operations.stream()
                 .map(operation -> rpc.call(leader, SINGLE, RowCodec.seal(operation), timeout)

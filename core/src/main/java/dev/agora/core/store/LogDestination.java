@@ -3,27 +3,51 @@ package dev.agora.core.store;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.ReplicatedLog;
+import dev.agora.core.runtime.Ticker;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.wireformat.store.OperationRecord;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/**
- * Writes each batch of operations as one entry into the log of this node, which leads. Called on the batcher's lane.
- *
- * @param clock command time, while it is confirmed; nothing is written without it
- */
-record LogDestination(ReplicatedLog log, WallClock clock) implements OperationBatcher.Destination {
+/** Writes each batch of operations as one entry into the log of this node, which leads. Called on the batcher's lane, for one batch at a time. */
+final class LogDestination implements OperationBatcher.Destination {
+    private final ReplicatedLog log;
+    private final WallClock clock;
+    private final Ticker ticker;
+    private final DeliveryStream stream = new DeliveryStream();
+
+    /** @param clock command time, while it is confirmed; nothing is written without it */
+    LogDestination(ReplicatedLog log, WallClock clock, Ticker ticker) {
+        this.log = log;
+        this.clock = clock;
+        this.ticker = ticker;
+    }
+
     @Override
     public CompletionStage<List<CommitOutcome<Applied>>> send(List<OperationRecord> operations) {
+        // The client of any other command may wait to read it on a follower.
+        boolean isStream = stream.goesOn(ticker.nanos()) && operations.stream().allMatch(OperationRecord::hasDeliver);
+        Duration next = isStream ? DeliveryStream.GAP : Duration.ZERO;
+        log.expectMoreWithin(next);
         // With a time that is only guessed, the next entry could forget what this one remembers.
         CompletionStage<CommitOutcome<byte[]>> entry = clock.confirmed()
                 .map(time -> log.submit(CommandCodec.encode(time, operations)))
                 .orElseGet(() -> CompletableFuture.completedFuture(new CommitOutcome.NotLeader<>(Optional.empty())));
-        return entry.thenApply(outcome -> outcomes(outcome, operations.size()));
+        return entry.thenApply(outcome -> {
+            stream.ended(ticker.nanos());
+            log.expectMoreWithin(next);
+            return outcomes(outcome, operations.size());
+        });
+    }
+
+    /** Larger batches would keep a lone node from reading the next messages while it applies these. */
+    @Override
+    public int fullBatch() {
+        return 16;
     }
 
     @Override

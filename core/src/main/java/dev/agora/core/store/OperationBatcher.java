@@ -4,17 +4,21 @@ import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.Position;
 import dev.agora.core.raft.ReplicatedLog;
 import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.LaneTimer;
+import dev.agora.core.runtime.Ticker;
 import dev.agora.core.wireformat.store.OperationRecord;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Sends operations in batches: an operation goes at once unless a batch is under way, and those that wait meanwhile share the next one. With two batches under way
- * each would have fewer operations, and batches cost more than operations. State confined to its lane.
+ * Sends operations in batches: those that come while a batch is under way, or within the {@link CommitDelay} after it, share the next one. With two batches under
+ * way each would have fewer operations, and batches cost more than operations. State confined to its lane.
  */
 final class OperationBatcher {
     /** Operations that may wait; more are not tried. */
@@ -26,22 +30,32 @@ final class OperationBatcher {
 
     private final Destination destination;
     private final Lane lane;
+    private final Ticker ticker;
+    private final CommitDelay delay;
     private final ArrayDeque<Waiting> queue = new ArrayDeque<>();
     private long queuedBytes;
     private boolean isUnderWay;
+
+    /** Ends the present delay; null while no batch is delayed. */
+    private @Nullable LaneTimer delayed;
 
     /** Where batches go: the log of this node, or the node that leads. Called on the lane. */
     interface Destination {
         /** Sends operations that fit into one log entry. Their outcomes come in the same order, within a bounded time. */
         CompletionStage<List<CommitOutcome<Applied>>> send(List<OperationRecord> operations);
 
+        /** A batch of so many operations waits for no more. */
+        int fullBatch();
+
         /** Says whether another batch waits behind the one under way. */
         default void expectMore(boolean isExpected) {}
     }
 
-    OperationBatcher(Destination destination, Lane lane) {
+    OperationBatcher(Destination destination, Lane lane, Ticker ticker) {
         this.destination = destination;
         this.lane = lane;
+        this.ticker = ticker;
+        this.delay = new CommitDelay(destination.fullBatch());
     }
 
     /** Submits an operation; safe for all threads. */
@@ -63,7 +77,7 @@ final class OperationBatcher {
             if (isUnderWay) {
                 destination.expectMore(!queue.isEmpty());
             } else {
-                lane.execute(this::pump); // The caller's thread may be interrupted, which the log must not be.
+                plan();
             }
         });
         return outcomes;
@@ -81,18 +95,39 @@ final class OperationBatcher {
         }
     }
 
+    /**
+     * Plans the next batch. Only deliveries are delayed, since no user waits for them. The lane's own thread sends: the caller's may be interrupted, which the log
+     * must not be.
+     */
+    private void plan() {
+        if (queue.isEmpty()) {
+            return;
+        }
+        long leftNanos = delay.leftNanos(queue.size(), ticker.nanos());
+        if (leftNanos == 0 || !queue.stream().allMatch(Waiting::isDelivery)) {
+            lane.execute(this::pump);
+        } else if (delayed == null) {
+            delayed = lane.after(Duration.ofNanos(leftNanos), this::pump);
+        }
+    }
+
     private void pump() {
         lane.requireOwner();
         if (isUnderWay || queue.isEmpty()) {
             return;
         }
+        if (delayed != null) {
+            delayed.cancel();
+            delayed = null;
+        }
+        long begunNanos = ticker.nanos();
         List<Waiting> batch = nextBatch();
         isUnderWay = true;
         var _ = CompletableFuture.completedFuture(
                         batch.stream().map(Waiting::operation).toList())
                 .thenCompose(destination::send)
                 .whenComplete((outcomes, failure) -> {
-                    lane.runHereOrExecute(this::landed);
+                    lane.runHereOrExecute(() -> landed(batch, begunNanos));
                     for (int index = 0; index < batch.size(); index++) {
                         batch.get(index)
                                 .outcome
@@ -105,11 +140,11 @@ final class OperationBatcher {
         destination.expectMore(!queue.isEmpty());
     }
 
-    private void landed() {
+    private void landed(List<Waiting> batch, long begunNanos) {
         isUnderWay = false;
-        if (!queue.isEmpty()) {
-            lane.execute(this::pump);
-        }
+        long deliveries = batch.stream().filter(Waiting::isDelivery).count();
+        delay.ended((int) deliveries, queue.size(), begunNanos, ticker.nanos());
+        plan();
     }
 
     private List<Waiting> nextBatch() {
@@ -128,5 +163,9 @@ final class OperationBatcher {
     }
 
     /** An operation and who waits for it. */
-    private record Waiting(OperationRecord operation, int bytes, CompletableFuture<CommitOutcome<Applied>> outcome) {}
+    private record Waiting(OperationRecord operation, int bytes, CompletableFuture<CommitOutcome<Applied>> outcome) {
+        boolean isDelivery() {
+            return operation.hasDeliver();
+        }
+    }
 }

@@ -62,7 +62,8 @@ public final class OperationWriter implements AutoCloseable {
         this.store = store;
         this.times = times;
         this.sources = sources;
-        this.toLog = new OperationBatcher(new LogDestination(log, sources.clock()), lane);
+        this.toLog = new OperationBatcher(
+                new LogDestination(log, sources.clock(), sources.ticker()), lane, sources.ticker());
         LeaderDestination.serve(rpc, toLog::submit);
     }
 
@@ -237,7 +238,9 @@ public final class OperationWriter implements AutoCloseable {
     private CommitOutcome<Applied> forward(NodeId leader, Operation operation, long deadline) {
         CompletableFuture<CommitOutcome<Applied>> reply = toLeaders
                 .computeIfAbsent(
-                        leader, _ -> new OperationBatcher(new LeaderDestination(rpc, leader, times.whole()), lane))
+                        leader,
+                        _ -> new OperationBatcher(
+                                new LeaderDestination(rpc, leader, times.whole()), lane, sources.ticker()))
                 .submit(operation);
         do {
             var _ = await(reply, sources.ticker().nanos() + Math.min(remaining(deadline), LOOK.toNanos()));

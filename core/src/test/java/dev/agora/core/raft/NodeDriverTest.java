@@ -117,7 +117,7 @@ class NodeDriverTest {
                         lane,
                         applier,
                         new Replica.Parts(log, new RatisGroup(log), mark, Optional.empty()),
-                        new ProvenLog(log, log::status, reads, readiness),
+                        new ProvenLog(log, log::status, reads, readiness, new NextEntry(Ticker.system())),
                         readiness,
                         new Sources(WallClock.system(), Ticker.system(), RANDOM)));
     }

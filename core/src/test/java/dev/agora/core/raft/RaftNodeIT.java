@@ -177,6 +177,27 @@ class RaftNodeIT {
     }
 
     @Test
+    void tellsOfACommitWhenTheExpectedEntryStaysAway() throws IOException {
+        // Goal: the last mail of a stream shows on all nodes. Method: heartbeats that are 15 s apart, and a promise
+        // that is not kept.
+        try (TestCluster cluster = new TestCluster(home, 1000, 3, Duration.ofSeconds(30))) {
+            for (int id = 1; id <= 3; id++) {
+                cluster.start(id, "n" + id, seeds(1));
+            }
+            awaitVoters(cluster, 1, 2, 3);
+            submitUntilCommitted(cluster, "one");
+
+            cluster.leader().orElseThrow().node().log().expectMoreWithin(Duration.ofSeconds(1));
+            submitUntilCommitted(cluster, "two");
+
+            await().atMost(Duration.ofSeconds(10))
+                    .untilAsserted(() -> assertThat(cluster.running().values())
+                            .allSatisfy(
+                                    one -> assertThat(one.applier().entries()).containsExactly("one", "two")));
+        }
+    }
+
+    @Test
     void formsAloneAtOnceAndBringsALateNodeUpBySnapshot() throws IOException {
         try (TestCluster cluster = new TestCluster(home, 20)) {
             cluster.start(1, "n1", List.of());

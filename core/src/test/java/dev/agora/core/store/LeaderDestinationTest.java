@@ -10,6 +10,7 @@ import dev.agora.core.model.OperationId;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.rpc.RpcException;
 import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.Ticker;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -36,8 +37,8 @@ class LeaderDestinationTest {
     private final CompletableFuture<Void> network = new CompletableFuture<>();
 
     private final Lane lane = new Lane("forward-test");
-    private final OperationBatcher batcher =
-            new OperationBatcher(new LeaderDestination(new Calls(), LEADER, Duration.ofSeconds(30)), lane);
+    private final OperationBatcher batcher = new OperationBatcher(
+            new LeaderDestination(new Calls(), LEADER, Duration.ofSeconds(30)), lane, Ticker.system());
 
     /** The leader answers each operation with its number. */
     @BeforeEach

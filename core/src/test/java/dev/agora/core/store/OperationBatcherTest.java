@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.OperationId;
 import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.Ticker;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.store.rocks.RocksStore;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -18,7 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The leader's stamp on entries: the cluster's time, or no entry. */
+/** Batches on their way into the leader's log. */
 class OperationBatcherTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
     private static final Instant AHEAD = NOW.plus(Duration.ofHours(1));
@@ -37,18 +40,22 @@ class OperationBatcherTest {
         store = RocksStore.open(folder.resolve("store"), (account, types, position) -> {});
         log = new SingleNodeLog(store);
         batcher = new OperationBatcher(
-                new LogDestination(log, new WallClock() {
-                    @Override
-                    public Instant instant() {
-                        return AHEAD;
-                    }
+                new LogDestination(
+                        log,
+                        new WallClock() {
+                            @Override
+                            public Instant instant() {
+                                return AHEAD;
+                            }
 
-                    @Override
-                    public Optional<Instant> confirmed() {
-                        return confirmed.get();
-                    }
-                }),
-                lane);
+                            @Override
+                            public Optional<Instant> confirmed() {
+                                return confirmed.get();
+                            }
+                        },
+                        Ticker.system()),
+                lane,
+                () -> 1_000_000L * log.entries.size()); // An entry takes a millisecond, and no other time passes.
     }
 
     @AfterEach
@@ -75,6 +82,21 @@ class OperationBatcherTest {
         confirmed.set(Optional.of(NOW));
 
         assertThat(submit(1)).isInstanceOf(CommitOutcome.Committed.class);
+    }
+
+    @Test
+    void sendsADelayedDeliveryWhenNoOtherComes() throws Exception {
+        Command delivery = Objects.requireNonNull(SampleCommands.all().get("deliver-inline"));
+        List<Operation> two = List.of(
+                new Operation(new OperationId(0, 1), AHEAD, delivery),
+                new Operation(new OperationId(0, 2), AHEAD, delivery));
+        batcher.submit(two).getLast().get(30, TimeUnit.SECONDS);
+
+        CommitOutcome<Applied> alone = batcher.submit(new Operation(new OperationId(0, 3), AHEAD, delivery))
+                .get(30, TimeUnit.SECONDS);
+
+        assertThat(alone).isInstanceOf(CommitOutcome.Committed.class);
+        assertThat(log.entries).hasSize(2);
     }
 
     private CommitOutcome<Applied> submit(int id) throws Exception {
