@@ -22,9 +22,11 @@ import java.util.concurrent.atomic.AtomicReference;
  * bounded whatever comes. Confined to the thread that adds messages, which blocks; messages are made ready, and progress is told, on other threads.
  */
 final class Appends implements AutoCloseable {
-    private static final int MOST_TOGETHER = 64;
+    /** All that are under way may share one entry of the log, and mail that comes in waits while that is applied. */
+    private static final int MOST_TOGETHER = 32;
+
     private static final long MOST_OCTETS = 1024 * 1024;
-    private static final int UNDER_WAY = 8;
+    private static final int UNDER_WAY = 4;
     /** Places whose messages wait for more. */
     private static final int MOST_WAITING = 16;
     /** Times that an operation is tried, each as long as a commit may take: an election passes meanwhile. */
