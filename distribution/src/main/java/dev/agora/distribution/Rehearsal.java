@@ -8,11 +8,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The run that {@code bin/warm-start} records: two nodes form a cluster, and one of them takes mail and shows it by IMAP and JMAP. Runs on the main thread of a process of
- * its own.
+ * The run that {@code bin/warm-start} records: a node joins another one, takes mail as a follower and then as the leader, and shows it by IMAP and JMAP. Runs on the main
+ * thread of a process of its own.
  */
 public final class Rehearsal {
-    private static final int MESSAGES = 300;
+    /** The JVM compiles a method at its 256th call, and records only what it has compiled. */
+    private static final int TIMES = 300;
+
     private static final int SMALL_BYTES = 4_000;
     private static final int LARGE_BYTES = 100_000;
     /** The JVM writes its record when it ends. */
@@ -31,15 +33,30 @@ public final class Rehearsal {
     public static void main(String[] arguments) throws IOException, InterruptedException, AdminException {
         Path folder = Path.of(arguments[0]);
         List<Site> sites = Site.loopback(2);
-        NodeProcess recorded = node(1, sites, folder);
+        NodeProcess founder = new NodeProcess(2, sites.getLast(), folder, "", List.of());
+        NodeProcess recorded = new NodeProcess(
+                1,
+                sites.getFirst(),
+                folder,
+                "",
+                List.of("--seed-nodes=" + founder.site().seed()));
+        founder.environment("AGORA_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1");
         recorded.environment("AGORA_JAVA_OPTIONS", arguments[1]);
-        try (ProcessCluster cluster = new ProcessCluster(List.of(recorded, node(2, sites.reversed(), folder)))) {
+        try (ProcessCluster cluster = new ProcessCluster(List.of(recorded, founder))) {
             Runtime.getRuntime().addShutdownHook(new Thread(cluster::close, "rehearsal-end"));
             cluster.start();
             cluster.awaitVoters();
             cluster.addAccount(ProcessCluster.ADDRESS);
             try {
-                use(recorded);
+                deliver(recorded, "following");
+                founder.stop(); // It hands its office over.
+                founder.start();
+                cluster.awaitVoters();
+                deliver(recorded, "leading");
+                read(recorded);
+                recorded.ask(
+                        "x:BlockedAddress/block",
+                        JsonNodeFactory.instance.objectNode().put("address", "192.0.2.1"));
             } catch (IOException | AdminException refused) {
                 // A busy machine may answer "try again"; the record of the start is worth having all the same.
                 System.err.println("warm-start: only a part of the work with mail is recorded: " + refused);
@@ -50,30 +67,22 @@ public final class Rehearsal {
         }
     }
 
-    private static NodeProcess node(int id, List<Site> ownAndSeed, Path folder) {
-        return new NodeProcess(
-                id,
-                ownAndSeed.getFirst(),
-                folder,
-                "",
-                List.of("--seed-nodes=" + ownAndSeed.getLast().seed()));
+    /** Delivers message after message, each of which an idle session hears of. */
+    private static void deliver(NodeProcess node, String sender) throws IOException, InterruptedException {
+        try (Imap idling = new Imap(node)) {
+            int before = idling.exists();
+            idling.idle();
+            for (int number = 1; number <= TIMES; number++) {
+                int bytes = number < TIMES ? SMALL_BYTES : LARGE_BYTES;
+                Lmtp.deliver(node, new LedgerMail(sender, number, ProcessCluster.ADDRESS, bytes));
+                idling.awaitExists(before + number);
+            }
+        }
     }
 
-    private static void use(NodeProcess node) throws IOException, InterruptedException, AdminException {
-        try (Imap idling = new Imap(node);
-                Imap reading = new Imap(node);
+    private static void read(NodeProcess node) throws IOException, InterruptedException {
+        try (Imap reading = new Imap(node);
                 Jmap jmap = new Jmap(node)) {
-            idling.idle();
-            for (int number = 1; number <= MESSAGES; number++) {
-                Lmtp.deliver(
-                        node,
-                        new LedgerMail(
-                                "rehearsal",
-                                number,
-                                ProcessCluster.ADDRESS,
-                                number < MESSAGES ? SMALL_BYTES : LARGE_BYTES));
-            }
-            idling.awaitExists(MESSAGES);
             for (String command : COMMANDS) {
                 reading.command(command);
             }
@@ -81,6 +90,5 @@ public final class Rehearsal {
                     "Email/get",
                     "\"ids\":" + jmap.call("Email/query", "\"limit\":10").path("ids"));
         }
-        node.ask("x:BlockedAddress/block", JsonNodeFactory.instance.objectNode().put("address", "192.0.2.1"));
     }
 }
