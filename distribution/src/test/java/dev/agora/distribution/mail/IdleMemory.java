@@ -13,6 +13,7 @@ import java.util.concurrent.Future;
 final class IdleMemory implements Row {
     private static final int OPENERS = 16;
     private static final int WARMING_PART = 10;
+    private static final int WARMING_ROUNDS = 3;
     private static final Duration SETTLING = Duration.ofSeconds(3);
     private static final double KILOBYTE = 1e3;
     private static final double MEGABYTE = 1e6;
@@ -61,6 +62,9 @@ final class IdleMemory implements Row {
         stage.pass(SETTLING);
         double resident = Footprint.resident(server);
         // The code that is compiled for the first thousands of sessions is none of their memory.
+        for (int round = 0; round < WARMING_ROUNDS; round++) {
+            close(open(sessions, opener));
+        }
         List<Imap> first = open(sessions, opener);
         stage.pass(SETTLING);
         double before = Footprint.needed(server);
