@@ -8,17 +8,14 @@ import java.time.Duration;
  * PostgreSQL's {@code commit_delay}.
  */
 final class CommitDelay {
+    /** So many operations never wait. */
+    static final int FULL_BATCH = 32;
+
     /** The longest delay, counted from the end of the batch before. */
     static final Duration LONGEST = Duration.ofMillis(10);
 
-    private final int fullBatch;
     private int expected;
     private long untilNanos;
-
-    /** @param fullBatch so many operations never wait */
-    CommitDelay(int fullBatch) {
-        this.fullBatch = fullBatch;
-    }
 
     /**
      * A batch has ended while so many operations wait. The next one waits at most as long as this one took.
@@ -26,7 +23,7 @@ final class CommitDelay {
      * @param deliveries of the batch; only they are expected again, so that no mail waits for the next step of a long change
      */
     void ended(int deliveries, int waiting, long begunNanos, long nowNanos) {
-        expected = Math.min(deliveries + waiting, fullBatch);
+        expected = Math.min(deliveries + waiting, FULL_BATCH);
         untilNanos = nowNanos + Math.min(nowNanos - begunNanos, LONGEST.toNanos());
     }
 

@@ -41,10 +41,9 @@ record LeaderDestination(NodeRpc rpc, NodeId leader, Duration timeout) implement
                         : CompletableFuture.completedFuture(Collections.nCopies(operations.size(), failed(failure))));
     }
 
-    /** More than for the log, since each batch pays for a call too. */
     @Override
-    public int fullBatch() {
-        return 32;
+    public boolean involvesOtherNodes() {
+        return true;
     }
 
     private CompletionStage<List<CommitOutcome<Applied>>> sendSingly(List<OperationRecord> operations) {

@@ -44,10 +44,9 @@ final class LogDestination implements OperationBatcher.Destination {
         });
     }
 
-    /** Larger batches would keep a lone node from reading the next messages while it applies these. */
     @Override
-    public int fullBatch() {
-        return 16;
+    public boolean involvesOtherNodes() {
+        return log.status().voters().size() > 1;
     }
 
     @Override

@@ -31,7 +31,7 @@ final class OperationBatcher {
     private final Destination destination;
     private final Lane lane;
     private final Ticker ticker;
-    private final CommitDelay delay;
+    private final CommitDelay delay = new CommitDelay();
     private final ArrayDeque<Waiting> queue = new ArrayDeque<>();
     private long queuedBytes;
     private boolean isUnderWay;
@@ -44,8 +44,8 @@ final class OperationBatcher {
         /** Sends operations that fit into one log entry. Their outcomes come in the same order, within a bounded time. */
         CompletionStage<List<CommitOutcome<Applied>>> send(List<OperationRecord> operations);
 
-        /** A batch of so many operations waits for no more. */
-        int fullBatch();
+        /** Whether a batch waits for other nodes. Only then is it dear enough to be delayed: a lone node does better to read the next messages while it applies these. */
+        boolean involvesOtherNodes();
 
         /** Says whether another batch waits behind the one under way. */
         default void expectMore(boolean isExpected) {}
@@ -55,7 +55,6 @@ final class OperationBatcher {
         this.destination = destination;
         this.lane = lane;
         this.ticker = ticker;
-        this.delay = new CommitDelay(destination.fullBatch());
     }
 
     /** Submits an operation; safe for all threads. */
@@ -104,7 +103,9 @@ final class OperationBatcher {
             return;
         }
         long leftNanos = delay.leftNanos(queue.size(), ticker.nanos());
-        if (leftNanos == 0 || !queue.stream().allMatch(Waiting::isDelivery)) {
+        if (leftNanos == 0
+                || !destination.involvesOtherNodes()
+                || !queue.stream().allMatch(Waiting::isDelivery)) {
             lane.execute(this::pump);
         } else if (delayed == null) {
             delayed = lane.after(Duration.ofNanos(leftNanos), this::pump);

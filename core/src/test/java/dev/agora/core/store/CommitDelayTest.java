@@ -6,9 +6,7 @@ import org.junit.jupiter.api.Test;
 
 /** When a batch waits for more operations; times are nanoseconds. */
 class CommitDelayTest {
-    private static final int FULL = 8;
-
-    private final CommitDelay delay = new CommitDelay(FULL);
+    private final CommitDelay delay = new CommitDelay();
 
     @Test
     void sendsTheFirstBatchAtOnce() {
@@ -55,6 +53,6 @@ class CommitDelayTest {
     void sendsALargeBatchAtOnce() {
         delay.ended(100, 0, 0, 1_000);
 
-        assertThat(delay.leftNanos(FULL, 1_000)).isZero();
+        assertThat(delay.leftNanos(CommitDelay.FULL_BATCH, 1_000)).isZero();
     }
 }

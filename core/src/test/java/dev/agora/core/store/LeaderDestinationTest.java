@@ -10,19 +10,20 @@ import dev.agora.core.model.OperationId;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.rpc.RpcException;
 import dev.agora.core.runtime.Lane;
-import dev.agora.core.runtime.Ticker;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.logging.Handler;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -37,8 +38,12 @@ class LeaderDestinationTest {
     private final CompletableFuture<Void> network = new CompletableFuture<>();
 
     private final Lane lane = new Lane("forward-test");
+
+    /** By its clock a batch takes a millisecond, and no other time passes. */
     private final OperationBatcher batcher = new OperationBatcher(
-            new LeaderDestination(new Calls(), LEADER, Duration.ofSeconds(30)), lane, Ticker.system());
+            new LeaderDestination(new Calls(), LEADER, Duration.ofSeconds(30)),
+            lane,
+            () -> 1_000_000L * batches.size());
 
     /** The leader answers each operation with its number. */
     @BeforeEach
@@ -81,6 +86,25 @@ class LeaderDestinationTest {
     void saysNotLeaderOfAllThatWereNeverSent() {
         assertThat(submitThree(() -> fail(RpcException.Kind.NOT_SENT)))
                 .containsOnly(new CommitOutcome.NotLeader<>(Optional.of(LEADER)));
+    }
+
+    @Test
+    void sendsADelayedDeliveryWhenNoOtherComes() {
+        Command delivery = Objects.requireNonNull(SampleCommands.all().get("deliver-inline"));
+        List<Operation> three = IntStream.rangeClosed(1, 3)
+                .mapToObj(number -> new Operation(new OperationId(0, number), Instant.EPOCH, delivery))
+                .toList();
+        network.complete(null);
+        batcher.submit(three.subList(0, 2))
+                .getLast()
+                .orTimeout(30, TimeUnit.SECONDS)
+                .join();
+
+        CommitOutcome<Applied> alone =
+                batcher.submit(three.getLast()).orTimeout(30, TimeUnit.SECONDS).join();
+
+        assertThat(alone).isEqualTo(answer(3));
+        assertThat(batches).containsExactly(2, 1);
     }
 
     private void fail(RpcException.Kind kind) {

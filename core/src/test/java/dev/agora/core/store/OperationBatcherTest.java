@@ -11,8 +11,6 @@ import dev.agora.core.store.rocks.RocksStore;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -21,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Batches on their way into the leader's log. */
+/** The leader's stamp on entries: the cluster's time, or no entry. */
 class OperationBatcherTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
     private static final Instant AHEAD = NOW.plus(Duration.ofHours(1));
@@ -55,7 +53,7 @@ class OperationBatcherTest {
                         },
                         Ticker.system()),
                 lane,
-                () -> 1_000_000L * log.entries.size()); // An entry takes a millisecond, and no other time passes.
+                Ticker.system());
     }
 
     @AfterEach
@@ -82,21 +80,6 @@ class OperationBatcherTest {
         confirmed.set(Optional.of(NOW));
 
         assertThat(submit(1)).isInstanceOf(CommitOutcome.Committed.class);
-    }
-
-    @Test
-    void sendsADelayedDeliveryWhenNoOtherComes() throws Exception {
-        Command delivery = Objects.requireNonNull(SampleCommands.all().get("deliver-inline"));
-        List<Operation> two = List.of(
-                new Operation(new OperationId(0, 1), AHEAD, delivery),
-                new Operation(new OperationId(0, 2), AHEAD, delivery));
-        batcher.submit(two).getLast().get(30, TimeUnit.SECONDS);
-
-        CommitOutcome<Applied> alone = batcher.submit(new Operation(new OperationId(0, 3), AHEAD, delivery))
-                .get(30, TimeUnit.SECONDS);
-
-        assertThat(alone).isInstanceOf(CommitOutcome.Committed.class);
-        assertThat(log.entries).hasSize(2);
     }
 
     private CommitOutcome<Applied> submit(int id) throws Exception {
