@@ -13,8 +13,11 @@ import dev.agora.core.mail.Spool;
 import dev.agora.core.mail.WriteResult;
 import dev.agora.core.mail.importing.MessageImport;
 import dev.agora.core.mime.MessageBytes;
+import dev.agora.core.mime.Summary;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.EmailId;
+import dev.agora.core.model.MailboxId;
+import dev.agora.core.model.UidSet;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.store.Command;
 import dev.agora.core.store.StoredEmail;
@@ -146,6 +149,32 @@ class MailTransferTest {
 
             assertThat(content(BOB)).isEqualTo(content(ANN));
         }
+    }
+
+    @Test
+    void numbersMessagesInTheOrderOfTheFile() throws IOException {
+        // The first messages take longest to make ready, so those behind them could overtake.
+        StringBuilder mbox = new StringBuilder();
+        for (int number = 0; number < 1_000; number++) {
+            mbox.append("From ann Thu Jan  1 10:00:00 2026\nSubject: ")
+                    .append(number)
+                    .append('\n');
+            mbox.append("To: bob@example.org\n".repeat(number < 30 ? 1_000 : 1)).append("\ntext\n\n");
+        }
+        Files.writeString(home.resolve("many.mbox"), mbox);
+
+        assertThat(run("import", ANN, "--mbox", "many.mbox", "--into", "INBOX")).isZero();
+
+        AccountId account = account(ANN);
+        MailboxId inbox =
+                node.mail.mailbox(account, "INBOX").found().orElseThrow().id();
+        List<Integer> subjects = new ArrayList<>();
+        node.mail.messages(account, inbox, UidSet.range(1, 1_000), row -> {
+            Summary summary =
+                    node.mail.summaries(account, List.of(row)).getFirst().orElseThrow();
+            return subjects.add(Integer.valueOf(summary.envelope().subject().orElseThrow()));
+        });
+        assertThat(subjects).hasSize(1_000).isSorted();
     }
 
     @Test

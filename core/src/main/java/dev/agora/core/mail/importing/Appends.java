@@ -13,17 +13,21 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Stores many messages fast: up to {@value #MOST_TOGETHER} go in one operation, and up to {@value #UNDER_WAY} operations are under way, so memory is
- * bounded whatever comes. Confined to the thread that adds messages, which blocks; messages are made ready, and progress is told, on other threads.
+ * bounded whatever comes. The messages of one place get their UIDs in the order in which they were added.
+ * Confined to the thread that adds messages, which blocks; messages are made ready, and progress is told, on other threads.
  */
 final class Appends implements AutoCloseable {
-    /** All that are under way may share one entry of the log, and mail that comes in waits while that is applied. */
-    private static final int MOST_TOGETHER = 32;
+    /** Mail that comes in waits while so many are applied. */
+    private static final int MOST_TOGETHER = 128;
 
     private static final long MOST_OCTETS = 1024 * 1024;
     private static final int UNDER_WAY = 4;
@@ -35,6 +39,9 @@ final class Appends implements AutoCloseable {
     private final OperationWriter writer;
     private final Progress progress;
     private final Map<Place, Batch> waiting = new LinkedHashMap<>();
+    /** The end of the last operation that is under way for each place. */
+    private final Map<Place, CompletableFuture<Void>> lastEnds = new ConcurrentHashMap<>();
+
     private final Semaphore underWay = new Semaphore(UNDER_WAY);
     private final AtomicReference<Optional<IOException>> failure = new AtomicReference<>(Optional.empty());
 
@@ -98,12 +105,17 @@ final class Appends implements AutoCloseable {
 
     private void begin(Batch batch) throws IOException {
         underWay.acquireUninterruptibly();
+        CompletableFuture<Void> end = new CompletableFuture<>();
+        CompletableFuture<Void> turn =
+                Objects.requireNonNullElse(lastEnds.put(batch.place, end), CompletableFuture.completedFuture(null));
         Thread.ofVirtual().name("import").start(() -> {
             try (batch) {
-                store(batch);
+                store(batch, turn);
             } catch (IOException | RuntimeException failed) {
                 failure.set(Optional.of(new IOException(String.valueOf(failed.getMessage()), failed)));
             } finally {
+                lastEnds.remove(batch.place, end);
+                end.complete(null);
                 underWay.release();
             }
         });
@@ -122,7 +134,8 @@ final class Appends implements AutoCloseable {
         }
     }
 
-    private void store(Batch batch) throws IOException {
+    /** Makes the messages ready beside other batches, and writes them when it is their turn. */
+    private void store(Batch batch, CompletableFuture<Void> turn) throws IOException {
         List<Arrival> arrivals = new ArrayList<>();
         List<String> sources = new ArrayList<>();
         for (Message message : batch.messages) {
@@ -132,6 +145,7 @@ final class Appends implements AutoCloseable {
                 sources.add(message.source());
             }
         }
+        turn.join(); // The batch before has a deadline for each of its writes.
         if (arrivals.isEmpty()) {
             return;
         }
