@@ -146,6 +146,7 @@ final class Appends implements AutoCloseable {
             }
         }
         turn.join(); // The batch before has a deadline for each of its writes.
+        requireSound();
         if (arrivals.isEmpty()) {
             return;
         }
