@@ -10,6 +10,9 @@ import dev.agora.spi.CoordinatorHealth;
 import dev.agora.spi.Payload;
 import dev.agora.spi.tck.LogLines;
 import dev.agora.spi.tck.TestContext;
+import dev.agora.spi.tck.fault.TcpFaultProxy;
+import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
@@ -88,14 +91,14 @@ class RedisOutageTest {
     }
 
     @Test
-    void aLinkThatSwallowsEveryByteIsFoundAndReplaced() {
+    void aLinkThatSwallowsEveryByteIsFoundAndReplaced() throws IOException {
         RedisProcess server = opened(RedisProcess.start());
-        TcpProxy proxy = opened(new TcpProxy(server.port()));
+        TcpFaultProxy proxy = opened(TcpFaultProxy.to(new InetSocketAddress("127.0.0.1", server.port()), 1));
         TestNode publisher = node(1, server.url());
-        TestNode receiver = node(2, proxy.url());
+        TestNode receiver = node(2, "redis://127.0.0.1:" + proxy.address().getPort());
         receiver.awaitHears(publisher, "before");
 
-        proxy.swallow();
+        proxy.halfOpen();
 
         receiver.awaitGaps(1);
         assertThat(receiver.gaps().getFirst()).contains("no answer for 600 ms");

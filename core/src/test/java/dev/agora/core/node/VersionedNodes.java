@@ -29,8 +29,8 @@ import dev.agora.core.store.LogFormats;
 import dev.agora.core.store.OperationWriter;
 import dev.agora.core.store.rocks.RocksStore;
 import dev.agora.spi.CoordinatorHealth;
+import dev.agora.spi.tck.server.PortBlock;
 import java.io.IOException;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -44,6 +44,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** Nodes of one cluster in this process, each of a version that applies other log formats: all that replicates, without listeners and gossip. */
 final class VersionedNodes implements AutoCloseable {
@@ -59,7 +60,9 @@ final class VersionedNodes implements AutoCloseable {
 
     VersionedNodes(Path home, int count) throws IOException {
         this.home = home;
-        this.addresses = freePorts(count);
+        this.addresses = Stream.generate(() -> new HostPort("127.0.0.1", PortBlock.next()))
+                .limit(count)
+                .toList();
     }
 
     /** A node that runs. */
@@ -201,22 +204,6 @@ final class VersionedNodes implements AutoCloseable {
     @Override
     public void close() {
         List.copyOf(running.keySet()).forEach(this::stop);
-    }
-
-    private static List<HostPort> freePorts(int count) throws IOException {
-        List<ServerSocket> sockets = new java.util.ArrayList<>();
-        try {
-            for (int number = 0; number < count; number++) {
-                sockets.add(new ServerSocket(0));
-            }
-            return sockets.stream()
-                    .map(socket -> new HostPort("127.0.0.1", socket.getLocalPort()))
-                    .toList();
-        } finally {
-            for (ServerSocket socket : sockets) {
-                socket.close();
-            }
-        }
     }
 
     /** What one node sees: all that ever ran, with what they said last. */

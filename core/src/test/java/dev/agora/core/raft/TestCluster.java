@@ -21,9 +21,9 @@ import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.runtime.WallClock;
+import dev.agora.spi.tck.server.PortBlock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -83,7 +83,7 @@ final class TestCluster implements AutoCloseable {
         ListApplier applier =
                 new ListApplier(Files.createDirectories(path.resolve("store")).resolve("list"));
         Member before = members.get(node);
-        HostPort listen = before != null ? before.metadata().rpc() : freePort();
+        HostPort listen = before != null ? before.metadata().rpc() : new HostPort("127.0.0.1", PortBlock.next());
         Identity identity = directory.identity();
         NodeMetadata metadata = new NodeMetadata(
                 listen, listen, ReplicaKind.VOTER, identity.held(), identity.data(), seeds, "test", 1, 0, 0, "");
@@ -176,12 +176,6 @@ final class TestCluster implements AutoCloseable {
                         .allSatisfy(one -> assertThat(
                                         one.applier().entries().stream().distinct())
                                 .containsExactly(entries)));
-    }
-
-    static HostPort freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0)) {
-            return new HostPort("127.0.0.1", socket.getLocalPort());
-        }
     }
 
     @Override

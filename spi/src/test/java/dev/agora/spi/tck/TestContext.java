@@ -6,6 +6,7 @@ import dev.agora.spi.CoordinatorSettings;
 import dev.agora.spi.PeerAddress;
 import dev.agora.spi.TlsMaterial;
 import dev.agora.spi.Topic;
+import dev.agora.spi.tck.server.PortBlock;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;

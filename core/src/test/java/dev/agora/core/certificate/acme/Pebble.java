@@ -4,9 +4,9 @@ import dev.agora.core.crypto.SelfSigned;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.spi.TlsMaterial;
+import dev.agora.spi.tck.server.PortBlock;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
 /** Let's Encrypt's ACME server for tests, by {@code core/src/test/scripts/pebble}: each name leads to this machine. Safe for all threads. */
@@ -39,7 +40,7 @@ public final class Pebble implements AutoCloseable {
         TlsMaterial own = SelfSigned.certificate(List.of("localhost"), WallClock.system(), RandomSource.secure());
         Files.writeString(folder.resolve("pebble.crt"), own.chainPem());
         Files.writeString(folder.resolve("pebble.key"), own.privateKeyPem());
-        List<Integer> free = freePorts(3);
+        List<Integer> free = Stream.generate(PortBlock::next).limit(3).toList();
         List<String> command = new ArrayList<>(List.of(SCRIPT.toString(), folder.toString()));
         free.forEach(port -> command.add(port.toString()));
         command.addAll(List.of(Integer.toString(httpPort), Integer.toString(tlsPort)));
@@ -64,21 +65,6 @@ public final class Pebble implements AutoCloseable {
             return socket.isConnected();
         } catch (IOException notYet) {
             return false;
-        }
-    }
-
-    /** Ports that nobody has at the moment. */
-    public static List<Integer> freePorts(int count) throws IOException {
-        List<ServerSocket> held = new ArrayList<>();
-        try {
-            for (int index = 0; index < count; index++) {
-                held.add(new ServerSocket(0, 1, InetAddress.getLoopbackAddress()));
-            }
-            return held.stream().map(ServerSocket::getLocalPort).toList();
-        } finally {
-            for (ServerSocket socket : held) {
-                socket.close();
-            }
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.agora.spi.tck.fault;
 
+import dev.agora.spi.tck.server.PortBlock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -39,12 +40,15 @@ public final class TcpFaultProxy implements AutoCloseable {
         port = listener.getLocalPort();
     }
 
-    /** A proxy to {@code server} on a free port, that passes all bytes; its chances come from {@code seed}. */
+    /**
+     * A proxy to {@code server} that passes all bytes; its chances come from {@code seed}. The system gives its port to no client, so it is still free after
+     * {@link #refuse}.
+     */
     public static TcpFaultProxy to(InetSocketAddress server, long seed) throws IOException {
-        return between(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), server, seed);
+        return between(new InetSocketAddress(InetAddress.getLoopbackAddress(), PortBlock.next()), server, seed);
     }
 
-    /** The same at an address of the caller's choice; port 0 chooses one. */
+    /** The same at an address of the caller's choice. */
     public static TcpFaultProxy between(InetSocketAddress front, InetSocketAddress server, long seed)
             throws IOException {
         return new TcpFaultProxy(front, server, seed);

@@ -2,7 +2,6 @@ package dev.agora.spi.tck.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -111,6 +110,12 @@ class TcpFaultProxyTest {
         exchange();
     }
 
+    /** Linux gives clients the ports from 32768 on, macOS those from 49152 on. */
+    @Test
+    void listensOnAPortThatNoClientIsGivenWhileItRefuses() {
+        assertThat(proxy.address().getPort()).isLessThan(32_768);
+    }
+
     @Test
     void leavesAClientHalfOpenAndSilent() throws IOException {
         exchange();
@@ -126,7 +131,6 @@ class TcpFaultProxyTest {
         exchange();
         client.shutdownOutput();
         assertThat(client.getInputStream().read()).isEqualTo(-1);
-        await().untilAsserted(() -> assertThat(client.isClosed()).isFalse());
     }
 
     private void exchange() throws IOException {

@@ -1,4 +1,4 @@
-package dev.agora.spi.tck;
+package dev.agora.spi.tck.server;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -16,7 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * another test before its server listens. They lie below those that the system gives to clients, so that none of them takes one while a server that is to come back on it is away. Safe for all
  * threads.
  */
-final class PortBlock {
+public final class PortBlock {
     private static final int FIRST = 10_000;
     private static final int SIZE = 500;
     private static final int BLOCKS = 20;
@@ -51,7 +51,7 @@ final class PortBlock {
     }
 
     /** The next port of this process that is free now; each comes again after {@value #SIZE} others. */
-    static int next() {
+    public static int next() {
         for (int tried = 0; tried < SIZE; tried++) {
             int port = OWN.first + Math.floorMod(OWN.given.getAndIncrement(), SIZE);
             try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
