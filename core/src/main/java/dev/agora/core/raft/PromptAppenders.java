@@ -29,12 +29,12 @@ public final class PromptAppenders implements RpcType {
     @Override
     public RpcFactory newFactory(Parameters parameters) {
         return new GrpcFactory(parameters) {
-            /** As Ratis makes it, with TLS that changes while it runs. */
+            /** As Ratis makes it, with TLS that changes while it runs and replies that wait for the disk. */
             @Override
             public GrpcServices newRaftServerRpc(RaftServer server) {
                 PeerTls tls = parameters.getNonNull(PeerTls.PARAMETER, PeerTls.class);
                 return GrpcServicesImpl.newBuilder()
-                        .setServer(server)
+                        .setServer(DurableAppends.around(server))
                         .setCustomizer(GrpcConfigKeys.Server.servicesCustomizer(parameters))
                         .setServerSslContextForServer(tls.server())
                         .setServerSslContextForClient(tls.client())
