@@ -79,6 +79,7 @@ final class StoreDirectory implements AutoCloseable {
         Files.createDirectories(target);
         try {
             copy(source, target);
+            sync(target);
         } catch (IOException failed) {
             delete(target); // It may hold the space that lacked.
             throw failed;
