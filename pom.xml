@@ -35,6 +35,11 @@
     <testcontainers.version>2.0.5</testcontainers.version>
     <jdkFlags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jdkFlags>
     <testJvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</testJvm>
+    <!-- Every other warning of Error Prone fails the build. These are off:
+         AddressSelection: tests name 127.0.0.1 on purpose. ArrayRecordComponent: records carry bytes without copying them.
+         EnumOrdinal: StoredOrdinalsTest holds the orders that are stored. ImmutableEnumChecker, InlineMeSuggester, StringSplitter: their remedies need Guava
+         or Error Prone's annotations. JdkObsolete: it objects to SortedSet. -->
+    <epOff>-Xep:AddressSelection:OFF -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:ImmutableEnumChecker:OFF -Xep:InlineMeSuggester:OFF -Xep:StringSplitter:OFF -Xep:JdkObsolete:OFF</epOff>
     <epExtra/>
     <classesBelow>target</classesBelow>
     <checkstyle.version>14.4.0</checkstyle.version>
@@ -141,6 +146,7 @@
         <configuration>
           <fork>true</fork>
           <showWarnings>true</showWarnings>
+          <failOnWarning>true</failOnWarning>
           <parameters>true</parameters>
           <compilerArgs>
             <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
@@ -161,7 +167,7 @@
             <arg>--should-stop=ifError=FLOW</arg>
             <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
             <arg>-Xlint:all,-processing,-serial,-classfile,-options</arg>
-            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true ${epExtra}</arg>
+            <arg>-Xplugin:ErrorProne -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/generated-(test-)?sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true -XepOpt:NullAway:JSpecifyMode=true ${epOff} ${epExtra}</arg>
           </compilerArgs>
           <annotationProcessorPaths>
             <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>

@@ -179,6 +179,7 @@ final class AddedLatency {
     }
 
     /** On the receiver's lane. */
+    @SuppressWarnings("NonAtomicVolatileUpdate") // One thread writes the count.
     private void arrived(EventPlace place, ClusterEvent event) {
         long nowNanos = ticker.nanos();
         int index = (int) (BusLink.number(event) - base) - 1;
@@ -187,7 +188,7 @@ final class AddedLatency {
             sendingNanos[index] = handedNanos[frame] - publishedNanos[index];
             receivingNanos[index] = nowNanos - cameNanos[frame];
         }
-        arrived = arrived + 1; // One thread writes it.
+        arrived++;
     }
 
     /** Both halves, and for each event their sum. */

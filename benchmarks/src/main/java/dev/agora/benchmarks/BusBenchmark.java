@@ -65,7 +65,7 @@ public final class BusBenchmark {
         Percentiles wakes = latency.wakes();
         Map<Integer, AddedLatency.Added> added = latency.measure(RATES);
         say("processor time and allocation in memory");
-        MemoryRun.Outcome memory = new MemoryRun(ticker, load).measure();
+        MemoryRun.Outcome memory = new MemoryRun(load).measure();
         Path folder = Files.createTempDirectory("agora-benchmark-");
         List<Row> rows = new ArrayList<>();
         for (Backend backend : backends) {

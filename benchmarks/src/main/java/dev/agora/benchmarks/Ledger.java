@@ -45,7 +45,7 @@ final class Ledger {
             }
             received.incrementAndGet();
             long expected = Math.max(before, FIRST) + 1;
-            if (number < expected || number > expected && resyncs.get() == 0) {
+            if (number < expected || (number > expected && resyncs.get() == 0)) {
                 wrong.incrementAndGet();
             }
         }

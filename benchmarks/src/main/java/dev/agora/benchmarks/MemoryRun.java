@@ -3,7 +3,6 @@ package dev.agora.benchmarks;
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.ThreadMXBean;
 import dev.agora.core.event.ClusterEvent;
-import dev.agora.core.runtime.Ticker;
 import java.lang.management.ManagementFactory;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -31,13 +30,11 @@ final class MemoryRun {
             "dev.agora.core.model.Position",
             "java.util.ImmutableCollections$Map1");
 
-    private final Ticker ticker;
     private final Load load;
     private final OperatingSystemMXBean system = (OperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
     private final ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
 
-    MemoryRun(Ticker ticker, Load load) {
-        this.ticker = ticker;
+    MemoryRun(Load load) {
         this.load = load;
     }
 
@@ -70,7 +67,7 @@ final class MemoryRun {
                     "jdk.ObjectAllocationSample",
                     event -> weights.computeIfAbsent(
                                     event.getClass("objectClass").getName(), name -> new DoubleAdder())
-                            .add(event.getLong("weight")));
+                            .add((double) event.getLong("weight")));
             stream.startAsync();
             load.throughput(link, Shape.BULK.window(), ROUND_NANOS / 2);
             before = link.received();

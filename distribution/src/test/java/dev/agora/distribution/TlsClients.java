@@ -43,7 +43,7 @@ final class TlsClients implements AutoCloseable {
         this.nodes = nodes.size();
         threads = Executors.newScheduledThreadPool(nodes.size());
         for (NodeProcess node : nodes) {
-            threads.scheduleWithFixedDelay(() -> look(node), 0, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+            var _ = threads.scheduleWithFixedDelay(() -> look(node), 0, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 

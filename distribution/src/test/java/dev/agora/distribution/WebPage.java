@@ -41,15 +41,13 @@ public final class WebPage implements AutoCloseable {
     private final Playwright playwright;
     private final Browser browser;
     private final Page page;
-    private final String site;
     private final List<String> faults = new ArrayList<>();
 
     private WebPage(Playwright playwright, Browser browser, String site) {
         this.playwright = playwright;
         this.browser = browser;
-        this.site = site;
         this.page = browser.newPage(new Browser.NewPageOptions().setBypassCSP(true));
-        page.setDefaultTimeout(LIMIT.toMillis());
+        page.setDefaultTimeout((double) LIMIT.toMillis());
         page.onPageError(faults::add);
         page.onConsoleMessage(message -> {
             if (message.type().equals("error")) {

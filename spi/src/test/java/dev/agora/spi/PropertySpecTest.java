@@ -11,6 +11,7 @@ class PropertySpecTest {
             PropertySpec.text("login", "who").withDefault("agora").asSecret().asLocalOnly();
 
     @Test
+    @SuppressWarnings("deprecation") // Jars built against 0.1.0 call this constructor.
     void aRequiredPropertyHasNoDefaultAndKeepsTheRest() {
         assertThat(LOGIN.asRequired())
                 .isEqualTo(new PropertySpec(

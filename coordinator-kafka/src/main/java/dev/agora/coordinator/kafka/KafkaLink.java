@@ -76,7 +76,7 @@ final class KafkaLink implements Link {
     @Override
     public void send(Window.Place sent) {
         try {
-            clients.producer()
+            var _ = clients.producer()
                     .send(envelope.seal(topic.name(), sent.payload()), (_, failure) -> answered(sent, failure));
         } catch (KafkaException | IllegalStateException ended) {
             throw errors.of("to publish", ended);

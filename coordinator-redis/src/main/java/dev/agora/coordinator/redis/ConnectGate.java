@@ -37,7 +37,11 @@ final class ConnectGate extends AddressResolverGroup<InetSocketAddress> {
         return new DefaultNameResolver(executor) {
             @Override
             protected void doResolve(String host, Promise<InetAddress> promise) {
-                asked.thenRunAsync(() -> names.resolve(host, promise), executor);
+                var _ = asked.thenRunAsync(
+                        () -> {
+                            var _ = names.resolve(host, promise);
+                        },
+                        executor);
             }
         }.asAddressResolver();
     }

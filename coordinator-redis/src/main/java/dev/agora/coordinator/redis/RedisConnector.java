@@ -108,7 +108,7 @@ final class RedisConnector implements AutoCloseable {
         } catch (ExecutionException e) {
             throw RedisErrors.connecting(e, server);
         } catch (TimeoutException e) {
-            opening.thenAccept(StatefulConnection::closeAsync); // should it succeed all the same
+            var _ = opening.thenCompose(StatefulConnection::closeAsync); // should it succeed all the same
             throw RedisErrors.connecting(
                     new RedisCommandTimeoutException("no answer within " + millis + " ms"), server);
         }

@@ -158,7 +158,7 @@ final class KeyCommand implements Runnable {
     }
 
     /** A command on one key, which some nodes may be left out of. */
-    private abstract static class OnKey extends NodeCommand implements Runnable {
+    abstract static class OnKey extends NodeCommand implements Runnable {
         @Parameters(paramLabel = "FINGERPRINT", description = "The key, as 'agora cluster key list' shows it.")
         private String fingerprint = "";
 

@@ -83,7 +83,7 @@ public final class ConfigLoader {
         Optional<TlsFiles> jmapTls = relations.jmapTls();
         ClusterConfig cluster = cluster(values, relations);
         Path dataPath = relations.dataPath(workingDirectory);
-        JmapConfig jmap = jmap(values, relations, jmapTls);
+        JmapConfig jmap = jmap(values, jmapTls);
         CoordinatorConfig coordinator = coordinator(values, given);
         Optional<TlsFiles> clientTls = relations.clientTls(jmapTls);
         AcmeConfig acme = AcmeSettings.read(values, clientTls.isPresent(), warnings);
@@ -170,7 +170,7 @@ public final class ConfigLoader {
         return new RpcConfig(values.duration("rpc.timeout"), values.duration("rpc.inactivity-timeout"));
     }
 
-    private static JmapConfig jmap(Values values, Relations relations, Optional<TlsFiles> tls) {
+    private static JmapConfig jmap(Values values, Optional<TlsFiles> tls) {
         return new JmapConfig(
                 values.find("jmap.url", URI.class),
                 values.port("jmap.port"),

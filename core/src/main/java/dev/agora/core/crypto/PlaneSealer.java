@@ -64,7 +64,7 @@ public final class PlaneSealer implements DatagramSealer {
     private Keys keys() {
         KeyRing ring = keychain.ring();
         Keys present = derived;
-        if (present.ring != ring) {
+        if (!present.ring.equals(ring)) {
             present = derive(ring);
             derived = present;
         }

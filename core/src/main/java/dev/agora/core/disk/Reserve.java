@@ -44,7 +44,7 @@ public record Reserve(long minFreeBytes, long ballastBytes) {
      */
     public int spareLooks(long freeBytes, int looksPerSecond) {
         long untilShort = freeBytes - 2 * minFreeBytes;
-        return (int) Math.clamp(untilShort / (FASTEST_DISK / looksPerSecond), 0, MOST_SPARE_LOOKS);
+        return Math.clamp(untilShort / (FASTEST_DISK / looksPerSecond), 0, MOST_SPARE_LOOKS);
     }
 
     /** Whether there is room to make the ballast, far enough from where it would be given up again. */

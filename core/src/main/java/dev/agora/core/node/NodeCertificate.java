@@ -32,7 +32,7 @@ final class NodeCertificate implements Supplier<TlsMaterial> {
     @Override
     public synchronized TlsMaterial get() {
         KeyRing ring = keychain.ring();
-        if (issued.ring != ring) {
+        if (!issued.ring.equals(ring)) {
             issued = issue(ring);
         }
         return issued.tls;
@@ -46,7 +46,7 @@ final class NodeCertificate implements Supplier<TlsMaterial> {
     void listen(TlsMaterial present, Consumer<TlsMaterial> user) {
         keychain.listen(_ -> user.accept(get()));
         TlsMaterial now = get();
-        if (now != present) {
+        if (!now.equals(present)) {
             user.accept(now);
         }
     }

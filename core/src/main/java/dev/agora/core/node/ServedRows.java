@@ -86,16 +86,20 @@ record ServedRows(Store store, RaftNode raft, Optional<RemoteStore> remote, Dura
     void refuse(Map<String, AdminHandler> handlers, Map<String, AdminTransfer> transfers) {
         if (remote.isPresent()) {
             for (String command : new String[] {"x:Replica/import", "x:Recovery/choose", "x:Recovery/get"}) {
-                handlers.put(command, _ -> refusal());
+                handlers.put(command, _ -> {
+                    throw refusal();
+                });
             }
             for (String command : new String[] {"x:Backup/create", "x:Backup/restore"}) {
-                transfers.put(command, (_, _) -> refusal());
+                transfers.put(command, (_, _) -> {
+                    throw refusal();
+                });
             }
         }
     }
 
-    private <T> T refusal() throws AdminException {
-        throw new AdminException(
+    private AdminException refusal() {
+        return new AdminException(
                 "this node is a front end and keeps no data (cluster.replica = none): run the command on "
                         + raft.serving().node().map(node -> "node " + node).orElse("a node that has a replica"));
     }

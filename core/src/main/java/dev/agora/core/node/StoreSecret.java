@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * What seals secrets that last: the cluster keys. What was sealed is never sealed anew: the keys that were in use before are in the store too, sealed with the one in
@@ -130,8 +129,11 @@ final class StoreSecret {
 
     @SafeVarargs
     private static List<ClusterKey> join(List<ClusterKey>... parts) {
-        return List.copyOf(
-                new LinkedHashSet<>(Stream.of(parts).flatMap(List::stream).toList()));
+        Set<ClusterKey> all = new LinkedHashSet<>();
+        for (List<ClusterKey> part : parts) {
+            all.addAll(part);
+        }
+        return List.copyOf(all);
     }
 
     /** What opens secrets that were sealed with the key file of {@code directory}. @throws IOException when it cannot be read */

@@ -70,9 +70,11 @@ final class PeerTls {
     private void endUnlessTrusted(Channel channel) {
         SslHandler tls = channel.pipeline().get(SslHandler.class);
         if (tls != null) {
-            tls.handshakeFuture().addListener(_ -> {
+            var _ = tls.handshakeFuture().addListener(_ -> {
                 if (channel.isActive() && !isTrusted(tls.engine())) {
-                    channel.pipeline().firstContext().close(); // Past gRPC, which would wait for the calls under way.
+                    var _ = channel.pipeline()
+                            .firstContext()
+                            .close(); // Past gRPC, which would wait for the calls under way.
                 }
             });
         }
@@ -151,6 +153,7 @@ final class PeerTls {
         }
 
         @Override
+        @SuppressWarnings("deprecation") // SslContext demands the method all the same.
         public ApplicationProtocolNegotiator applicationProtocolNegotiator() {
             return now.applicationProtocolNegotiator();
         }
@@ -200,17 +203,17 @@ final class PeerTls {
                                     peer, (_, count) -> count == 1 ? null : Integer.valueOf(count - 1));
                         }
                     };
-                    channel.closeFuture().addListener(_ -> over.run());
+                    var _ = channel.closeFuture().addListener(_ -> over.run());
                     if (!isIn) {
-                        channel.close();
+                        var _ = channel.close();
                         return;
                     }
                     incoming.add(channel);
-                    channel.closeFuture().addListener(_ -> incoming.remove(channel));
+                    var _ = channel.closeFuture().addListener(_ -> incoming.remove(channel));
                     context.pipeline().replace(this, null, handshake);
                     SslHandler ssl = channel.pipeline().get(SslHandler.class);
                     if (ssl != null) {
-                        ssl.handshakeFuture().addListener(_ -> over.run());
+                        var _ = ssl.handshakeFuture().addListener(_ -> over.run());
                     }
                 }
             };

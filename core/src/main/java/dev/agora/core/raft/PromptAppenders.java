@@ -29,7 +29,7 @@ public final class PromptAppenders implements RpcType {
     @Override
     public RpcFactory newFactory(Parameters parameters) {
         return new GrpcFactory(parameters) {
-            /** As Ratis makes it, with TLS that changes while it runs and replies that wait for the disk. */
+            // As Ratis makes it, with TLS that changes while it runs and replies that wait for the disk.
             @Override
             public GrpcServices newRaftServerRpc(RaftServer server) {
                 PeerTls tls = parameters.getNonNull(PeerTls.PARAMETER, PeerTls.class);

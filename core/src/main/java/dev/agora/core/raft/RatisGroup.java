@@ -169,7 +169,8 @@ final class RatisGroup {
             logger.warn("this node leads no more: no majority of the voters has answered for {}", silence);
             RaftGroupId group = division.getGroup().getGroupId();
             try {
-                log.server()
+                // The next look sees whether it still leads.
+                var _ = log.server()
                         .transferLeadershipAsync(new TransferLeadershipRequest(
                                 log.client(), division.getId(), group, log.nextCall(), null, TRANSFER_MILLIS));
             } catch (IOException refused) {

@@ -54,7 +54,11 @@ public final class Roles implements AutoCloseable {
     /** The parts of the node that it works with. */
     public record Parts(Membership membership, Store store, OperationWriter writer, WallClock clock, Ticker ticker) {}
 
-    /** Begins to look after tasks, of which there are none yet. @param listed the nodes that may run a task, by its name; one without nodes may be run by any */
+    /**
+     * Begins to look after tasks, of which there are none yet.
+     *
+     * @param listed the nodes that may run a task, by its name; one without nodes may be run by any
+     */
     public Roles(Parts parts, Map<String, List<NodeId>> listed) {
         this(parts, listed, LOOK);
     }

@@ -93,7 +93,7 @@ final class RpcChannel {
 
     /** Whether it was made with that TLS, and not with one that was given up since. */
     boolean isOf(SslContext present) {
-        return tls == present;
+        return tls.equals(present);
     }
 
     HostPort address() {

@@ -95,8 +95,9 @@ final class CharacterKinds {
 
     /** Whether it is a letter of the alphabets that are known here, without marks of its own. */
     private static boolean isLetter(char letter) {
-        boolean isKnown =
-                letter < '\u02B0' || letter >= '\u0370' && letter < '\u0530' || letter >= '\u1E00' && letter < '\u2000';
+        boolean isKnown = letter < '\u02B0'
+                || (letter >= '\u0370' && letter < '\u0530')
+                || (letter >= '\u1E00' && letter < '\u2000');
         return isKnown && Character.isLetter(letter);
     }
 

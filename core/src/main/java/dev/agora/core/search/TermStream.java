@@ -127,11 +127,11 @@ final class TermStream extends TokenStream {
                 byte kind = CharacterKinds.of(letter);
                 byte after = CharacterKinds.of(text[at + 1]);
                 boolean isJoint = kind > CharacterKinds.GAP && kind < CharacterKinds.FOREIGN;
-                if (kind == CharacterKinds.FOREIGN || isJoint && after == CharacterKinds.FOREIGN) {
+                if (kind == CharacterKinds.FOREIGN || (isJoint && after == CharacterKinds.FOREIGN)) {
                     leave(start);
                     return false;
                 }
-                if (kind == CharacterKinds.GAP || isJoint && !joins(kind, CharacterKinds.of(text[at - 1]), after)) {
+                if (kind == CharacterKinds.GAP || (isJoint && !joins(kind, CharacterKinds.of(text[at - 1]), after))) {
                     limit = at;
                     return isWord;
                 }
@@ -148,8 +148,8 @@ final class TermStream extends TokenStream {
 
     private static boolean joins(byte kind, byte before, byte after) {
         return before == after
-                && (before == CharacterKinds.LETTER && kind != CharacterKinds.IN_NUMBER
-                        || before == CharacterKinds.DIGIT && kind != CharacterKinds.IN_WORD);
+                && ((before == CharacterKinds.LETTER && kind != CharacterKinds.IN_NUMBER)
+                        || (before == CharacterKinds.DIGIT && kind != CharacterKinds.IN_WORD));
     }
 
     private void append(byte[] octets) {

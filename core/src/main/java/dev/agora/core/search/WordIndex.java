@@ -324,6 +324,7 @@ final class WordIndex implements AutoCloseable {
         return any.build();
     }
 
+    @SuppressWarnings("deprecation") // Its successor is for searches in several threads, which this searcher has not.
     private Gathered find(AccountId account, List<Query> all) {
         BooleanQuery.Builder query = new BooleanQuery.Builder()
                 .add(new TermQuery(new Term(EmailDocument.ACCOUNT, account.toString())), Occur.FILTER);

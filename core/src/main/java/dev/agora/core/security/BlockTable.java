@@ -124,7 +124,7 @@ public final class BlockTable {
             if (words.size() >= MOST_WORDS) {
                 words.values().stream()
                         .sorted(Comparator.comparing((BlockChange change) -> !FailureKind.isReason(change.reason()))
-                                .thenComparing(BlockChange::version))
+                                .thenComparingLong(BlockChange::version))
                         .limit(MOST_WORDS / 4)
                         .map(change -> AddressRange.parse(change.range()))
                         .toList()

@@ -41,7 +41,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** Which certificate a node shows: the operator's files, the stored one, its own. */
 class ClientCertificatesTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
+
+    @SuppressWarnings("TimeInStaticInitializer") // The JDK checks certificates by the real clock.
     private static final Instant NOW = Instant.now();
+
     private static final WallClock CLOCK = () -> NOW;
     private static final KeyedChain UPLOADED = make(2, "mail.example.org");
 

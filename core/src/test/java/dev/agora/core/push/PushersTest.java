@@ -24,6 +24,7 @@ import dev.agora.core.security.Authenticator;
 import dev.agora.core.store.Command;
 import dev.agora.core.store.OperationResult;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -145,7 +146,7 @@ class PushersTest {
 
         PushReceiver.Post post = receiver.await(0);
         assertThat(post.headers().getFirst("Content-Encoding")).isEqualTo("aes128gcm");
-        assertThat(new String(post.body())).doesNotContain("EMAIL");
+        assertThat(new String(post.body(), StandardCharsets.ISO_8859_1)).doesNotContain("EMAIL");
     }
 
     @Test

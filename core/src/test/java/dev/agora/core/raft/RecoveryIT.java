@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Disks that were lost, copied, rolled back and moved under real nodes of one process: no entry that was committed is ever missing. */
 class RecoveryIT {
-    private static final Duration LONG = Duration.ofSeconds(120);
+    private static final Duration LONG = Duration.ofMinutes(2);
     private static final List<HostPort> SEEDS = List.of(new HostPort("127.0.0.1", 0));
 
     @TempDir

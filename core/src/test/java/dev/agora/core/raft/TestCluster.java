@@ -115,7 +115,7 @@ final class TestCluster implements AutoCloseable {
 
     /** What the process of a node does when its replica was ordered aside. */
     private synchronized void startAgain(int id, String directoryName, List<HostPort> seeds, Running one) {
-        if (running.get(new NodeId(id)) != one) {
+        if (!one.equals(running.get(new NodeId(id)))) {
             return;
         }
         try {

@@ -6,6 +6,7 @@ import dev.agora.core.store.apply.WriteSet;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class MemoryState implements StateReader {
     private final Map<Table, TreeMap<byte[], byte[]>> tables = new EnumMap<>(Table.class);
 
-    private TreeMap<byte[], byte[]> rows(Table table) {
+    private NavigableMap<byte[], byte[]> rows(Table table) {
         return tables.computeIfAbsent(table, _ -> new TreeMap<>(Arrays::compareUnsigned));
     }
 

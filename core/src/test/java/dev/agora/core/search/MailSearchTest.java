@@ -105,8 +105,20 @@ final class MailSearchTest {
         store("From: Adam <adam@example.org>\nSubject: Friday\n\nat the harbour");
         store("From: Eve <eve@example.org>\nSubject: Re\nContent-Type: text/html; charset=utf-8\n\n"
                 + "<style>color</style>the <b>old</b> harbour, Straße 5");
-        store("Subject: x\nContent-Type: multipart/mixed; boundary=b\n\n--b\n\n数据 in it\n--b\n"
-                + "Content-Type: text/csv\nContent-Disposition: attachment\n\nattached words\n--b--\n");
+        store("""
+                Subject: x
+                Content-Type: multipart/mixed; boundary=b
+
+                --b
+
+                数据 in it
+                --b
+                Content-Type: text/csv
+                Content-Disposition: attachment
+
+                attached words
+                --b--
+                """);
 
         assertThat(find(field, words))
                 .isEqualTo(Stream.of(found.split(","))
@@ -357,7 +369,7 @@ final class MailSearchTest {
     private Path onlyPart() throws IOException {
         try (Stream<Path> files = Files.list(folder.resolve("search"))) {
             return files.filter(file -> file.toString().endsWith(".cfs"))
-                    .max(Comparator.comparing(file -> file.toFile().length()))
+                    .max(Comparator.comparingLong(file -> file.toFile().length()))
                     .orElseThrow();
         }
     }

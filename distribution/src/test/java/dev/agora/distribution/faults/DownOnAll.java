@@ -149,7 +149,7 @@ final class DownOnAll {
     /** Has a member die and come back; all others have to say both. */
     private static Duration untilDown(List<? extends Member> members, Member victim, Death death) throws IOException {
         List<Path> others = members.stream()
-                .filter(member -> member != victim)
+                .filter(member -> !member.equals(victim))
                 .map(Member::log)
                 .toList();
         List<Long> sizes = sizes(others);

@@ -39,7 +39,7 @@ class KeyRotationIT {
         // comes back and a fourth one wants to join, both with the old key in their settings.
         Ledger ledger = new Ledger();
         try (ProcessCluster cluster = ProcessCluster.start(folder, "", List.of())) {
-            try (Mta mta = new Mta("herald", cluster.nodes(), List.of(ProcessCluster.ADDRESS), ledger)) {
+            try (Mta _ = new Mta("herald", cluster.nodes(), List.of(ProcessCluster.ADDRESS), ledger)) {
                 ledger.nextAcknowledgement().join();
                 changeKey(cluster);
                 ledger.nextAcknowledgement().join();

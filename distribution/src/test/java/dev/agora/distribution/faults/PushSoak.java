@@ -78,7 +78,7 @@ public final class PushSoak {
             listen(account);
         }
         Ledger ledger = new Ledger();
-        try (Mta mta = new Mta("soak", cluster.nodes(), ACCOUNTS, ledger)) {
+        try (Mta _ = new Mta("soak", cluster.nodes(), ACCOUNTS, ledger)) {
             Thread harm = Thread.ofVirtual().name("soak-harm").start(this::harm);
             long begun = ticker.nanos();
             for (int look = 0; ticker.nanos() - begun < time.toNanos(); look++) {

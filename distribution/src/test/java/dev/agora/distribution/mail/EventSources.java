@@ -100,7 +100,7 @@ final class EventSources implements AutoCloseable {
 
         @Override
         public void channelActive(ChannelHandlerContext context) {
-            context.writeAndFlush(Unpooled.copiedBuffer(request, StandardCharsets.US_ASCII));
+            var _ = context.writeAndFlush(Unpooled.copiedBuffer(request, StandardCharsets.US_ASCII));
         }
 
         @Override
@@ -111,7 +111,7 @@ final class EventSources implements AutoCloseable {
                 opening.release();
             } else if (text.startsWith("HTTP/1.1")) {
                 System.err.println("event source: " + text);
-                context.close();
+                var _ = context.close();
             } else if (text.equals("event: state") && !isTold) {
                 isTold = true;
                 told.incrementAndGet();

@@ -9,11 +9,6 @@ final class FigurePlot {
     private static final int PAIR = 46;
     private static final int BAR = 17;
     private static final int LONGEST = 360;
-    private static final String PAGE = """
-            <svg xmlns="http://www.w3.org/2000/svg" width="940" height="%d" font-family="sans-serif" font-size="13">
-            <rect width="100%%" height="100%%" fill="white"/>
-            %s</svg>
-            """;
 
     private FigurePlot() {}
 
@@ -28,7 +23,11 @@ final class FigurePlot {
                 }
             }
         }
-        return String.format(Locale.ROOT, PAGE, top, pairs);
+        return String.format(Locale.ROOT, """
+            <svg xmlns="http://www.w3.org/2000/svg" width="940" height="%d" font-family="sans-serif" font-size="13">
+            <rect width="100%%" height="100%%" fill="white"/>
+            %s</svg>
+            """, top, pairs);
     }
 
     private static String pair(Figure figure, String other, int top) {

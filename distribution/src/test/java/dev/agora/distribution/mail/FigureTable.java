@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -58,7 +59,7 @@ final class FigureTable {
                 }
             }
         }
-        sections.sort(java.util.Comparator.comparing(section -> rows.indexOf(section.row())));
+        sections.sort(Comparator.comparingInt(section -> rows.indexOf(section.row())));
         Files.createDirectories(results.toAbsolutePath().getParent());
         JSON.writeValue(results.toFile(), sections);
         Files.writeString(results.resolveSibling("mail.svg"), FigurePlot.of(sections));

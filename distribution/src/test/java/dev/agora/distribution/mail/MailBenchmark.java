@@ -64,7 +64,7 @@ public final class MailBenchmark {
         List<FigureTable.Section> sections = new ArrayList<>();
         boolean isComplete = true;
         for (Row row : ROWS) {
-            if (names.contains(row.name()) || names.isEmpty() && !row.isNamedOnly()) {
+            if (names.contains(row.name()) || (names.isEmpty() && !row.isNamedOnly())) {
                 isComplete &= benchmark.measure(row, sections);
             }
         }

@@ -25,7 +25,9 @@ import org.junit.jupiter.api.Timeout;
 /** What handshakes with real sockets fail with, and what an operator is told of it. */
 @Timeout(60)
 class CertificateFlawTest {
+    @SuppressWarnings("TimeInStaticInitializer") // The JDK checks certificates by the real clock.
     private static final Instant NOW = Instant.now();
+
     private static final Instant LONG_AGO = NOW.minus(Duration.ofDays(30));
     private static final Instant YESTERDAY = NOW.minus(Duration.ofDays(1));
     private static final Instant TOMORROW = NOW.plus(Duration.ofDays(1));

@@ -48,7 +48,8 @@ class LinkedCoordinatorTest {
     }
 
     private Link dial(Inboxes arriving, Window underWay) throws Exception {
-        if (onDial.poll() instanceof Throwable failure) {
+        Throwable failure = onDial.poll();
+        if (failure != null) {
             LinkedCoordinatorTest.<Exception>sneak(failure);
         }
         Loop link = new Loop(arriving);

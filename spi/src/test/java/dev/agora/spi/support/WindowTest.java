@@ -33,8 +33,8 @@ class WindowTest {
     void refusesWhatComesWithoutALinkAndWhatIsTooMuch() {
         assertRefused(publish(), Kind.TRANSIENT, "NOT_CONNECTED");
         window.open();
-        publish();
-        publish();
+        assertThat(publish()).isNotDone();
+        assertThat(publish()).isNotDone();
         assertRefused(publish(), Kind.TRANSIENT, "WINDOW_FULL");
         assertThat(sent).hasSize(2);
 
@@ -92,7 +92,7 @@ class WindowTest {
         assertThat(window.await(Duration.ofMillis(1))).isZero();
         window.wake();
         assertThat(window.await(Duration.ofMinutes(1))).isZero();
-        Thread publisher = Thread.ofVirtual().start(this::publish);
+        Thread publisher = Thread.ofVirtual().start(() -> assertThat(publish()).isNotDone());
         assertThat(window.await(Duration.ofMinutes(1))).isEqualTo(1);
         publisher.join();
     }

@@ -3,7 +3,6 @@ package dev.agora.spi.tck;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.spi.PropertySpec;
-import dev.agora.spi.PropertySpec.Type;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -12,11 +11,11 @@ final class AddressProperties {
     private AddressProperties() {}
 
     static List<String> of(List<PropertySpec> table) {
-        return keys(table, spec -> spec.type() == Type.ADDRESSES);
+        return keys(table, spec -> spec.type() == PropertySpec.Type.ADDRESSES);
     }
 
     static List<String> tls(List<PropertySpec> table) {
-        return keys(table, spec -> spec.type() == Type.PEM);
+        return keys(table, spec -> spec.type() == PropertySpec.Type.PEM);
     }
 
     static List<String> secrets(List<PropertySpec> table) {
@@ -25,7 +24,7 @@ final class AddressProperties {
 
     /** A key of TLS is secret too, but no account. */
     static List<String> accounts(List<PropertySpec> table) {
-        return keys(table, spec -> spec.secret() && spec.type() != Type.PEM);
+        return keys(table, spec -> spec.secret() && spec.type() != PropertySpec.Type.PEM);
     }
 
     static void requireNone(List<PropertySpec> table, String remedy) {

@@ -229,9 +229,10 @@ final class Bench {
 
     /** Waits until all sequences of each lane from 0 to {@code each - 1} are there, as often and in the order that is declared. */
     void awaitLanes(TckNode node, int lanes, int each) {
-        await("node " + node.id() + " receives " + lanes * each)
+        int all = lanes * each;
+        await("node " + node.id() + " receives " + all)
                 .atMost(patience())
-                .until(() -> node.count() >= lanes * each && Arrivals.of(node).distinct() >= lanes * each);
+                .until(() -> node.count() >= all && Arrivals.of(node).distinct() >= all);
         Arrivals.of(node).lawful(node.coordinator().capabilities()).complete(lanes, each);
     }
 

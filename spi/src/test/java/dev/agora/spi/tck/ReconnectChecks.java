@@ -132,7 +132,8 @@ interface ReconnectChecks extends KitChecks {
                 .until(() -> {
                     outage.witnesses().forEach(TckNode::probe);
                     return outage.witnesses().stream()
-                            .allMatch(node -> !node.isUp() || !hasServer && wasDown(node, shown.getOrDefault(node, 0)));
+                            .allMatch(
+                                    node -> !node.isUp() || (!hasServer && wasDown(node, shown.getOrDefault(node, 0))));
                 });
         outage.heal();
         awaitBack(outage);

@@ -52,7 +52,7 @@ public final class AcmeMemory {
                                 + ", or at once by 'agora certificate renew'"));
     }
 
-    /** The command that wishes for a new certificate. @param id any number that no wish had before */
+    /** The command that wishes for a new certificate; {@code id} is any number that no wish had before. */
     public static Command wish(long id) {
         return new Command.PutSetting(WISH, Long.toString(id).getBytes(StandardCharsets.US_ASCII));
     }

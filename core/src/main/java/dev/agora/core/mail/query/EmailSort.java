@@ -25,7 +25,12 @@ public record EmailSort(Property property, String flag, boolean isAscending) {
         /** Whether all messages of its thread have it. */
         ALL_IN_THREAD_HAVE_FLAG,
         /** Whether one of them has it. */
-        SOME_IN_THREAD_HAVE_FLAG
+        SOME_IN_THREAD_HAVE_FLAG;
+
+        /** Whether a rule with this property names a flag. */
+        public boolean isByFlag() {
+            return this == HAS_FLAG || this == ALL_IN_THREAD_HAVE_FLAG || this == SOME_IN_THREAD_HAVE_FLAG;
+        }
     }
 
     /** Whether the place of a message can change, once it is there. */

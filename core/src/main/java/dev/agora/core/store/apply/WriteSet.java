@@ -84,11 +84,11 @@ public final class WriteSet implements StateReader {
 
     /** Weaves own rows into the rows of the base. */
     private static final class Merge implements RowVisitor {
-        private final TreeMap<byte[], Optional<byte[]>> own;
+        private final NavigableMap<byte[], Optional<byte[]>> own;
         private final RowVisitor visitor;
         private boolean goesOn = true;
 
-        Merge(TreeMap<byte[], Optional<byte[]>> own, RowVisitor visitor) {
+        Merge(NavigableMap<byte[], Optional<byte[]>> own, RowVisitor visitor) {
             this.own = own;
             this.visitor = visitor;
         }

@@ -90,7 +90,7 @@ public final class ReadServer implements AutoCloseable {
     private void end(Name name) {
         Held held = reads.remove(name);
         if (held != null) {
-            held.thread.thenAccept(Thread::interrupt);
+            var _ = held.thread.thenAccept(Thread::interrupt);
         }
     }
 

@@ -68,7 +68,7 @@ final class CertificateSelector extends AbstractSniHandler<SslContext> {
     @Override
     protected void onLookupComplete(ChannelHandlerContext context, @Nullable String host, Future<SslContext> choice) {
         if (!choice.isSuccess()) {
-            context.close();
+            var _ = context.close();
         } else if (!context.isRemoved()) {
             context.pipeline().replace(this, null, choice.getNow().newHandler(context.alloc()));
         }

@@ -31,10 +31,11 @@ final class Guests {
     /** Counts a connection; empty when it is one too many. */
     Optional<Stay> begin(AddressRange client) {
         Stay stay = new Stay(client);
-        // Not &&: each of the three counts the connection, and end() takes all of them back.
-        boolean isIn = OF_PROCESS.incrementAndGet() <= OpenFiles.mostForClients()
-                & open.incrementAndGet() <= most
-                & strangers.merge(client, 1, Integer::sum) <= share;
+        // Each of the three counts the connection, and end() takes all of them back.
+        int inProcess = OF_PROCESS.incrementAndGet();
+        int here = open.incrementAndGet();
+        int ofClient = strangers.merge(client, 1, Integer::sum);
+        boolean isIn = inProcess <= OpenFiles.mostForClients() && here <= most && ofClient <= share;
         if (!isIn) {
             stay.end();
         }

@@ -31,7 +31,11 @@ public final class PemTlsContext implements TlsContextSource {
     /** A certificate, and TLS with it. */
     private record Served(KeyedChain chain, SslContext context) {}
 
-    /** Without a certificate until {@link #load}. @param proofs finds the certificate that proves to an ACME server that a host is ours; may block */
+    /**
+     * Without a certificate until {@link #load}.
+     *
+     * @param proofs finds the certificate that proves to an ACME server that a host is ours; may block
+     */
     public PemTlsContext(Function<String, Optional<KeyedChain>> proofs) {
         this.proofs = proofs;
     }

@@ -98,7 +98,7 @@ class RocksStoreTest {
         }
         try (Stream<Path> files = Files.list(copy)) {
             Path table = files.filter(file -> file.toString().endsWith(".sst"))
-                    .max(Comparator.comparing(file -> file.toFile().length()))
+                    .max(Comparator.comparingLong(file -> file.toFile().length()))
                     .orElseThrow();
             byte[] bytes = Files.readAllBytes(table);
             Arrays.fill(bytes, bytes.length - 200, bytes.length, (byte) 0);

@@ -40,6 +40,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
@@ -157,7 +158,7 @@ final class JmapNode implements AutoCloseable {
 
     /** A request of anna's. */
     HttpRequest.Builder request(String path) {
-        String login = Base64.getEncoder().encodeToString("anna@example.org:secret".getBytes());
+        String login = Base64.getEncoder().encodeToString("anna@example.org:secret".getBytes(StandardCharsets.UTF_8));
         return HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port() + path))
                 .header("Authorization", "Basic " + login);
     }
@@ -197,7 +198,9 @@ final class JmapNode implements AutoCloseable {
                 .add("urn:ietf:params:jmap:quota");
         request.set("methodCalls", calls);
         HttpResponse<byte[]> response = post(request.toString());
-        assertThat(response.statusCode()).as(new String(response.body())).isEqualTo(200);
+        assertThat(response.statusCode())
+                .as(new String(response.body(), StandardCharsets.UTF_8))
+                .isEqualTo(200);
         return Json.read(response.body()).get("methodResponses");
     }
 

@@ -154,13 +154,13 @@ final class JmapSocketTest {
 
     @Test
     void endsWithAReasonWhatIsNoJmap() throws IOException, InterruptedException {
-        open().sendBinary(ByteBuffer.wrap(new byte[] {1}), true);
+        var _ = open().sendBinary(ByteBuffer.wrap(new byte[] {1}), true);
         assertThat(words.next()).isEqualTo("closed 1003");
 
         say(open(), "x".repeat(JmapSettings.MOST_REQUEST_OCTETS + 1));
         assertThat(words.next()).isEqualTo("closed 1009");
 
-        open().sendClose(WebSocket.NORMAL_CLOSURE, "bye");
+        var _ = open().sendClose(WebSocket.NORMAL_CLOSURE, "bye");
         assertThat(words.next()).isEqualTo("closed 1000");
     }
 

@@ -10,6 +10,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -55,7 +56,9 @@ final class RoutingTest {
     /** Where the follower sends a client. */
     private String place(String request) throws IOException {
         HttpResponse<byte[]> answer = follower.post(request);
-        assertThat(answer.statusCode()).as(new String(answer.body())).isEqualTo(302);
+        assertThat(answer.statusCode())
+                .as(new String(answer.body(), StandardCharsets.UTF_8))
+                .isEqualTo(302);
         assertThat(answer.headers().firstValue("Cache-Control")).contains("no-store");
         String place = answer.headers().firstValue("Location").orElseThrow();
         assertThat(place).startsWith("https://127.0.0.1:" + leader.port() + "/jmap/continue/" + LEADER + "-");

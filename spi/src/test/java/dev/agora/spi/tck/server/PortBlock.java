@@ -57,7 +57,7 @@ public final class PortBlock {
             try (ServerSocket socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
                 return socket.getLocalPort();
             } catch (IOException taken) {
-                continue; // By a server that runs, or by a stranger.
+                // By a server that runs, or by a stranger: the next one is tried.
             }
         }
         throw new IllegalStateException("no port from " + OWN.first + " on is free, block " + OWN.lock);

@@ -24,7 +24,7 @@ final class SummaryBatch {
     /** Takes one message. */
     @FunctionalInterface
     interface Visitor {
-        /** @param summary valid during this call; gives nothing for a message that is gone */
+        /** The summary is valid during this call, and empty for a message that is gone. */
         void message(MessageRow row, Supplier<Optional<Summary>> summary);
     }
 

@@ -163,8 +163,8 @@ final class FilterReader {
         List<EmailSort> rules = new ArrayList<>();
         for (SortRule rule : SortRule.of(arguments)) {
             EmailSort.Property property = property(rule);
-            boolean isByFlag = property.ordinal() >= EmailSort.Property.HAS_FLAG.ordinal();
-            rules.add(new EmailSort(property, isByFlag ? flag(rule.json().path("keyword")) : "", rule.isAscending()));
+            String flag = property.isByFlag() ? flag(rule.json().path("keyword")) : "";
+            rules.add(new EmailSort(property, flag, rule.isAscending()));
         }
         return rules;
     }

@@ -26,22 +26,19 @@ import java.util.stream.Collectors;
 
 /** {@code EmailSubmission/query} and {@code queryChanges} (RFC 8621 §7.3, §7.4). */
 final class SubmissionQuery {
-    private static final Predicate<JsonNode> IDS =
-            value -> value.isArray() && value.valueStream().allMatch(JsonNode::isTextual);
-    private static final Predicate<JsonNode> DATE = value -> Json.date(value).isPresent();
     private static final Map<String, Predicate<JsonNode>> CONDITIONS = Map.of(
             "identityIds",
-            IDS,
+            SubmissionQuery::isIds,
             "emailIds",
-            IDS,
+            SubmissionQuery::isIds,
             "threadIds",
-            IDS,
+            SubmissionQuery::isIds,
             "undoStatus",
             JsonNode::isTextual,
             "before",
-            DATE,
+            SubmissionQuery::isDate,
             "after",
-            DATE);
+            SubmissionQuery::isDate);
     private static final Map<String, String> SORTS =
             Map.of("emailId", "emailId", "threadId", "threadId", "sentAt", "sendAt", "sendAt", "sendAt");
 
@@ -117,5 +114,13 @@ final class SubmissionQuery {
             order = order.thenComparing(rule.isAscending() ? next : next.reversed());
         }
         return order;
+    }
+
+    private static boolean isIds(JsonNode value) {
+        return value.isArray() && value.valueStream().allMatch(JsonNode::isTextual);
+    }
+
+    private static boolean isDate(JsonNode value) {
+        return Json.date(value).isPresent();
     }
 }
