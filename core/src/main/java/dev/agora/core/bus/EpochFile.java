@@ -1,15 +1,11 @@
 package dev.agora.core.bus;
 
-import dev.agora.core.runtime.Uninterrupted;
+import dev.agora.core.runtime.DurableFiles;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 
 /** The epoch as a decimal number in a file, replaced as a whole and synced, also by an interrupted thread. Confined to the bus lane. */
 public final class EpochFile implements EpochStore {
@@ -39,22 +35,6 @@ public final class EpochFile implements EpochStore {
 
     @Override
     public void store(long epoch) throws IOException {
-        Uninterrupted.run(() -> replace(epoch));
-    }
-
-    private void replace(long epoch) throws IOException {
-        Path fresh = file.resolveSibling(file.getFileName() + ".new");
-        try (FileChannel channel = FileChannel.open(
-                fresh, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
-            ByteBuffer text = ByteBuffer.wrap((epoch + "\n").getBytes(StandardCharsets.US_ASCII));
-            while (text.hasRemaining()) {
-                channel.write(text);
-            }
-            channel.force(true);
-        }
-        Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        try (FileChannel directory = FileChannel.open(file.toAbsolutePath().getParent(), StandardOpenOption.READ)) {
-            directory.force(true);
-        }
+        DurableFiles.replace(file, (epoch + "\n").getBytes(StandardCharsets.US_ASCII));
     }
 }

@@ -3,6 +3,7 @@ package dev.agora.core.node;
 import dev.agora.core.config.AgoraConfig;
 import dev.agora.core.config.TlsFiles;
 import dev.agora.core.crypto.SelfSigned;
+import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.spi.TlsMaterial;
@@ -10,7 +11,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -32,14 +32,15 @@ final class ClientTls {
     private static TlsFiles selfSigned(AgoraConfig config, WallClock clock, RandomSource random) throws IOException {
         TlsFiles files = new TlsFiles(
                 config.dataPath().resolve(CERTIFICATE), config.dataPath().resolve(KEY));
-        if (!Files.exists(files.certificate()) || !Files.exists(files.key())) {
+        if (isMissing(files.certificate()) || isMissing(files.key())) {
             List<String> names = Stream.of(
                             "localhost", "127.0.0.1", config.cluster().advertiseAddr())
                     .distinct()
                     .toList();
             TlsMaterial made = SelfSigned.certificate(names, clock, random);
-            writePrivate(files.key(), made.privateKeyPem());
-            Files.writeString(files.certificate(), made.chainPem());
+            Files.deleteIfExists(files.certificate()); // No crash may leave it beside a key that is not its own.
+            DurableFiles.replace(files.key(), made.privateKeyPem().getBytes(StandardCharsets.US_ASCII));
+            DurableFiles.replace(files.certificate(), made.chainPem().getBytes(StandardCharsets.US_ASCII));
         }
         log.warn(
                 "client listeners show a self-signed certificate ({}) unless one is stored; store one that clients trust with"
@@ -48,9 +49,8 @@ final class ClientTls {
         return files;
     }
 
-    private static void writePrivate(Path file, String text) throws IOException {
-        Files.deleteIfExists(file);
-        Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        Files.write(file, text.getBytes(StandardCharsets.US_ASCII));
+    /** Earlier versions did not sync these files, so a power failure may have left them empty. */
+    private static boolean isMissing(Path file) throws IOException {
+        return !Files.exists(file) || Files.size(file) == 0;
     }
 }

@@ -1,13 +1,10 @@
 package dev.agora.core.raft;
 
-import dev.agora.core.runtime.Uninterrupted;
+import dev.agora.core.runtime.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
@@ -46,54 +43,8 @@ final class CheckedFile {
     static void write(Path file, byte[] content) throws IOException {
         ByteBuffer bytes =
                 ByteBuffer.allocate(content.length + FRAME_BYTES).put(VERSION).put(content);
-        bytes.putInt(checksum(bytes.array(), content.length + 1)).flip();
-        Uninterrupted.run(() -> replace(file, bytes.duplicate()));
-    }
-
-    /** Where new content is written before it takes the place of the old. */
-    static Path fresh(Path file) {
-        return file.resolveSibling(file.getFileName() + ".new");
-    }
-
-    private static void replace(Path file, ByteBuffer bytes) throws IOException {
-        Path fresh = fresh(file);
-        try (FileChannel out = FileChannel.open(
-                fresh, StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING)) {
-            while (bytes.hasRemaining()) {
-                out.write(bytes);
-            }
-            out.force(true);
-        } catch (IOException failed) {
-            Files.deleteIfExists(fresh); // On a full disk it would stay, empty or half.
-            throw failed;
-        }
-        Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        syncDirectory(file.toAbsolutePath().getParent());
-    }
-
-    /** Makes a file's content last. */
-    static void syncFile(Path file) throws IOException {
-        Uninterrupted.run(() -> {
-            try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-                channel.force(true);
-            }
-        });
-    }
-
-    /** Replaces a file by bytes as they are, without version and checksum: for formats that others read. On disk when this returns. */
-    static void writePlain(Path file, byte[] content) throws IOException {
-        Uninterrupted.run(() -> replace(file, ByteBuffer.wrap(content)));
-    }
-
-    /** Makes changes of a directory's entries last. */
-    static void syncDirectory(@Nullable Path directory) throws IOException {
-        if (directory != null) {
-            Uninterrupted.run(() -> {
-                try (FileChannel channel = FileChannel.open(directory, StandardOpenOption.READ)) {
-                    channel.force(true);
-                }
-            });
-        }
+        DurableFiles.replace(
+                file, bytes.putInt(checksum(bytes.array(), content.length + 1)).array());
     }
 
     private static int checksum(byte[] bytes, int length) {

@@ -1,5 +1,6 @@
 package dev.agora.core.raft;
 
+import dev.agora.core.runtime.DurableFiles;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -70,6 +71,7 @@ final class CheckpointStorage implements StateMachineStorage {
         Path target = path(at);
         delete(target);
         Files.move(scratch, target);
+        DurableFiles.syncParent(target); // Ratis purges the log behind it.
         reload();
     }
 

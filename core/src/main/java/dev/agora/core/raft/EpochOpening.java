@@ -1,6 +1,7 @@
 package dev.agora.core.raft;
 
 import dev.agora.core.raft.LogApplier.AppliedEntry;
+import dev.agora.core.runtime.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,8 +34,8 @@ final class EpochOpening {
         CheckpointStorage.delete(group);
         AppliedEntry at = snapshot(group);
         RaftMeta.write(group, at.term()); // Terms go on rising: entries of two epochs are never taken for the same.
-        CheckedFile.syncDirectory(group);
-        CheckedFile.syncDirectory(group.getParent());
+        DurableFiles.sync(group);
+        DurableFiles.syncParent(group);
         directory.change(identity -> identity.alone(begun));
         CheckpointStorage.delete(old);
         log.warn(
@@ -49,7 +50,7 @@ final class EpochOpening {
         Path scratch = machine.resolve("checkpoint.tmp");
         AppliedEntry at = applier.checkpoint(scratch);
         Files.move(scratch, machine.resolve(CheckpointStorage.name(at.term(), at.index())));
-        CheckedFile.syncDirectory(machine);
+        DurableFiles.sync(machine);
         return at;
     }
 }

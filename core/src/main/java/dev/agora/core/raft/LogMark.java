@@ -3,6 +3,7 @@ package dev.agora.core.raft;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.agora.core.model.BootId;
 import dev.agora.core.model.DataId;
+import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.wireformat.raft.LogMarkRecord;
 import dev.agora.core.wireformat.raft.PeerMarkRecord;
 import java.io.IOException;
@@ -172,7 +173,7 @@ final class LogMark {
                         .setData(Records.write(peer))
                         .setBoot(Records.write(seen.boot()))
                         .setApplied(seen.applied())));
-        Path fresh = CheckedFile.fresh(file);
+        Path fresh = DurableFiles.fresh(file);
         Files.deleteIfExists(fresh);
         Files.createFile(fresh);
         long birth = birthNanos(fresh);

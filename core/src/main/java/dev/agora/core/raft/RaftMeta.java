@@ -2,6 +2,7 @@ package dev.agora.core.raft;
 
 import dev.agora.core.raft.formation.Founder;
 import dev.agora.core.raft.formation.Founding;
+import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.WallClock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -62,7 +63,7 @@ final class RaftMeta {
     /** Writes {@code raft-meta} with a term in which this node has not voted; on disk when this returns. */
     static void write(Path group, long term) throws IOException {
         Path current = Files.createDirectories(group.resolve(CURRENT));
-        CheckedFile.writePlain(
+        DurableFiles.replace(
                 current.resolve(VOTE), ("term=" + term + "\nvotedFor=\n").getBytes(StandardCharsets.UTF_8));
     }
 

@@ -2,6 +2,7 @@ package dev.agora.core.raft;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.agora.core.model.ClusterId;
+import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.wireformat.raft.SetAsideRecord;
 import java.io.IOException;
@@ -51,8 +52,8 @@ public final class SetAside {
         Path folder =
                 Files.createDirectories(data.resolve("damaged-" + STAMP.format(Instant.ofEpochMilli(clock.millis()))));
         Files.move(data.resolve(STORE), folder.resolve(STORE));
-        CheckedFile.syncDirectory(folder);
-        CheckedFile.syncDirectory(data);
+        DurableFiles.sync(folder);
+        DurableFiles.sync(data);
         return folder;
     }
 
@@ -62,7 +63,9 @@ public final class SetAside {
         void carryOut() throws IOException {
             Files.createDirectories(folder);
             if (!Files.exists(folder.resolve(DataDirectory.IDENTITY))) {
-                Files.copy(data.resolve(DataDirectory.IDENTITY), folder.resolve(DataDirectory.IDENTITY));
+                DurableFiles.replace(
+                        folder.resolve(DataDirectory.IDENTITY),
+                        Files.readAllBytes(data.resolve(DataDirectory.IDENTITY)));
             }
             for (String name : MOVED) {
                 Path from = data.resolve(name);
@@ -71,8 +74,8 @@ public final class SetAside {
                 }
             }
             link(data.resolve(BLOBS), folder.resolve(BLOBS));
-            CheckedFile.syncDirectory(folder);
-            CheckedFile.syncDirectory(data);
+            DurableFiles.sync(folder);
+            DurableFiles.sync(data);
             log.warn(
                     "the replica in {} is set aside in {}, and the node joins cluster {} empty: {}",
                     data,
@@ -84,7 +87,7 @@ public final class SetAside {
         /** Forgets the order; to be called when the directory has its new identity. */
         void done() throws IOException {
             Files.deleteIfExists(data.resolve(ORDER));
-            CheckedFile.syncDirectory(data);
+            DurableFiles.sync(data);
         }
     }
 

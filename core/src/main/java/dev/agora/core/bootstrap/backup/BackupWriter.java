@@ -1,5 +1,6 @@
 package dev.agora.core.bootstrap.backup;
 
+import dev.agora.core.runtime.DurableFiles;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -146,16 +147,16 @@ public final class BackupWriter implements AutoCloseable {
     /** Makes this the backup that the directory holds, and removes what belongs to the former one only. */
     public void commit() throws IOException {
         sums.close();
-        sync(root.resolve(state));
+        DurableFiles.sync(root.resolve(state));
         Path fresh = root.resolve(NEW_SUMS);
-        sync(fresh);
+        DurableFiles.sync(fresh);
         syncFolders(root.resolve(BackupDirectory.BLOBS));
         Files.move(
                 fresh,
                 root.resolve(BackupDirectory.SUMS),
                 StandardCopyOption.ATOMIC_MOVE,
                 StandardCopyOption.REPLACE_EXISTING);
-        sync(root);
+        DurableFiles.sync(root);
         removeOthers();
     }
 
@@ -163,10 +164,10 @@ public final class BackupWriter implements AutoCloseable {
         if (Files.exists(blobs)) {
             try (DirectoryStream<Path> folders = Files.newDirectoryStream(blobs)) {
                 for (Path folder : folders) {
-                    sync(folder);
+                    DurableFiles.sync(folder);
                 }
             }
-            sync(blobs);
+            DurableFiles.sync(blobs);
         }
     }
 
@@ -223,13 +224,6 @@ public final class BackupWriter implements AutoCloseable {
                     Files.delete(file);
                 }
             }
-        }
-    }
-
-    private static void sync(Path path) throws IOException {
-        StandardOpenOption mode = Files.isDirectory(path) ? StandardOpenOption.READ : StandardOpenOption.WRITE;
-        try (FileChannel channel = FileChannel.open(path, mode)) {
-            channel.force(true);
         }
     }
 

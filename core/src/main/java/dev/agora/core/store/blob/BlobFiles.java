@@ -2,6 +2,7 @@ package dev.agora.core.store.blob;
 
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.Ticker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -128,18 +129,18 @@ public final class BlobFiles {
 
     /** Moves a whole file under its digest, durably, and pins it. The caller has checked the digest. */
     void place(Path whole, BlobId blob) throws IOException {
-        sync(whole);
+        DurableFiles.sync(whole);
         Path target = path(blob);
         Path directory = root.resolve(target.getName(root.getNameCount()));
         if (!Files.isDirectory(directory)) {
             Files.createDirectories(directory);
-            sync(root);
+            DurableFiles.sync(root);
         }
         synchronized (pins) {
             pins.put(blob, ticker.nanos());
             Files.move(whole, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         }
-        sync(directory);
+        DurableFiles.sync(directory);
     }
 
     /** Opens a blob for reading. @throws NoSuchFileException when it is not here */
@@ -243,13 +244,6 @@ public final class BlobFiles {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException impossible) {
             throw new IllegalStateException("every JDK has SHA-256", impossible);
-        }
-    }
-
-    private static void sync(Path path) throws IOException {
-        StandardOpenOption mode = Files.isDirectory(path) ? StandardOpenOption.READ : StandardOpenOption.WRITE;
-        try (FileChannel channel = FileChannel.open(path, mode)) {
-            channel.force(true);
         }
     }
 }

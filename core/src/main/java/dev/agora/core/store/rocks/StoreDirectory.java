@@ -1,5 +1,6 @@
 package dev.agora.core.store.rocks;
 
+import dev.agora.core.runtime.DurableFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -7,7 +8,6 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
@@ -79,7 +79,7 @@ final class StoreDirectory implements AutoCloseable {
         Files.createDirectories(target);
         try {
             copy(source, target);
-            sync(target);
+            DurableFiles.sync(target);
         } catch (IOException failed) {
             delete(target); // It may hold the space that lacked.
             throw failed;
@@ -112,11 +112,7 @@ final class StoreDirectory implements AutoCloseable {
     }
 
     private void write(String name, String content) throws IOException {
-        Path fresh = root.resolve(name + ".new");
-        Files.writeString(fresh, content);
-        sync(fresh);
-        Files.move(fresh, root.resolve(name), StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-        sync(root);
+        DurableFiles.replace(root.resolve(name), content.getBytes(StandardCharsets.UTF_8));
     }
 
     private static void copy(Path source, Path target) throws IOException {
@@ -124,7 +120,7 @@ final class StoreDirectory implements AutoCloseable {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 Path copy = target.resolve(file.getFileName().toString());
                 Files.copy(file, copy);
-                sync(copy);
+                DurableFiles.sync(copy);
             }
         }
     }
@@ -153,13 +149,6 @@ final class StoreDirectory implements AutoCloseable {
             return channel.tryLock();
         } catch (OverlappingFileLockException heldByThisProcess) {
             return null;
-        }
-    }
-
-    private static void sync(Path path) throws IOException {
-        StandardOpenOption mode = Files.isDirectory(path) ? StandardOpenOption.READ : StandardOpenOption.WRITE;
-        try (FileChannel channel = FileChannel.open(path, mode)) {
-            channel.force(true);
         }
     }
 

@@ -1,0 +1,71 @@
+package dev.agora.core.runtime;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileAttribute;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Set;
+
+/** Writes files so that a power failure leaves them whole. Each call waits for the disk, and an interrupt does not break it off. Stateless. */
+public final class DurableFiles {
+    private static final Set<StandardOpenOption> FROM_THE_START =
+            Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING);
+    private static final FileAttribute<?> PRIVATE =
+            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+
+    private DurableFiles() {}
+
+    /**
+     * Gives a file new content, which only its owner may read. After a crash it has the old content or the new one. One caller at a time for each file.
+     *
+     * @throws IOException when the disk fails or is full
+     */
+    public static void replace(Path file, byte[] content) throws IOException {
+        Path fresh = fresh(file);
+        try {
+            Uninterrupted.run(() -> write(fresh, ByteBuffer.wrap(content)));
+        } catch (IOException failed) {
+            Files.deleteIfExists(fresh); // On a full disk it would stay, empty or half.
+            throw failed;
+        }
+        Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+        syncParent(file);
+    }
+
+    /** Where {@link #replace} writes before the new content takes the place of the old. */
+    public static Path fresh(Path file) {
+        return file.resolveSibling(file.getFileName() + ".new");
+    }
+
+    /** Makes the content of a file last, or the names in a directory. */
+    public static void sync(Path path) throws IOException {
+        StandardOpenOption mode = Files.isDirectory(path) ? StandardOpenOption.READ : StandardOpenOption.WRITE;
+        Uninterrupted.run(() -> {
+            try (FileChannel channel = FileChannel.open(path, mode)) {
+                channel.force(true);
+            }
+        });
+    }
+
+    /** Makes it last that a file or directory was made, renamed or removed. */
+    public static void syncParent(Path path) throws IOException {
+        Path parent = path.toAbsolutePath().getParent();
+        if (parent != null) {
+            sync(parent);
+        }
+    }
+
+    private static void write(Path file, ByteBuffer bytes) throws IOException {
+        try (FileChannel out = FileChannel.open(file, FROM_THE_START, PRIVATE)) {
+            while (bytes.hasRemaining()) {
+                out.write(bytes);
+            }
+            out.force(true);
+        }
+    }
+}

@@ -1,0 +1,39 @@
+package dev.agora.core.runtime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What can be seen without a power failure; the faults {@code power-cut} and {@code power-cut-all} show the rest. */
+class DurableFilesTest {
+    @TempDir
+    Path folder;
+
+    @Test
+    void replacesAFileByAPrivateOneAndLeavesNoOther() throws IOException {
+        Path file = Files.write(folder.resolve("file"), new byte[] {1, 2, 3});
+
+        DurableFiles.replace(file, new byte[] {4});
+
+        assertThat(file).hasBinaryContent(new byte[] {4});
+        assertThat(Files.getPosixFilePermissions(file)).isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        assertThat(DurableFiles.fresh(file)).doesNotExist();
+    }
+
+    @Test
+    void keepsTheOldContentWhenTheDiskIsFull() throws IOException {
+        Path file = Files.write(folder.resolve("file"), new byte[] {1, 2, 3});
+        Files.createSymbolicLink(DurableFiles.fresh(file), Path.of("/dev/full"));
+
+        assertThatThrownBy(() -> DurableFiles.replace(file, new byte[] {4})).isInstanceOf(IOException.class);
+
+        assertThat(file).hasBinaryContent(new byte[] {1, 2, 3});
+        assertThat(DurableFiles.fresh(file)).doesNotExist();
+    }
+}
