@@ -37,6 +37,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.lucene.store.AlreadyClosedException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -112,22 +113,22 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
 
     @Override
     public TextHits holding(AccountId account, Words text, Duration timeout) {
-        return ask(account, timeout, open -> open.holding(account, text)).orElseGet(() -> {
-            WordIndex begun = index;
-            return begun == null ? TextHits.UNKNOWN : begun.holdingOrMissing(account, text);
-        });
+        return ask(account, timeout, open -> open.holding(account, text))
+                .or(() -> askNow(begun -> begun.holdingOrMissing(account, text)))
+                .orElse(TextHits.UNKNOWN);
     }
 
     private <T> Optional<T> ask(AccountId account, Duration timeout, Function<WordIndex, T> question) {
         Position wanted = store.read(reads -> state(reads, account));
-        WordIndex begun = index;
-        if (begun != null && wanted.equals(searched.get(account))) {
-            return Optional.of(question.apply(begun));
+        Optional<T> known = wanted.equals(searched.get(account)) ? askNow(question) : Optional.empty();
+        if (known.isPresent()) {
+            return known;
         }
-        CompletableFuture<WordIndex> ready = new CompletableFuture<>();
+        CompletableFuture<Void> ready = new CompletableFuture<>();
         lane.execute(() -> bring(account, wanted, ready));
         try {
-            return Optional.of(question.apply(ready.get(timeout.toNanos(), TimeUnit.NANOSECONDS)));
+            ready.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+            return askNow(question);
         } catch (TimeoutException late) {
             return Optional.empty();
         } catch (ExecutionException failed) {
@@ -139,6 +140,15 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
         }
     }
 
+    /** Asks the index as it is; empty when there is none, or it was closed after a failure of the disk. */
+    private <T> Optional<T> askNow(Function<WordIndex, T> question) {
+        try {
+            return Optional.ofNullable(index).map(question);
+        } catch (AlreadyClosedException closed) {
+            return Optional.empty();
+        }
+    }
+
     private static Position state(MailReads reads, AccountId account) {
         return reads.account(account)
                 .map(found -> found.positions().states().getOrDefault(ChangeType.EMAIL, Position.NONE))
@@ -146,7 +156,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
     }
 
     /** Reads on, a portion at a time so that others get their turn, until the wanted position is in; also when nobody waits any more, as who asked asks again. */
-    private void bring(AccountId account, Position wanted, CompletableFuture<WordIndex> ready) {
+    private void bring(AccountId account, Position wanted, CompletableFuture<Void> ready) {
         try {
             WordIndex open = open();
             if (wanted.isAfter(open.position(account)) && !readPortion(open, account).isLast) {
@@ -155,7 +165,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
             }
             open.show();
             searched.put(account, wanted);
-            ready.complete(open);
+            ready.complete(null);
         } catch (IOException | RuntimeException failed) {
             ready.completeExceptionally(failed);
         }
@@ -265,7 +275,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
             AccountId account = next();
             if (account == null) {
                 WordIndex open = index;
-                if (open != null) {
+                if (open != null && open.isOpen()) {
                     open.prepare();
                 }
                 return false;

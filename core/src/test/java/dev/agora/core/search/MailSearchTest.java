@@ -60,8 +60,12 @@ final class MailSearchTest {
     }
 
     private MailSearch search() {
+        return search(folder.resolve("search"));
+    }
+
+    private MailSearch search(Path index) {
         return new MailSearch(
-                folder.resolve("search"),
+                index,
                 node.store,
                 email -> node.bodies
                         .read(new MessageRow.Source(
@@ -364,6 +368,25 @@ final class MailSearchTest {
         });
 
         assertThat(find(Words.Field.TEXT, "first")).containsExactly(1L);
+    }
+
+    /** Goal: IMAP then reads the messages themselves. Method: the index lies behind a link that leads nowhere for a while. */
+    @Test
+    void knowsNothingWhileItsDiskFailsAndGoesOnAfterwards() throws IOException {
+        Path disk = Files.createDirectories(folder.resolve("disk"));
+        search.close();
+        search = search(Files.createSymbolicLink(folder.resolve("link"), disk).resolve("search"));
+        store("Subject: one\n\nfirst");
+        assertThat(find(Words.Field.TEXT, "first")).containsExactly(1L);
+        Path away = Files.move(disk, folder.resolve("away"));
+        store("Subject: two\n\nfirst");
+        Words words = new Words(Words.Field.TEXT, "first");
+
+        assertThat(search.find(account, words, Duration.ofSeconds(30))).isEmpty();
+        assertThat(search.holding(account, words, Duration.ofSeconds(30))).isEqualTo(TextHits.UNKNOWN);
+
+        Files.move(away, disk);
+        assertThat(find(Words.Field.TEXT, "first")).containsExactly(1L, 2L);
     }
 
     private Path onlyPart() throws IOException {
