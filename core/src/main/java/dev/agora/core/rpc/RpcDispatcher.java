@@ -1,6 +1,8 @@
 package dev.agora.core.rpc;
 
 import dev.agora.core.model.NodeId;
+import dev.agora.core.runtime.Repeats;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -28,11 +30,13 @@ public final class RpcDispatcher implements AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(RpcDispatcher.class);
     private static final long CLOSE_SECONDS = 3;
+    private static final Duration BETWEEN_FAILURES = Duration.ofSeconds(10);
 
     private final Map<String, Method> methods = new ConcurrentHashMap<>();
     /** Methods whose last call was late. */
     private final Set<String> late = ConcurrentHashMap.newKeySet();
 
+    private final Map<String, Repeats> failures = new ConcurrentHashMap<>();
     private final Semaphore running = new Semaphore(MAX_RUNNING);
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("rpc-", 0).factory());
@@ -138,9 +142,23 @@ public final class RpcDispatcher implements AutoCloseable {
         if (Thread.currentThread().isInterrupted()) {
             log.debug("call {} of node {} was given up by its caller", method, call.caller);
         } else {
-            log.warn("call {} of node {} failed", method, call.caller, failure);
+            sayFailed(method, call.caller, failure);
         }
         return new RpcException(RpcException.Kind.FAILED, "'" + method + "' failed: " + failure.getMessage(), failure);
+    }
+
+    /** Callers try again at once, so a lasting cause would fill the log. */
+    private void sayFailed(String method, NodeId caller, Throwable failure) {
+        long times = failures.computeIfAbsent(method, _ -> new Repeats(BETWEEN_FAILURES))
+                .next();
+        if (times > 0) {
+            log.warn(
+                    "call {} of node {} failed ({} such calls since this was last said)",
+                    method,
+                    caller,
+                    times,
+                    failure);
+        }
     }
 
     private void sayLate(String method, NodeId caller, RuntimeException failure) {
