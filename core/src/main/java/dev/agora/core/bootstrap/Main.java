@@ -2,6 +2,7 @@ package dev.agora.core.bootstrap;
 
 import dev.agora.core.config.AgoraConfig;
 import dev.agora.core.node.NodeAssembly;
+import dev.agora.core.runtime.CarrierWatch;
 import dev.agora.core.runtime.PosixProcess;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
@@ -29,6 +30,7 @@ public final class Main {
 
     private static RunningNode start(AgoraConfig config) throws Exception {
         PosixProcess.keepNewFilesPrivate();
+        CarrierWatch.start();
         return new ServedNode(NodeAssembly.start(config));
     }
 

@@ -24,6 +24,7 @@ record Health(Signs signs, WallClock clock) implements Supplier<List<HealthCheck
      * Where faults show.
      *
      * @param damage why the store cannot be read
+     * @param stall that the disk completes no write
      * @param failure why the replica has stopped
      * @param offClock what is wrong with this node's clock
      * @param certificateEnds when the certificate of the client listeners expires
@@ -34,6 +35,7 @@ record Health(Signs signs, WallClock clock) implements Supplier<List<HealthCheck
     record Signs(
             Supplier<Readiness> readiness,
             Supplier<Optional<String>> damage,
+            Supplier<Optional<String>> stall,
             Supplier<Optional<String>> failure,
             Supplier<MembershipView> members,
             Supplier<Optional<String>> offClock,
@@ -49,6 +51,7 @@ record Health(Signs signs, WallClock clock) implements Supplier<List<HealthCheck
         Signs signs = new Signs(
                 raft.readiness()::now,
                 replication.store()::damage,
+                raft::stall,
                 raft::failure,
                 replication.membership()::view,
                 replication.clock()::trouble,
@@ -67,6 +70,7 @@ record Health(Signs signs, WallClock clock) implements Supplier<List<HealthCheck
                 check("cluster", now, Hindrance.Kind.JOINING),
                 check("majority", now, Hindrance.Kind.NO_MAJORITY),
                 check("space", now, Hindrance.Kind.NO_SPACE),
+                new HealthCheck("disk", true, signs.stall.get()),
                 new HealthCheck("store", true, damaged()),
                 new HealthCheck("certificate", true, expired()),
                 new HealthCheck("renewal", false, renewal()),

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.admin.web.HealthCheck;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -16,6 +17,9 @@ import java.util.stream.Stream;
 record Trouble(String kind, boolean stopsMail, String reason) {
     /** A node that does not answer. */
     static final String SILENT = "node";
+
+    /** The checks that repeat a {@link dev.agora.core.raft.Hindrance}. */
+    private static final Set<String> HINDRANCES = Set.of("cluster", "majority", "space");
 
     static Stream<Trouble> of(HealthCheck check) {
         return check.trouble().stream().map(reason -> new Trouble(check.name(), check.isNeeded(), reason));
@@ -36,8 +40,11 @@ record Trouble(String kind, boolean stopsMail, String reason) {
                 .put("reason", reason);
     }
 
-    /** Whether the status says it elsewhere: of silent nodes and coordinators in its tables, of what stops this node's mail in its first line. */
+    /** Whether the status says it elsewhere: of silent nodes and coordinators in its tables, of this node's hindrances in its first line. */
     boolean isToldElsewhere(boolean isOwn) {
-        return kind.equals(SILENT) || kind.equals("coordinator") || kind.equals("namesake") || (isOwn && stopsMail);
+        return kind.equals(SILENT)
+                || kind.equals("coordinator")
+                || kind.equals("namesake")
+                || (isOwn && HINDRANCES.contains(kind));
     }
 }

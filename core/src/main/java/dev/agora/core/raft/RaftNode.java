@@ -66,6 +66,7 @@ public final class RaftNode implements AutoCloseable {
     private final NodeDriver driver;
     private final Recovery recovery;
     private final LogCompaction compaction;
+    private final StallWatch stalls;
     private volatile Membership.Registration heardAgain = () -> {}; // Ended by whoever closes the node.
 
     private RaftNode(
@@ -101,6 +102,7 @@ public final class RaftNode implements AutoCloseable {
                 new NodeDriver.Parts(lane, applier, parts.replica(), proven, readiness, parts.sources()));
         this.recovery = new Recovery(driver, rpc, lane);
         this.compaction = new LogCompaction(ratis, applier);
+        this.stalls = new StallWatch(ratis, group, ticker);
     }
 
     /** What a node is made of beside its settings and state. */
@@ -177,6 +179,7 @@ public final class RaftNode implements AutoCloseable {
         } else {
             ServingReplica.serve(rpc, ratis);
             compaction.start();
+            stalls.start();
         }
         try {
             ratis.server().start();
@@ -266,6 +269,11 @@ public final class RaftNode implements AutoCloseable {
     /** Why this node's replica has stopped for good and votes no more: an entry that it cannot apply; empty while it has not. */
     public Optional<String> failure() {
         return ratis.failure();
+    }
+
+    /** That the disk of the log has stalled, with the remedy; empty while it works. */
+    public Optional<String> stall() {
+        return stalls.trouble();
     }
 
     /** Where it listens, with the port that was chosen when the settings said 0. */
@@ -363,6 +371,7 @@ public final class RaftNode implements AutoCloseable {
         handOver(node -> true);
         lane.close();
         compaction.close();
+        stalls.close();
         driver.markLast();
         ratis.closes();
         RaftServer.Division division = ratis.division(); // Not to be had any more once the server closes.

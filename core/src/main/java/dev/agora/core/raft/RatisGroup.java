@@ -166,16 +166,20 @@ final class RatisGroup {
         long reached =
                 voters.stream().filter(voter -> !silent.contains(voter.getId())).count();
         if (role.getRoleElapsedTimeMs() > silence.toMillis() && 2 * reached <= voters.size()) {
-            logger.warn("this node leads no more: no majority of the voters has answered for {}", silence);
-            RaftGroupId group = division.getGroup().getGroupId();
-            try {
-                // The next look sees whether it still leads.
-                var _ = log.server()
-                        .transferLeadershipAsync(new TransferLeadershipRequest(
-                                log.client(), division.getId(), group, log.nextCall(), null, TRANSFER_MILLIS));
-            } catch (IOException refused) {
-                logger.info("leadership is not given up yet: {}", refused.getMessage());
-            }
+            resign(division, "no majority of the voters has answered for " + silence);
+        }
+    }
+
+    /** Steps down as leader and leaves the choice of the next one to an election. Does not wait: the caller looks again whether this node still leads. */
+    void resign(RaftServer.Division division, String reason) {
+        logger.warn("this node leads no more: {}", reason);
+        RaftGroupId group = division.getGroup().getGroupId();
+        try {
+            var _ = log.server()
+                    .transferLeadershipAsync(new TransferLeadershipRequest(
+                            log.client(), division.getId(), group, log.nextCall(), null, TRANSFER_MILLIS));
+        } catch (IOException refused) {
+            logger.info("leadership is not given up yet: {}", refused.getMessage());
         }
     }
 

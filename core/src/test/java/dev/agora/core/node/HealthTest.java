@@ -25,6 +25,7 @@ final class HealthTest {
 
     private List<Hindrance> hindrances = List.of();
     private Optional<String> damage = Optional.empty();
+    private Optional<String> stall = Optional.empty();
     private Optional<String> failure = Optional.empty();
     private Optional<String> offClock = Optional.empty();
     private Instant certificateEnds = NOW.plusSeconds(60);
@@ -37,6 +38,7 @@ final class HealthTest {
             new Health.Signs(
                     () -> new Readiness(Duration.ZERO, hindrances),
                     () -> damage,
+                    () -> stall,
                     () -> failure,
                     new TestMembers(7)::view,
                     () -> offClock,
@@ -56,6 +58,7 @@ final class HealthTest {
                 hindered("cluster", Hindrance.Kind.JOINING),
                 hindered("majority", Hindrance.Kind.NO_MAJORITY),
                 hindered("space", Hindrance.Kind.NO_SPACE),
+                fault("disk", true, "no write", node -> node.stall = Optional.of("no write")),
                 fault("store", true, "bad block", node -> node.damage = Optional.of("bad block")),
                 fault("certificate", true, "agora certificate add", node -> node.certificateEnds = NOW.minusSeconds(1)),
                 fault(

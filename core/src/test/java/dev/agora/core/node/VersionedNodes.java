@@ -173,6 +173,7 @@ final class VersionedNodes implements AutoCloseable {
         Health.Signs signs = new Health.Signs(
                 node.raft().readiness()::now,
                 node.store()::damage,
+                node.raft()::stall,
                 node.raft()::failure,
                 new View(node.id())::view,
                 node.clock()::trouble,
