@@ -14,7 +14,7 @@ import java.util.List;
  * file system of its own and really runs full; elsewhere the nodes are told that their disk is full. Confined to the test's thread.
  */
 public final class SmallDisks implements AutoCloseable {
-    private static final int MEBIBYTES = 400;
+    private static final int MEBIBYTES = LoopDisk.MEBIBYTES;
     private static final int BLOCK_BYTES = 64 * 1024;
 
     private final Path folder;
@@ -37,13 +37,12 @@ public final class SmallDisks implements AutoCloseable {
         return disks;
     }
 
-    private void mount(Path directory) throws IOException {
-        Path image = folder.resolve(directory.getFileName() + ".img");
-        boolean isMounted = run("truncate", "-s", MEBIBYTES + "M", image.toString())
-                && run("mkfs.ext4", "-q", "-m", "0", image.toString())
-                && run("mount", "-o", "loop", image.toString(), directory.toString());
-        if (isMounted) {
+    private void mount(Path directory) {
+        try {
+            new LoopDisk(directory).create();
             mounted.add(directory);
+        } catch (IOException refused) {
+            System.out.println("no disk of its own for " + directory + ": " + refused.getMessage());
         }
     }
 
@@ -106,23 +105,8 @@ public final class SmallDisks implements AutoCloseable {
     @Override
     public void close() throws IOException {
         for (Path disk : mounted) {
-            if (!run("umount", disk.toString())) {
-                throw new IOException(disk + " is still in use and cannot be unmounted");
-            }
+            new LoopDisk(disk).unmount();
         }
         mounted.clear();
-    }
-
-    /** Whether a program of this machine did what it was asked for; false also where there is no such program. */
-    private static boolean run(String... command) {
-        try {
-            Process process = new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            return process.onExit().join().exitValue() == 0;
-        } catch (IOException absent) {
-            return false;
-        }
     }
 }

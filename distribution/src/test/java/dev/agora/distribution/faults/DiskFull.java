@@ -2,17 +2,14 @@ package dev.agora.distribution.faults;
 
 import dev.agora.distribution.NodeProcess;
 import dev.agora.distribution.SmallDisks;
-import dev.agora.distribution.Tool;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** Fills the disks of one node, the leader, or of all nodes, while mail comes in, and makes room again. Each disk is a small file system in memory. */
-final class DiskFull implements Fault {
-    private static final int DISK_MEGABYTES = 400;
+/** Fills the disks of one node, the leader, or of all nodes, while mail comes in, and makes room again. */
+final class DiskFull implements DiskFault {
     private static final Duration FULL = Duration.ofSeconds(15);
 
     private final boolean strikesAll;
@@ -25,35 +22,6 @@ final class DiskFull implements Fault {
     @Override
     public String name() {
         return strikesAll ? "disks-full" : "disk-full";
-    }
-
-    @Override
-    public boolean needsOwnCluster() {
-        return true;
-    }
-
-    @Override
-    public void prepare(List<NodeProcess> nodes) throws IOException {
-        for (NodeProcess node : nodes) {
-            Files.createDirectories(node.data());
-            Tool.run(
-                    "mount",
-                    "-t",
-                    "tmpfs",
-                    "-o",
-                    "size=" + DISK_MEGABYTES + "m",
-                    "tmpfs",
-                    node.data().toString());
-        }
-    }
-
-    @Override
-    public void clean(List<NodeProcess> nodes) throws IOException {
-        for (NodeProcess node : nodes) {
-            if (Tool.run("mount").contains(" " + node.data() + " ")) {
-                Tool.run("umount", node.data().toString());
-            }
-        }
     }
 
     @Override

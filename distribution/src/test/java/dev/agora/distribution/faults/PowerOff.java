@@ -3,7 +3,7 @@ package dev.agora.distribution.faults;
 import dev.agora.distribution.NodeProcess;
 import java.util.regex.Pattern;
 
-/** Ends all nodes at the same moment without a warning, and starts them again. */
+/** Ends all nodes at the same moment without a warning, and starts them again. Their disks lose nothing; {@link PowerCut} does that. */
 final class PowerOff implements Fault {
     @Override
     public String name() {
