@@ -3,10 +3,12 @@ package dev.agora.core.raft;
 import dev.agora.core.raft.LogApplier.AppliedEntry;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
@@ -31,6 +33,7 @@ import org.slf4j.LoggerFactory;
  */
 final class ApplierStateMachine extends BaseStateMachine {
     private static final Logger log = LoggerFactory.getLogger(ApplierStateMachine.class);
+    private static final Duration APPLIED_POLL = Duration.ofMillis(10);
 
     private final LogApplier applier;
     private final LogMark mark;
@@ -227,10 +230,23 @@ final class ApplierStateMachine extends BaseStateMachine {
         try {
             RaftServer.Division division = getServer().join().getDivision(getGroupId());
             if (division.getStateMachine().equals(this)) {
+                awaitApplied(division);
                 division.close();
             }
         } catch (IOException gone) {
             log.debug("the replica has gone already", gone);
+        }
+    }
+
+    /**
+     * Waits until nothing is left to install or apply; a failed log commits no more. When either fails, Ratis closes the replica itself. If it were closing already, it would
+     * wait for that entry for ever.
+     */
+    private void awaitApplied(RaftServer.Division division) {
+        while (division.getInfo().isAlive()
+                && (getLifeCycleState() == LifeCycle.State.PAUSED
+                        || appliedIndex < division.getRaftLog().getLastCommittedIndex())) {
+            LockSupport.parkNanos(APPLIED_POLL.toNanos());
         }
     }
 

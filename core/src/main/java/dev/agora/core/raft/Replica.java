@@ -39,6 +39,9 @@ final class Replica {
     private final LogMark mark;
     private Optional<ReplicaCheck> check;
     private Optional<String> doubt;
+    /** The voters as the replica named them when it was open last: one that is closed for a while is still one of them. */
+    private List<Founder> lastVoters;
+
     private boolean running;
     private int unfit;
     private int reopened;
@@ -53,6 +56,7 @@ final class Replica {
         this.mark = parts.mark();
         this.check = parts.check();
         this.doubt = check.flatMap(ReplicaCheck::doubt);
+        this.lastVoters = check.map(found -> found.log().voters()).orElse(List.of());
     }
 
     /** The log, the administration of its group, its mark, and what was found on disk at the start. */
@@ -129,9 +133,7 @@ final class Replica {
     }
 
     private List<Founder> voters(RaftServer.@Nullable Division division) {
-        return division != null
-                ? group.decidingVoters(division)
-                : check.map(found -> found.log().voters()).orElse(List.of());
+        return division != null ? group.decidingVoters(division) : lastVoters;
     }
 
     /** Opens the replica, or an empty one that the group fills. @throws IOException when it cannot be opened */
@@ -159,6 +161,7 @@ final class Replica {
     /** The directory holds a new epoch: what was found at the start does not count any more. */
     void renewed() {
         check = Optional.empty();
+        lastVoters = List.of();
         doubt = Optional.empty();
     }
 
@@ -166,6 +169,7 @@ final class Replica {
     boolean reopens() throws IOException {
         RaftServer.Division division = ratis.division();
         boolean closed = division == null || division.getInfo().getLifeCycleState() == LifeCycle.State.CLOSED;
+        lastVoters = voters(division);
         lack = closed ? OpeningRoom.lack(directory.path()) : Optional.empty();
         if (lack.isPresent()) {
             unfit = REOPEN_BEATS; // Open at once when there is room.

@@ -1,0 +1,117 @@
+package dev.agora.core.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.agora.core.model.HostPort;
+import dev.agora.core.model.NodeId;
+import dev.agora.core.raft.formation.Founding;
+import dev.agora.core.runtime.RandomSource;
+import dev.agora.spi.tck.server.PortBlock;
+import java.io.IOException;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.RaftConfigKeys;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.rpc.SupportedRpcType;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.LifeCycle;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The only voter of a group, on a real Ratis, is told that its log cannot be written, as on a full disk. */
+class FailedLogTest {
+    private static final Duration LONG = Duration.ofSeconds(60);
+    private static final RandomSource RANDOM = RandomSource.secure();
+
+    private final CompletableFuture<Void> applyBegun = new CompletableFuture<>();
+    private final CompletableFuture<Void> applyEnds = new CompletableFuture<>();
+    private DataDirectory directory;
+    private Machines machines;
+    private RatisLog ratis;
+    private Replica replica;
+    private RaftServer.Division division;
+
+    @BeforeEach
+    void open(@TempDir Path folder) throws IOException {
+        directory = DataDirectory.open(folder, Optional.empty(), new NodeId(1), RANDOM);
+        Identity identity =
+                directory.change(empty -> empty.founded(new Founding(RANDOM.clusterId(), List.of(empty.founder()))));
+        LogApplier applier = findingNoSpace(new ListApplier(folder.resolve("list")));
+        LogMark mark = LogMark.open(folder, identity.data());
+        machines = new Machines(applier, mark);
+        RaftSettings settings = new RaftSettings(Duration.ofMillis(500), LONG, 1, LONG);
+        RaftProperties properties = RatisProperties.properties(
+                settings, new HostPort("127.0.0.1", PortBlock.next()), folder.resolve(DataDirectory.RAFT));
+        RaftConfigKeys.Rpc.setType(properties, SupportedRpcType.GRPC);
+        RaftServer server = RaftServer.newBuilder()
+                .setServerId(PeerNames.peerId(identity.founder()))
+                .setStateMachineRegistry(_ -> machines.open())
+                .setProperties(properties)
+                .build();
+        server.start();
+        ratis = new RatisLog(server, settings, machines);
+        replica = new Replica(
+                directory, true, applier, new Replica.Parts(ratis, new RatisGroup(ratis), mark, Optional.empty()));
+        replica.open(RANDOM.bootId());
+        division = Objects.requireNonNull(ratis.division());
+        await().atMost(LONG).until(() -> division.getInfo().isLeaderReady());
+    }
+
+    /** Each entry waits, and then fails. */
+    private LogApplier findingNoSpace(LogApplier others) {
+        return (LogApplier) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {LogApplier.class}, (_, method, arguments) -> {
+                    if (!method.getName().equals("apply")) {
+                        return method.invoke(others, arguments);
+                    }
+                    applyBegun.complete(null);
+                    applyEnds.join();
+                    throw new IllegalStateException("no space");
+                });
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        ratis.server().close();
+        directory.close();
+    }
+
+    private void failLogAndAwaitClosed() {
+        machines.current().notifyLogFailed(new IOException("No space left on device"), null);
+        await().atMost(LONG).until(() -> division.getInfo().getLifeCycleState() == LifeCycle.State.CLOSED);
+    }
+
+    @Test
+    void theReplicaClosesAlsoWhenAnEntryFailsMeanwhile() {
+        var _ = ratis.submit(new byte[] {1});
+        assertThat(applyBegun).succeedsWithin(LONG);
+        // Late enough for Ratis to be closing by then, unless the state machine waits.
+        var _ = applyEnds.completeOnTimeout(null, 1, TimeUnit.SECONDS);
+
+        failLogAndAwaitClosed();
+
+        assertThat(ratis.hasFailed()).isFalse();
+    }
+
+    /** Else the others take it for one that never was a member, and may go on from a shorter log. */
+    @Test
+    void aReplicaThatWaitsForRoomStillNamesItsVoters() throws IOException {
+        failLogAndAwaitClosed();
+
+        assertThat(replica.reopens()).isTrue();
+        new RatisGroup(ratis).close(directory.identity().replica().orElseThrow());
+
+        assertThat(ratis.division()).isNull();
+        assertThat(replica.standing().voters())
+                .containsExactly(directory.identity().founder());
+    }
+}
