@@ -3,7 +3,7 @@ package dev.agora.core.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.model.HostPort;
-import dev.agora.spi.tck.server.PortBlock;
+import dev.agora.spi.tck.TestContext;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -71,7 +71,7 @@ class DurableAppendsTest {
     void start(@TempDir Path folder) throws IOException {
         RaftSettings settings = new RaftSettings(Duration.ofHours(1), LONG, 1, CALL_TIMEOUT);
         RaftProperties properties =
-                RatisProperties.properties(settings, new HostPort("127.0.0.1", PortBlock.next()), folder);
+                RatisProperties.properties(settings, new HostPort("127.0.0.1", TestContext.freePort()), folder);
         RaftConfigKeys.Rpc.setType(properties, SupportedRpcType.GRPC);
         ratis = RaftServer.newBuilder()
                 .setServerId(FOLLOWER.getId())

@@ -21,7 +21,7 @@ import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.runtime.WallClock;
-import dev.agora.spi.tck.server.PortBlock;
+import dev.agora.spi.tck.TestContext;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -83,7 +83,7 @@ final class TestCluster implements AutoCloseable {
         ListApplier applier =
                 new ListApplier(Files.createDirectories(path.resolve("store")).resolve("list"));
         Member before = members.get(node);
-        HostPort listen = before != null ? before.metadata().rpc() : new HostPort("127.0.0.1", PortBlock.next());
+        HostPort listen = before != null ? before.metadata().rpc() : new HostPort("127.0.0.1", TestContext.freePort());
         Identity identity = directory.identity();
         NodeMetadata metadata = new NodeMetadata(
                 listen, listen, ReplicaKind.VOTER, identity.held(), identity.data(), seeds, "test", 1, 0, 0, "");

@@ -104,7 +104,7 @@ final class FaultTable {
         return said.length() <= LONGEST_WORDS ? said : said.substring(0, LONGEST_WORDS) + "…";
     }
 
-    /** Puts a row into the table of a document that has this head, in the place of the row that begins with the same cell. */
+    /** Adds a row to the table of a document that has this head, below the earlier rows that begin with the same cell. */
     static void record(Path document, String head, String row) throws IOException {
         List<String> lines = new ArrayList<>(Files.readAllLines(document));
         int begin = lines.indexOf(head.lines().findFirst().orElseThrow());
@@ -116,9 +116,11 @@ final class FaultTable {
             end++;
         }
         String name = row.substring(0, row.indexOf('|', 1) + 1);
-        List<String> table = lines.subList(begin, end);
-        table.removeIf(line -> line.startsWith(name));
-        table.add(row);
+        int place = end;
+        while (place > begin && !lines.get(place - 1).startsWith(name)) {
+            place--;
+        }
+        lines.add(place > begin ? place : end, row);
         Files.write(document, lines);
     }
 }

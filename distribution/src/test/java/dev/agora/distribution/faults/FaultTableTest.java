@@ -43,14 +43,18 @@ class FaultTableTest {
     }
 
     @Test
-    void putsARowInThePlaceOfItsLastOne(@TempDir Path folder) throws Exception {
+    void addsARowBelowTheEarlierOnesOfItsKind(@TempDir Path folder) throws Exception {
         Path document = folder.resolve("FAULTS.md");
         Files.writeString(document, "# Title\n\n" + DownOnAll.HEAD + "\n\nThe end.\n");
+        String earlier = FaultTable.row("serf", List.of(Duration.ofSeconds(9)), DAY);
+        String other = FaultTable.row("agora", List.of(Duration.ofSeconds(7)), DAY);
         String later = FaultTable.row("serf", List.of(Duration.ofSeconds(5)), DAY);
 
-        FaultTable.record(document, DownOnAll.HEAD, FaultTable.row("serf", List.of(Duration.ofSeconds(9)), DAY));
-        FaultTable.record(document, DownOnAll.HEAD, later);
+        for (String row : List.of(earlier, other, later)) {
+            FaultTable.record(document, DownOnAll.HEAD, row);
+        }
 
-        assertThat(document).hasContent("# Title\n\n" + DownOnAll.HEAD + "\n" + later + "\n\nThe end.\n");
+        assertThat(document)
+                .hasContent(String.join("\n", "# Title", "", DownOnAll.HEAD, earlier, later, other, "", "The end."));
     }
 }

@@ -92,8 +92,8 @@ class WindowTest {
         assertThat(window.await(Duration.ofMillis(1))).isZero();
         window.wake();
         assertThat(window.await(Duration.ofMinutes(1))).isZero();
-        Thread publisher = Thread.ofVirtual().start(() -> assertThat(publish()).isNotDone());
+        var isDoneAtOnce = CompletableFuture.supplyAsync(() -> publish().isDone());
         assertThat(window.await(Duration.ofMinutes(1))).isEqualTo(1);
-        publisher.join();
+        assertThat(isDoneAtOnce.join()).isFalse();
     }
 }

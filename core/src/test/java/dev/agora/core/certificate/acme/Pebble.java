@@ -4,7 +4,7 @@ import dev.agora.core.crypto.SelfSigned;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.spi.TlsMaterial;
-import dev.agora.spi.tck.server.PortBlock;
+import dev.agora.spi.tck.TestContext;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -40,7 +40,7 @@ public final class Pebble implements AutoCloseable {
         TlsMaterial own = SelfSigned.certificate(List.of("localhost"), WallClock.system(), RandomSource.secure());
         Files.writeString(folder.resolve("pebble.crt"), own.chainPem());
         Files.writeString(folder.resolve("pebble.key"), own.privateKeyPem());
-        List<Integer> free = Stream.generate(PortBlock::next).limit(3).toList();
+        List<Integer> free = Stream.generate(TestContext::freePort).limit(3).toList();
         List<String> command = new ArrayList<>(List.of(SCRIPT.toString(), folder.toString()));
         free.forEach(port -> command.add(port.toString()));
         command.addAll(List.of(Integer.toString(httpPort), Integer.toString(tlsPort)));
