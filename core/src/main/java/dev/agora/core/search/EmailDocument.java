@@ -43,7 +43,7 @@ final class EmailDocument {
         document.add(received);
         for (Words.Field field : Words.Field.values()) {
             if (field != Words.Field.TEXT) {
-                TermStream terms = new TermStream(WordIndex.OF_TEXT.contains(field));
+                TermStream terms = new TermStream(WordQueries.OF_TEXT.contains(field));
                 texts.put(field, terms);
                 document.add(new Field(field.name(), terms, type(field)));
             }

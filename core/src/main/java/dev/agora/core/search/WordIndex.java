@@ -12,7 +12,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -28,7 +27,6 @@ import org.apache.lucene.index.Term;
 import org.apache.lucene.search.BooleanClause.Occur;
 import org.apache.lucene.search.BooleanQuery;
 import org.apache.lucene.search.IndexSearcher;
-import org.apache.lucene.search.PhraseQuery;
 import org.apache.lucene.search.Query;
 import org.apache.lucene.search.ScoreMode;
 import org.apache.lucene.search.SearcherManager;
@@ -67,15 +65,6 @@ final class WordIndex implements AutoCloseable {
 
     /** Found messages whose order is remembered. */
     private static final int MOST_ORDERED = 10_000;
-
-    private static final List<Words.Field> PARTS_OF_TEXT = List.of(
-            Words.Field.FROM, Words.Field.TO, Words.Field.CC, Words.Field.BCC, Words.Field.SUBJECT, Words.Field.BODY);
-    private static final int MOST_TERMS = 50;
-    private static final int LONGEST_PART = 100;
-    private static final int ASCII = 0x80;
-
-    /** The fields that are looked through for parts of words. */
-    static final Set<Words.Field> OF_TEXT = Set.of(Words.Field.HEADERS, Words.Field.BODY);
 
     private final IndexWriter writer;
     private final SearcherManager searchers;
@@ -261,7 +250,7 @@ final class WordIndex implements AutoCloseable {
         return found(
                 account,
                 words.phrases().stream()
-                        .map(phrase -> phrase(words.field(), phrase))
+                        .map(phrase -> WordQueries.phrase(words.field(), phrase))
                         .toList());
     }
 
@@ -271,12 +260,10 @@ final class WordIndex implements AutoCloseable {
         if (terms.isEmpty()) {
             return TextHits.UNKNOWN;
         }
-        // What is one word of US-ASCII is in each message with the word, but where that has other letters.
-        boolean isWord = terms.equals(List.of(text.text().toLowerCase(Locale.ROOT)))
-                && text.text().length() <= LONGEST_PART
-                && text.text().chars().allMatch(letter -> letter < ASCII);
-        FoundEmails open = isWord ? found(account, List.of(any(text.field(), terms, true))) : FoundEmails.ALL;
-        return new TextHits(found(account, List.of(any(text.field(), terms, false))), open);
+        FoundEmails open = WordQueries.isPlainWord(text.text(), terms)
+                ? found(account, List.of(WordQueries.any(text.field(), terms, true)))
+                : FoundEmails.ALL;
+        return new TextHits(found(account, List.of(WordQueries.any(text.field(), terms, false))), open);
     }
 
     /** The same while messages are missing: all may have the text but those that are in without it. */
@@ -286,7 +273,7 @@ final class WordIndex implements AutoCloseable {
             return TextHits.UNKNOWN;
         }
         Roaring64Bitmap without = find(account, List.of()).ids;
-        without.andNot(find(account, List.of(any(text.field(), terms, false))).ids);
+        without.andNot(find(account, List.of(WordQueries.any(text.field(), terms, false))).ids);
         return new TextHits(new FoundEmails(without, true, List.of()), FoundEmails.ALL);
     }
 
@@ -297,31 +284,6 @@ final class WordIndex implements AutoCloseable {
     private FoundEmails found(AccountId account, List<Query> all) {
         Gathered found = find(account, all);
         return new FoundEmails(found.ids, false, found.latest());
-    }
-
-    /** Finds messages with these terms one after another, of which the first and the last may be parts of longer ones, and those of an unknown text. */
-    private static Query any(Words.Field where, List<String> all, boolean isMarked) {
-        // Lucene refuses long questions; the beginning narrows enough.
-        List<String> terms = all.subList(0, Math.min(all.size(), MOST_TERMS));
-        BooleanQuery.Builder any = new BooleanQuery.Builder().add(new TermQuery(EmailDocument.UNKNOWN), Occur.SHOULD);
-        for (Words.Field field : where == Words.Field.TEXT ? OF_TEXT : Set.of(where)) {
-            BooleanQuery.Builder each = new BooleanQuery.Builder();
-            for (int at = 0; at < terms.size(); at++) {
-                String term = terms.get(at);
-                boolean isLong = term.length() > LONGEST_PART;
-                each.add(
-                        new PartOfTerm(
-                                field.name(),
-                                new PartOfTerm.Part(
-                                        isLong ? term.substring(0, LONGEST_PART) : term,
-                                        at > 0,
-                                        at < terms.size() - 1 && !isLong,
-                                        isMarked)),
-                        Occur.FILTER);
-            }
-            any.add(each.build(), Occur.SHOULD);
-        }
-        return any.build();
     }
 
     @SuppressWarnings("deprecation") // Its successor is for searches in several threads, which this searcher has not.
@@ -341,26 +303,6 @@ final class WordIndex implements AutoCloseable {
             throw new UncheckedIOException("the search index cannot be read", failed);
         }
         return found;
-    }
-
-    private static Query phrase(Words.Field field, List<String> terms) {
-        return switch (field) {
-            case TEXT -> {
-                BooleanQuery.Builder any = new BooleanQuery.Builder();
-                PARTS_OF_TEXT.forEach(part -> any.add(phrase(part, terms), Occur.SHOULD));
-                yield any.build();
-            }
-            case HEADERS -> {
-                // The index does not know in which order they are.
-                BooleanQuery.Builder each = new BooleanQuery.Builder();
-                terms.forEach(term -> each.add(new TermQuery(new Term(field.name(), term)), Occur.FILTER));
-                yield each.build();
-            }
-            case FROM, TO, CC, BCC, SUBJECT, BODY ->
-                terms.size() == 1
-                        ? new TermQuery(new Term(field.name(), terms.getFirst()))
-                        : new PhraseQuery(field.name(), terms.toArray(String[]::new));
-        };
     }
 
     /** Saves it. What cannot be saved is read again from the store. */

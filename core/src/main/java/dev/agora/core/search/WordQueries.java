@@ -1,0 +1,78 @@
+package dev.agora.core.search;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import org.apache.lucene.index.Term;
+import org.apache.lucene.search.BooleanClause.Occur;
+import org.apache.lucene.search.BooleanQuery;
+import org.apache.lucene.search.PhraseQuery;
+import org.apache.lucene.search.Query;
+import org.apache.lucene.search.TermQuery;
+
+/** Makes Lucene's queries of the words that somebody searches for. Pure. */
+final class WordQueries {
+    private static final List<Words.Field> PARTS_OF_TEXT = List.of(
+            Words.Field.FROM, Words.Field.TO, Words.Field.CC, Words.Field.BCC, Words.Field.SUBJECT, Words.Field.BODY);
+    private static final int MOST_TERMS = 50;
+    private static final int LONGEST_PART = 100;
+    private static final int ASCII = 0x80;
+
+    /** The fields that are looked through for parts of words. */
+    static final Set<Words.Field> OF_TEXT = Set.of(Words.Field.HEADERS, Words.Field.BODY);
+
+    private WordQueries() {}
+
+    /** Whether a text with these terms is one word of US-ASCII. Such a text is in each message with the word, unless the word has other letters there. */
+    static boolean isPlainWord(String text, List<String> terms) {
+        return terms.equals(List.of(text.toLowerCase(Locale.ROOT)))
+                && text.length() <= LONGEST_PART
+                && text.chars().allMatch(letter -> letter < ASCII);
+    }
+
+    /** Finds messages with these terms one after another, of which the first and the last may be parts of longer ones, and those of an unknown text. */
+    static Query any(Words.Field where, List<String> all, boolean isMarked) {
+        // Lucene refuses long questions; the beginning narrows enough.
+        List<String> terms = all.subList(0, Math.min(all.size(), MOST_TERMS));
+        BooleanQuery.Builder any = new BooleanQuery.Builder().add(new TermQuery(EmailDocument.UNKNOWN), Occur.SHOULD);
+        for (Words.Field field : where == Words.Field.TEXT ? OF_TEXT : Set.of(where)) {
+            BooleanQuery.Builder each = new BooleanQuery.Builder();
+            for (int at = 0; at < terms.size(); at++) {
+                String term = terms.get(at);
+                boolean isLong = term.length() > LONGEST_PART;
+                each.add(
+                        new PartOfTerm(
+                                field.name(),
+                                new PartOfTerm.Part(
+                                        isLong ? term.substring(0, LONGEST_PART) : term,
+                                        at > 0,
+                                        at < terms.size() - 1 && !isLong,
+                                        isMarked)),
+                        Occur.FILTER);
+            }
+            any.add(each.build(), Occur.SHOULD);
+        }
+        return any.build();
+    }
+
+    /** Finds messages with these whole terms, one after another. */
+    static Query phrase(Words.Field field, List<String> terms) {
+        return switch (field) {
+            case TEXT -> {
+                BooleanQuery.Builder any = new BooleanQuery.Builder();
+                PARTS_OF_TEXT.forEach(part -> any.add(phrase(part, terms), Occur.SHOULD));
+                yield any.build();
+            }
+            case HEADERS -> {
+                // The index does not know in which order they are.
+                BooleanQuery.Builder each = new BooleanQuery.Builder();
+                terms.forEach(term -> each.add(new TermQuery(new Term(field.name(), term)), Occur.FILTER));
+                yield each.build();
+            }
+            case FROM, TO, CC, BCC, SUBJECT, BODY ->
+                terms.size() == 1
+                        ? new TermQuery(new Term(field.name(), terms.getFirst()))
+                        : new PhraseQuery(field.name(), terms.toArray(String[]::new));
+        };
+    }
+}
