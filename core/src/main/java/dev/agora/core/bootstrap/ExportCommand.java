@@ -5,6 +5,7 @@ import dev.agora.core.admin.AdminClient;
 import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.PartChannel;
 import dev.agora.core.bootstrap.files.MailTarget;
+import dev.agora.core.runtime.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -48,7 +49,7 @@ final class ExportCommand extends NodeCommand implements Runnable {
             throw new CommandFailure("say where the mail goes: --maildir=DIR or --mbox=DIR", ExitCode.USAGE);
         }
         ImportCommand.requireAddress(address, "--maildir and --mbox");
-        Path home = environment.workingDirectory();
+        Path directory = environment.workingDirectory().resolve(mbox.isEmpty() ? maildir : mbox);
         List<String> lacking;
         long[] written = {0};
         try (PartChannel parts = node.transfer(
@@ -57,14 +58,14 @@ final class ExportCommand extends NodeCommand implements Runnable {
             if (first.has("error")) {
                 JsonNode unusedResult = AdminClient.result(first);
             }
-            try (MailTarget target =
-                    mbox.isEmpty() ? MailTarget.maildir(home.resolve(maildir)) : MailTarget.mbox(home.resolve(mbox))) {
+            try (MailTarget target = mbox.isEmpty() ? MailTarget.maildir(directory) : MailTarget.mbox(directory)) {
                 lacking = write(
                         parts,
                         target,
                         Meter.of(environment, "messages", first.path("messages").asLong()),
                         written);
             }
+            DurableFiles.syncTree(directory); // Whoever reads "written" may delete the account next.
         } catch (IOException | AdminException failed) {
             throw new CommandFailure(NodeOptions.reason(failed) + "; the export is not whole");
         }
