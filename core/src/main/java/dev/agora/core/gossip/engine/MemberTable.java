@@ -235,6 +235,7 @@ final class MemberTable {
         switch (fact.status()) {
             case ALIVE -> {
                 if (fact.incarnation() > known.incarnation()) {
+                    watches.refuted(known.start());
                     move(peer, at(known, fact), known.status().isLive() ? "refuted" : "answers again", nowNanos);
                 }
             }

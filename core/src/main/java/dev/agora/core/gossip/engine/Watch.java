@@ -86,7 +86,7 @@ final class Watch {
                 ownDoubt);
     }
 
-    private void signOfLife() {
+    void signOfLife() {
         missed = 0;
         crashEvidence = false;
     }

@@ -79,6 +79,14 @@ final class Watches {
         }
     }
 
+    /** The peer has refuted a suspicion: the next one needs another missed probe. */
+    void refuted(PeerStart target) {
+        Watch watch = watches.get(target.boot());
+        if (watch != null) {
+            watch.signOfLife();
+        }
+    }
+
     /** Neither the peer nor a helper answered a ping in time. */
     void missed(PeerStart target, long sentNanos) {
         Watch watch = watch(target, false, sentNanos);

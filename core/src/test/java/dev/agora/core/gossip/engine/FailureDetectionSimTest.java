@@ -226,6 +226,30 @@ class FailureDetectionSimTest {
         assertThat(removals.secondsBack()).isLessThan(3);
     }
 
+    /** The same missed probe once accused it again at each tick, ten times a heartbeat. */
+    @Test
+    void suspectsANodeThatHasRefutedOnlyAfterAnotherProbe() {
+        SimNetwork network = calm(3, 195);
+        network.linkLoss = (from, to) -> from == 3 || to == 3 ? 0.2 : 0;
+        int most = 0;
+
+        for (int heartbeat = 0; heartbeat < 300; heartbeat++) {
+            network.nodes.values().forEach(node -> node.changes.clear());
+            run(network, 1);
+            most = Math.max(
+                    most,
+                    moves(
+                                    network,
+                                    moved -> moved.fact().id().value() == 3
+                                            && moved.fact().status() == MemberState.SUSPECT)
+                            .size());
+        }
+
+        assertThat(most)
+                .as("suspicions within a heartbeat, at the two other nodes together")
+                .isBetween(1, 4);
+    }
+
     @Test
     void convictionTellsTheAccusersAndWhatIsKnownOfTheSilence() {
         SimNetwork network = calm(3, 200);
