@@ -45,15 +45,18 @@ final class RocksDatabase {
     private static final int CLOSED = -1;
     private static final long BLOB_FILE_FROM_BYTES = 4096;
 
+    /** The heap's limit follows the memory of the machine or container. On a small one the store takes less too, or the kernel would kill the node. */
+    private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
+
     /** For blocks of all tables together; by itself each table would take 32 MiB. */
-    private static final long CACHE_BYTES = 64L * 1024 * 1024;
+    private static final long CACHE_BYTES = Math.min(64L * 1024 * 1024, HEAP_BYTES / 8);
 
     /** Bits a key that tell, for one key of a hundred wrongly, that a file may have it. Each delivery asks for keys that are new. */
     private static final double FILTER_BITS = 10;
 
     private static final double GARBAGE_SHARE = 0.2;
     /** Rows that only memory and RocksDB's own log hold, of all tables together; a start reads them again. */
-    private static final long UNFLUSHED_BYTES = 96L * 1024 * 1024;
+    private static final long UNFLUSHED_BYTES = Math.min(96L * 1024 * 1024, HEAP_BYTES / 4);
 
     private final Path path;
     private final SpaceWait space;
