@@ -1,9 +1,11 @@
 package dev.agora.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -46,10 +48,24 @@ class FrontEndIT {
                 JsonNode status = front.status().orElseThrow();
                 assertThat(status.path("role").asText()).isEqualTo("none");
                 assertThat(status.path("voters")).hasSize(3);
+                turnsClientsAwayWithoutReplicas(cluster, front);
             } finally {
                 front.kill();
             }
         }
+    }
+
+    private static void turnsClientsAwayWithoutReplicas(ProcessCluster cluster, NodeProcess front) throws Exception {
+        try (LineConnection imap = front.site().imap(Duration.ofMinutes(1))) {
+            imap.read();
+            cluster.nodes().forEach(NodeProcess::kill);
+
+            imap.write("a LOGIN " + ProcessCluster.ADDRESS + " " + ProcessCluster.PASSWORD);
+
+            assertThatThrownBy(() -> new Jmap(front).close()).hasMessageContaining("status 503");
+            assertThat(imap.read()).startsWith("* BYE [UNAVAILABLE] This node cannot reach the mail");
+        }
+        assertThat(front.log()).content().doesNotContain(" ERROR ");
     }
 
     /** A short and a long message come in here, and are read, searched and changed here. */

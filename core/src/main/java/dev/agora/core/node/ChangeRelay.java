@@ -100,7 +100,7 @@ final class ChangeRelay implements ChangeListener, BusListener {
         others.replaced();
         ClusterBus target = bus;
         if (target != null) {
-            target.truthReplaced("a snapshot was installed");
+            target.truthReplaced("a snapshot was installed, or a front end has found its replica");
         }
     }
 

@@ -72,11 +72,18 @@ record ServedRows(Store store, RaftNode raft, Optional<RemoteStore> remote, Dura
         return search;
     }
 
-    /** On a front end, tells the listener that all may be new once a replica serves it; to be called before clients are let in. */
+    /**
+     * On a front end, tells the listener that all may be new each time that it has found the cluster. Until then it could not look at what it was told of. To be
+     * called before clients are let in.
+     */
     void tellWhenFound(ChangeRelay relay) {
-        AtomicBoolean isTold = new AtomicBoolean(remote.isEmpty());
+        if (remote.isEmpty()) {
+            return;
+        }
+        AtomicBoolean wasServed = new AtomicBoolean();
         raft.readiness().listen((Readiness now) -> {
-            if (now.isolation().isEmpty() && isTold.compareAndSet(false, true)) {
+            boolean isServed = now.isolation().isEmpty();
+            if (!wasServed.getAndSet(isServed) && isServed) {
                 relay.replaced();
             }
         });

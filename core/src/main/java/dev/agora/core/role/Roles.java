@@ -9,16 +9,15 @@ import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.role.Task.Runners;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Ticker;
+import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.store.Applied;
 import dev.agora.core.store.Command;
 import dev.agora.core.store.OperationResult;
 import dev.agora.core.store.OperationWriter;
 import dev.agora.core.store.Store;
-import dev.agora.core.store.StoreClosedException;
 import dev.agora.core.store.StoredTask;
 import dev.agora.core.store.StoredTask.Outcome;
-import dev.agora.core.store.remote.StoreUnreachableException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -125,7 +124,7 @@ public final class Roles implements AutoCloseable {
     private static void unlessClosed(Runnable work) {
         try {
             work.run();
-        } catch (StoreClosedException | StoreUnreachableException unreadable) {
+        } catch (UnavailableException unreadable) {
             log.debug("tasks wait: {}", unreadable.getMessage());
         }
     }

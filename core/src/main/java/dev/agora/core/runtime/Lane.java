@@ -207,7 +207,7 @@ public final class Lane implements AutoCloseable {
         try {
             task.run();
         } catch (RuntimeException | Error fault) {
-            log.error("lane {}: a task failed; the lane goes on", name, fault);
+            UncaughtFailures.report(name, fault);
         }
     }
 

@@ -1,6 +1,8 @@
 package dev.agora.core.wire.http;
 
 import dev.agora.core.runtime.Allowance;
+import dev.agora.core.runtime.UnavailableException;
+import dev.agora.core.runtime.UncaughtFailures;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.security.ProtocolWatch;
 import dev.agora.core.wire.net.Connection;
@@ -11,12 +13,9 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** One client's connection: its requests one after another. Confined to the connection's serial thread. */
 final class HttpConnection implements ConnectionHandler, HttpReader.Taker {
-    private static final Logger log = LoggerFactory.getLogger(HttpConnection.class);
     private static final byte[] CONTINUE = "HTTP/1.1 100 Continue\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
     /** However slowly a head drips in, it takes no longer. */
     private static final Duration HEAD_TIME = Duration.ofSeconds(20);
@@ -193,9 +192,10 @@ final class HttpConnection implements ConnectionHandler, HttpReader.Taker {
     }
 
     private void fail(@Nullable HttpExchange failed, RuntimeException fault) {
-        log.error("http-{}: a request failed", connection.id(), fault);
+        UncaughtFailures.report("http-" + connection.id(), fault);
         if (failed != null && !failed.isBegun()) {
-            failed.send(500, Map.of(), new byte[0]);
+            boolean isAway = fault instanceof UnavailableException;
+            failed.send(isAway ? 503 : 500, isAway ? Map.of("Retry-After", "1") : Map.of(), new byte[0]);
         } else {
             connection.close();
         }
@@ -216,7 +216,7 @@ final class HttpConnection implements ConnectionHandler, HttpReader.Taker {
     }
 
     @Override
-    public void shutdown() {
+    public void shutdown(String reason) {
         connection.close();
     }
 

@@ -130,8 +130,9 @@ final class ImapConnection implements ConnectionHandler, Transport {
     }
 
     @Override
-    public void shutdown() {
-        client.bye("[UNAVAILABLE] Shutting down");
+    public void shutdown(String reason) {
+        // Past the writer, in which a command that failed may have left half a line.
+        connection.send(("* BYE [UNAVAILABLE] " + reason + "\r\n").getBytes(StandardCharsets.US_ASCII));
     }
 
     @Override

@@ -90,8 +90,8 @@ final class LmtpConnection implements ConnectionHandler {
     }
 
     @Override
-    public void shutdown() {
-        send("421 4.3.2 " + hostName + " Shutting down\r\n");
+    public void shutdown(String reason) {
+        send("421 4.3.2 " + hostName + " " + reason + "\r\n");
     }
 
     @Override

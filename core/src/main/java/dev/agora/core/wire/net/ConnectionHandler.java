@@ -13,8 +13,8 @@ public interface ConnectionHandler {
     /** Nothing came for the connection's idle timeout: say goodbye and close. */
     void idledOut();
 
-    /** The server ends: say goodbye; the connection is closed afterwards. */
-    void shutdown();
+    /** The server ends, or cannot serve for now: say goodbye with the reason, a line of US-ASCII. The connection is closed afterwards. */
+    void shutdown(String reason);
 
     /** The connection is gone; the last call. */
     void closed();

@@ -30,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * A connection over a Netty channel: the next bytes are read from the socket only when those before were handled. Its handler's calls run on
  * {@link SerialTasks}; what that thread owns is marked.
  */
-final class NettyConnection implements Connection {
+final class NettyConnection implements Connection, SerialTasks.Owner {
     private static final Logger log = LoggerFactory.getLogger(NettyConnection.class);
     private static final int GATHER_BYTES = 32 * 1024;
     /** Has the system acknowledge what came at once, not after 40 ms (Linux only). */
@@ -78,7 +78,7 @@ final class NettyConnection implements Connection {
         this.limits = limits;
         this.tls = tls;
         this.ticker = ticker;
-        this.tasks = new SerialTasks(name + "-" + id, this::cut);
+        this.tasks = new SerialTasks(name + "-" + id, this);
         this.idleNanos = limits.idle().toNanos();
         this.lastHeard = ticker.nanos();
     }
@@ -296,23 +296,26 @@ final class NettyConnection implements Connection {
         return () -> timer.cancel(false);
     }
 
-    /** Asks the protocol to say goodbye and closes. */
+    /** Asks the protocol to say goodbye and closes, after what it is doing. */
     void shutdown() {
+        post(() -> turnAway("Shutting down"));
+    }
+
+    @Override
+    public void turnAway(String reason) {
         ConnectionHandler protocol = handler;
-        post(() -> {
-            if (protocol != null) {
-                protocol.shutdown();
-            }
-            close();
-        });
+        if (protocol != null) {
+            protocol.shutdown(reason);
+        }
+        close();
     }
 
     void awaitClosed(long nanos) {
         channel.closeFuture().awaitUninterruptibly(TimeUnit.NANOSECONDS.toMillis(nanos));
     }
 
-    /** Closes at once. */
-    void cut() {
+    @Override
+    public void cut() {
         isClosing = true;
         var _ = channel.close();
     }

@@ -1,5 +1,6 @@
 package dev.agora.core.wire.net;
 
+import dev.agora.core.runtime.UnavailableException;
 import io.netty.util.internal.OutOfDirectMemoryError;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -13,13 +14,22 @@ final class SerialTasks {
     private static final Logger log = LoggerFactory.getLogger(SerialTasks.class);
 
     private final String name;
-    private final Runnable onFault;
+    private final Owner owner;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final AtomicInteger waiting = new AtomicInteger();
 
-    SerialTasks(String name, Runnable onFault) {
+    /** The connection of the tasks. One that fails ends it. */
+    interface Owner {
+        /** Closes at once. */
+        void cut();
+
+        /** Has the protocol say goodbye with a reason, and closes. Called on the thread of the tasks. */
+        void turnAway(String reason);
+    }
+
+    SerialTasks(String name, Owner owner) {
         this.name = name;
-        this.onFault = onFault;
+        this.owner = owner;
     }
 
     void execute(Runnable task) {
@@ -43,12 +53,15 @@ final class SerialTasks {
             task.run();
         } catch (RejectedExecutionException ended) {
             log.debug("{}: the server has closed, a task is dropped", name);
+        } catch (UnavailableException away) {
+            log.debug("{}: the connection is closed: {}", name, away.getMessage());
+            owner.turnAway("This node cannot reach the mail at the moment: try again");
         } catch (RuntimeException | StackOverflowError fault) {
             log.error("{}: a task failed; the connection is closed", name, fault);
-            onFault.run();
+            owner.cut();
         } catch (OutOfDirectMemoryError full) {
             log.warn("{}: the connection is closed, there is no memory for what it sends: {}", name, full.getMessage());
-            onFault.run();
+            owner.cut();
         }
     }
 }

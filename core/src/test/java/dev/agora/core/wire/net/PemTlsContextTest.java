@@ -130,7 +130,7 @@ class PemTlsContextTest {
         }
 
         @Override
-        public void shutdown() {
+        public void shutdown(String reason) {
             connection.flush();
         }
 

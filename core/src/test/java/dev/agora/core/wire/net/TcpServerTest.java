@@ -150,7 +150,7 @@ final class TcpServerTest {
         }
 
         @Override
-        public void shutdown() {
+        public void shutdown(String reason) {
             connection.flush();
         }
 

@@ -6,6 +6,7 @@ import dev.agora.core.mail.query.SearchNotReadyException;
 import dev.agora.core.runtime.Allowance;
 import dev.agora.core.runtime.Room;
 import dev.agora.core.runtime.Turns;
+import dev.agora.core.runtime.UnavailableException;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -58,7 +59,7 @@ public final class JmapProcessor {
                 if (isUncertain && method.writes()) {
                     throw new MethodError("serverUnavailable", "not tried: an earlier call has an unknown end");
                 }
-                call(method, call, context);
+                callWhileAvailable(method, call, context);
             } catch (MethodError error) {
                 isUncertain |= error.isUncertain();
                 context.respond("error", error.json());
@@ -89,6 +90,16 @@ public final class JmapProcessor {
                     "there is no method '" + call.method() + "' in the capabilities that the request uses");
         }
         return method;
+    }
+
+    private static void callWhileAvailable(JmapMethod method, JmapRequest.Call call, CallContext context) {
+        try {
+            call(method, call, context);
+        } catch (UnavailableException away) {
+            throw new MethodError(
+                    method.writes() ? "serverPartialFail" : "serverUnavailable",
+                    "this node cannot reach the mail at the moment");
+        }
     }
 
     private static void call(JmapMethod method, JmapRequest.Call call, CallContext context) {

@@ -1,0 +1,14 @@
+package dev.agora.core.runtime;
+
+/**
+ * Something that this node depends on is away. That is no fault of the code, and the node's health says it already: a client is told to try again, and work in
+ * the background is dropped.
+ */
+public class UnavailableException extends IllegalStateException {
+    private static final long serialVersionUID = 1L;
+
+    /** Says what is away. */
+    protected UnavailableException(String message) {
+        super(message);
+    }
+}
