@@ -2,6 +2,7 @@ package dev.agora.core.mail;
 
 import dev.agora.core.mime.Summary;
 import dev.agora.core.model.AccountId;
+import dev.agora.core.model.Freshness;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.PositionRange;
@@ -24,14 +25,20 @@ public interface MailService {
     /** Separates the levels of a mailbox name. */
     char SEPARATOR = '/';
 
+    /** Waits, for a bounded time, until this node shows what the cluster had acknowledged. Reads do not wait by themselves. */
+    Freshness catchUp();
+
+    /** The position of the account's last change that this node shows. */
+    Position position(AccountId account);
+
     /** All mailboxes in ascending order of name, INBOX first. */
     List<MailboxInfo> mailboxes(AccountId account);
 
-    /** The same as this node shows it now, without asking the others: for whoever was told of a change. */
+    /** The same, and when metadata last changed: for whoever was told of a change. */
     Overview overview(AccountId account);
 
     /** One mailbox by name. */
-    MailboxLookup mailbox(AccountId account, String name);
+    Optional<MailboxInfo> mailbox(AccountId account, String name);
 
     /** Subscribed names, of mailboxes that exist or not (RFC 9051 §6.3.7), ascending. */
     List<String> subscriptions(AccountId account);

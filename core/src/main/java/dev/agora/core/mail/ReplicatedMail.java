@@ -5,6 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.agora.core.mime.Summary;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.EmailId;
+import dev.agora.core.model.Freshness;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.PositionRange;
@@ -81,8 +82,13 @@ public final class ReplicatedMail implements MailService {
     }
 
     @Override
+    public Freshness catchUp() {
+        return writer.freshness();
+    }
+
+    @Override
     public List<MailboxInfo> mailboxes(AccountId account) {
-        return fresh(reads -> mailboxes(reads, account));
+        return store.read(reads -> mailboxes(reads, account));
     }
 
     @Override
@@ -101,23 +107,14 @@ public final class ReplicatedMail implements MailService {
     }
 
     @Override
-    public MailboxLookup mailbox(AccountId account, String name) {
-        boolean isNewest = writer.catchUp();
+    public Optional<MailboxInfo> mailbox(AccountId account, String name) {
         String canonical = canonical(name);
-        Optional<MailboxInfo> here =
-                store.read(reads -> reads.mailbox(account, canonical).map(found -> info(found, canonical)));
-        if (here.isPresent()) {
-            return new MailboxLookup.Found(here.get(), isNewest);
-        }
-        return isNewest
-                ? new MailboxLookup.Absent()
-                : new MailboxLookup.Unavailable(
-                        "the other nodes did not confirm in time whether the mailbox exists: try again");
+        return store.read(reads -> reads.mailbox(account, canonical).map(found -> info(found, canonical)));
     }
 
     @Override
     public List<String> subscriptions(AccountId account) {
-        return fresh(reads -> {
+        return store.read(reads -> {
             List<StoredMailbox> all = reads.mailboxes(account);
             MailboxTree tree = new MailboxTree(all);
             TreeSet<String> names = new TreeSet<>(reads.danglingSubscriptions(account));
@@ -130,7 +127,7 @@ public final class ReplicatedMail implements MailService {
 
     @Override
     public StorageUse storage(AccountId account) {
-        StoredAccount.Storage storage = fresh(
+        StoredAccount.Storage storage = store.read(
                 reads -> reads.account(account).map(StoredAccount::storage).orElse(StoredAccount.Storage.EMPTY));
         return new StorageUse(
                 storage.octets(), storage.quota() == 0 ? OptionalLong.empty() : OptionalLong.of(storage.quota()));
@@ -151,6 +148,11 @@ public final class ReplicatedMail implements MailService {
                     unseen,
                     found.keywords());
         }));
+    }
+
+    @Override
+    public Position position(AccountId account) {
+        return store.applied(account);
     }
 
     private static Position position(MailReads reads, AccountId account) {
@@ -298,7 +300,8 @@ public final class ReplicatedMail implements MailService {
 
     @Override
     public WriteResult<MailboxInfo> delete(AccountId account, String name) {
-        Optional<MailboxInfo> before = mailbox(account, name).found();
+        var _ = catchUp(); // Only for the answer: the log decides what is deleted.
+        Optional<MailboxInfo> before = mailbox(account, name);
         WriteResult<OperationResult> result = write(new Command.DeleteMailbox(account, canonical(name)));
         return map(result, done -> before.orElseGet(() -> absent((OperationResult.MailboxChanged) done)));
     }
@@ -309,7 +312,11 @@ public final class ReplicatedMail implements MailService {
         if (!canonical(from).equals(MailboxName.INBOX)) {
             return changedMailbox(account, new Command.RenameMailbox(account, canonical(from), canonical(to)));
         }
-        Optional<MailboxContent> inbox = mailbox(account, from).found().flatMap(found -> content(account, found.id()));
+        if (!writer.catchUp()) {
+            return new WriteResult.Unavailable<>(
+                    "this node cannot confirm in time which messages INBOX has: try again");
+        }
+        Optional<MailboxContent> inbox = mailbox(account, from).flatMap(found -> content(account, found.id()));
         WriteResult<MailboxInfo> made = create(account, to, Optional.empty());
         if (inbox.isEmpty() || !(made instanceof WriteResult.Done<MailboxInfo>(MailboxInfo target, var _))) {
             return made;
@@ -437,11 +444,6 @@ public final class ReplicatedMail implements MailService {
 
     private WriteResult<OperationResult> write(Command command) {
         return Writes.answer(writer.write(command), Function.identity());
-    }
-
-    private <T> T fresh(Function<MailReads, T> read) {
-        boolean unusedUpToDate = writer.catchUp();
-        return store.read(read);
     }
 
     private static <A, B> WriteResult<B> map(WriteResult<A> result, Function<A, B> change) {

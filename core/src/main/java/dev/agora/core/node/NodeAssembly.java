@@ -355,6 +355,7 @@ public final class NodeAssembly {
                 replication.node(),
                 replication.raft().rpc(),
                 () -> replication.raft().log().status().leader(),
+                () -> replication.raft().readiness().now().cutOffFor(),
                 config.cluster().advertiseAddr(),
                 config.jmap().redirectWrites());
     }

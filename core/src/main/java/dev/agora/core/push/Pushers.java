@@ -7,6 +7,7 @@ import dev.agora.core.membership.Member;
 import dev.agora.core.membership.Membership;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
+import dev.agora.core.model.Freshness;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
@@ -199,7 +200,7 @@ public final class Pushers implements ChangeListener, AutoCloseable {
 
     /** Posts the latest state: the node that posted before this one may have been ahead, and a client is never told of an older state after a newer one. */
     private Outcome tell(Target target, Map<ChangeType, Position> changed) {
-        if (!mail.catchUp(CONFIRMATION)) {
+        if (mail.catchUp(CONFIRMATION) != Freshness.NEWEST) {
             return Outcome.UNCONFIRMED;
         }
         Map<ChangeType, Position> latest = new EnumMap<>(changed);

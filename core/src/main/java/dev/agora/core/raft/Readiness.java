@@ -1,6 +1,7 @@
 package dev.agora.core.raft;
 
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -32,5 +33,14 @@ public record Readiness(Duration age, List<Hindrance> hindrances) {
                 .filter(hindrance -> hindrance.kind().isCutOff())
                 .map(Hindrance::reason)
                 .findFirst();
+    }
+
+    /** For how long there has been an {@link #isolation}; zero when there is none. */
+    public Duration cutOffFor() {
+        return hindrances.stream()
+                .filter(hindrance -> hindrance.kind().isCutOff())
+                .map(Hindrance::age)
+                .max(Comparator.naturalOrder())
+                .orElse(Duration.ZERO);
     }
 }

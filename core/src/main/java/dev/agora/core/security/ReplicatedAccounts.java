@@ -7,6 +7,7 @@ import dev.agora.core.mail.Writes;
 import dev.agora.core.mail.objects.SharedAccount;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.CommitOutcome;
+import dev.agora.core.model.Freshness;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
 import dev.agora.core.runtime.RandomSource;
@@ -219,11 +220,12 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
             return accepted(known.get());
         }
         long now = period.get();
-        boolean isNewest = remembered.isPresent() ? writer.catchUp() : writer.catchUp(PATIENCE);
+        Freshness freshness = remembered.isPresent() ? writer.freshness() : writer.freshness(PATIENCE);
+        boolean isNewest = freshness == Freshness.NEWEST;
         if (!isNewest && known.isPresent() && remembered.isPresent()) {
             return accepted(known.get());
         }
-        if (!isNewest && !acceptsWhenIsolated) {
+        if (freshness == Freshness.BEHIND || (!isNewest && !acceptsWhenIsolated)) {
             return unconfirmed();
         }
         Optional<StoredAccount> usable = usable(name);

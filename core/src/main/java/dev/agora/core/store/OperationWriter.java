@@ -2,6 +2,7 @@ package dev.agora.core.store;
 
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.CommitOutcome;
+import dev.agora.core.model.Freshness;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.OperationId;
 import dev.agora.core.raft.LogStatus;
@@ -150,27 +151,38 @@ public final class OperationWriter implements AutoCloseable {
         return outcome;
     }
 
-    /**
-     * Waits until this replica shows what the cluster had acknowledged when the call began (Raft read index), on the leader too; returns
-     * false when that could not be had in time: what is read then may be old, and what is not found may exist. An election is waited for.
-     */
+    /** Whether {@link #freshness()} is {@link Freshness#NEWEST}. Else what is read may be old, and what is not found may exist. */
     public boolean catchUp() {
-        return catchUp(times.commit);
+        return freshness() == Freshness.NEWEST;
+    }
+
+    /**
+     * Waits until this replica shows what the cluster had acknowledged when the call began (Raft read index), on the leader too. An election is waited for as long
+     * as a commit may take. A replica that is known to be behind gets as long as a write waits for it.
+     */
+    public Freshness freshness() {
+        return freshness(times.commit, times.whole());
     }
 
     /** The same within a time of the caller's. */
-    public boolean catchUp(Duration most) {
-        long deadline = sources.ticker().nanos() + most.toNanos();
+    public Freshness freshness(Duration most) {
+        return freshness(most, most);
+    }
+
+    private Freshness freshness(Duration untilConfirmed, Duration untilApplied) {
+        long begun = sources.ticker().nanos();
+        long deadline = begun + untilConfirmed.toNanos();
         while (remaining(deadline) > 0 && !Thread.currentThread().isInterrupted()) {
             if (await(log.readIndex(), deadline) instanceof CommitOutcome.Committed<Long>(Long needed)) {
-                return store.awaitApplied(needed, Duration.ofNanos(Math.max(0, remaining(deadline))));
+                Duration rest = Duration.ofNanos(Math.max(0, remaining(begun + untilApplied.toNanos())));
+                return store.awaitApplied(needed, rest) ? Freshness.NEWEST : Freshness.BEHIND;
             }
             if (isCutOff()) {
-                return false;
+                break;
             }
             LockSupport.parkNanos(Math.min(PAUSE.toNanos(), Math.max(0, remaining(deadline))));
         }
-        return false;
+        return Freshness.UNCONFIRMED;
     }
 
     /** Why this node cannot reach the cluster; empty when it can, as far as it knows ({@link ReplicatedLog#isolation()}). */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.agora.core.mail.DeliveryService.Resolution;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.CommitOutcome;
+import dev.agora.core.model.Freshness;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.runtime.RandomSource;
@@ -125,16 +126,12 @@ class CutOffAnswersTest {
     }
 
     @Test
-    void readsMailboxesWhileItIsCutOffAndDeniesNone() {
-        AccountId ann = addAnn();
-        assertThat(mail.mailbox(ann, "new")).isInstanceOf(MailboxLookup.Absent.class);
+    void tellsBeingBehindFromBeingCutOff() {
+        assertThat(mail.catchUp()).isEqualTo(Freshness.NEWEST);
+        node.log.unapplied = 1;
+        assertThat(mail.catchUp()).isEqualTo(Freshness.BEHIND);
         cutOff();
-
-        assertThat(mail.mailbox(ann, "INBOX"))
-                .isInstanceOfSatisfying(
-                        MailboxLookup.Found.class,
-                        found -> assertThat(found.isNewest()).isFalse());
-        assertThat(mail.mailbox(ann, "new")).isInstanceOf(MailboxLookup.Unavailable.class);
+        assertThat(mail.catchUp()).isEqualTo(Freshness.UNCONFIRMED);
     }
 
     @Test

@@ -48,7 +48,7 @@ class MetadataTest {
 
     @Test
     void goesWithTheMailboxAndWithTheAccount() {
-        MailboxId sent = node.mail.mailbox(ann, "Sent").found().orElseThrow().id();
+        MailboxId sent = node.mail.mailbox(ann, "Sent").orElseThrow().id();
         set(Optional.of(sent), Map.of("/private/comment", SOME));
         set(Optional.empty(), Map.of("/private/comment", SOME));
         assertThat(node.mail.metadata(ann)).hasSize(2);

@@ -81,7 +81,7 @@ class ReplicatedMailTest {
     void createsTheSpecialMailboxesWithAnAccount() {
         assertThat(mail.mailboxes(ann).stream().map(MailboxInfo::name))
                 .containsExactly("INBOX", "Archive", "Drafts", "Junk", "Sent", "Trash");
-        assertThat(mail.mailbox(ann, "Sent").found().orElseThrow().role()).contains("sent");
+        assertThat(mail.mailbox(ann, "Sent").orElseThrow().role()).contains("sent");
     }
 
     @Test
@@ -135,7 +135,7 @@ class ReplicatedMailTest {
         var results = delivery.deliver("bob@there.net", List.of(recipient), spool(MESSAGE));
 
         assertThat(done(results.getFirst()).isRepeat()).isFalse();
-        MailboxInfo sent = mail.mailbox(ann, "Sent").found().orElseThrow();
+        MailboxInfo sent = mail.mailbox(ann, "Sent").orElseThrow();
         MessageRow row = rows(ann, sent.id()).getFirst();
         assertThat(new String(bytes(mail.bytes(row)), StandardCharsets.US_ASCII))
                 .isEqualTo("Return-Path: <bob@there.net>\r\nDelivered-To: ANN+sent@example.org\r\n"
@@ -156,7 +156,7 @@ class ReplicatedMailTest {
                 .containsExactly(new WriteResult.Refused<>(WriteResult.Reason.NO_SPACE, node.noSpace.get()));
         assertThat(appendTo(inbox.id(), MESSAGE))
                 .isEqualTo(new WriteResult.Refused<>(WriteResult.Reason.NO_SPACE, node.noSpace.get()));
-        MailboxInfo trash = mail.mailbox(ann, "Trash").found().orElseThrow();
+        MailboxInfo trash = mail.mailbox(ann, "Trash").orElseThrow();
         done(mail.copy(ann, inbox.id(), uids, trash.id()));
         done(mail.store(ann, inbox.id(), uids, add("\\Deleted"), Optional.empty()));
         assertThat(done(mail.expunge(ann, inbox.id(), uids))).isEqualTo(1);
@@ -203,7 +203,7 @@ class ReplicatedMailTest {
                 .allMatch(row -> row.flags().contains("\\Deleted"))
                 .allMatch(row -> row.uid().value() == 1199
                         || stored.own().stream().anyMatch(range -> range.contains(row.modSeq())));
-        MailboxInfo trash = mail.mailbox(ann, "Trash").found().orElseThrow();
+        MailboxInfo trash = mail.mailbox(ann, "Trash").orElseThrow();
         assertThat(done(mail.copy(ann, inbox.id(), uids, trash.id())).target()).isEqualTo(uids);
         assertThat(done(mail.expunge(ann, inbox.id(), uids))).isEqualTo(1200);
         Position last = new Position(Long.MAX_VALUE);
@@ -220,7 +220,7 @@ class ReplicatedMailTest {
 
         done(mail.delete(ann, "work"));
 
-        assertThat(mail.mailbox(ann, "work").found()).isEmpty();
+        assertThat(mail.mailbox(ann, "work")).isEmpty();
         Awaitility.await("its room is free")
                 .atMost(Duration.ofMinutes(1))
                 .until(() -> mail.storage(ann).octets() == 0);
@@ -246,7 +246,7 @@ class ReplicatedMailTest {
         }
 
         for (AccountId account : List.of(ann, ben)) {
-            MailboxInfo inbox = mail.mailbox(account, "INBOX").found().orElseThrow();
+            MailboxInfo inbox = mail.mailbox(account, "INBOX").orElseThrow();
             byte[] read = bytes(mail.bytes(rows(account, inbox.id()).getFirst()));
             assertThat(inbox.octets()).isEqualTo(read.length);
             assertThat(java.util.Arrays.copyOfRange(read, read.length - large.length, read.length))
@@ -266,7 +266,7 @@ class ReplicatedMailTest {
         var again = delivery.deliver("bob@there.net", List.of(recipient), spool(MESSAGE));
 
         assertThat(done(again.getFirst()).isRepeat()).isTrue();
-        assertThat(mail.mailbox(ann, "inbox").found().orElseThrow().messages()).isOne();
+        assertThat(mail.mailbox(ann, "inbox").orElseThrow().messages()).isOne();
     }
 
     @Test
@@ -277,7 +277,7 @@ class ReplicatedMailTest {
 
         assertThat(appended.uids()).isEqualTo(UidSet.of(1));
         assertThat(node.log.entries).hasSize(3);
-        assertThat(mail.mailbox(ann, "INBOX").found().orElseThrow().messages()).isOne();
+        assertThat(mail.mailbox(ann, "INBOX").orElseThrow().messages()).isOne();
     }
 
     @Test
@@ -302,7 +302,7 @@ class ReplicatedMailTest {
                 .satisfies(row -> assertThat(row.email())
                         .as("a copy is the same message in another mailbox")
                         .isEqualTo(rows(ann, work).getFirst().email()));
-        assertThat(mail.mailbox(ann, "work").found()).isPresent();
+        assertThat(mail.mailbox(ann, "work")).isPresent();
         done(mail.delete(ann, "work/now"));
         assertThat(mail.delete(ann, "INBOX")).isInstanceOf(WriteResult.Refused.class);
     }
@@ -347,7 +347,7 @@ class ReplicatedMailTest {
     void givesARecreatedMailboxAnotherUidValidity() {
         MailboxInfo first = done(mail.create(ann, "x", Optional.empty()));
         done(mail.rename(ann, "x", "y"));
-        assertThat(mail.mailbox(ann, "y").found().orElseThrow().uidValidity()).isEqualTo(first.uidValidity());
+        assertThat(mail.mailbox(ann, "y").orElseThrow().uidValidity()).isEqualTo(first.uidValidity());
         done(mail.delete(ann, "y"));
 
         MailboxInfo second = done(mail.create(ann, "x", Optional.empty()));

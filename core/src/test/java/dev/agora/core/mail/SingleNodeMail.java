@@ -138,7 +138,7 @@ public final class SingleNodeMail implements AutoCloseable {
 
     /** The inbox of an account. */
     public MailboxInfo inbox(AccountId account) {
-        return mail.mailbox(account, "INBOX").found().orElseThrow();
+        return mail.mailbox(account, "INBOX").orElseThrow();
     }
 
     @Override

@@ -107,10 +107,10 @@ class MailTransferTest {
 
     private void append(String address, String mailbox, String text, Set<String> flags, Instant date) {
         AccountId account = account(address);
-        if (node.mail.mailbox(account, mailbox).found().isEmpty()) {
+        if (node.mail.mailbox(account, mailbox).isEmpty()) {
             assertThat(node.mail.create(account, mailbox, Optional.empty())).isInstanceOf(WriteResult.Done.class);
         }
-        MailboxInfo target = node.mail.mailbox(account, mailbox).found().orElseThrow();
+        MailboxInfo target = node.mail.mailbox(account, mailbox).orElseThrow();
         try (Spool spool = node.spool(text.getBytes(StandardCharsets.ISO_8859_1))) {
             assertThat(node.mail.append(account, target.id(), List.of(new NewMail(spool, flags, date))))
                     .isInstanceOf(WriteResult.Done.class);
@@ -166,8 +166,7 @@ class MailTransferTest {
         assertThat(run("import", ANN, "--mbox", "many.mbox", "--into", "INBOX")).isZero();
 
         AccountId account = account(ANN);
-        MailboxId inbox =
-                node.mail.mailbox(account, "INBOX").found().orElseThrow().id();
+        MailboxId inbox = node.mail.mailbox(account, "INBOX").orElseThrow().id();
         List<Integer> subjects = new ArrayList<>();
         node.mail.messages(account, inbox, UidSet.range(1, 1_000), row -> {
             Summary summary =

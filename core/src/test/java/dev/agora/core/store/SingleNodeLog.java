@@ -26,10 +26,13 @@ public final class SingleNodeLog implements ReplicatedLog {
     /** Whether a majority answers this node. */
     public volatile boolean hasMajority = true;
 
+    /** Entries that the cluster has committed and this node lacks. */
+    public volatile int unapplied;
+
     /** What {@link #isolation()} says. */
     public volatile Optional<String> isolation = Optional.empty();
 
-    private final LogApplier applier;
+    private volatile LogApplier applier;
 
     /** Applies to {@code applier}. */
     public SingleNodeLog(LogApplier applier) {
@@ -48,6 +51,14 @@ public final class SingleNodeLog implements ReplicatedLog {
                 outcomes.isEmpty() ? new CommitOutcome.Committed<>(result) : outcomes.removeFirst());
     }
 
+    /** Goes on as a leader that this node does not keep up with: applies to that one's empty replica from now on. */
+    public synchronized void leaveBehind(LogApplier leader) {
+        List<byte[]> before = List.copyOf(entries);
+        entries.clear();
+        applier = leader;
+        before.forEach(this::apply);
+    }
+
     private byte[] apply(byte[] entry) {
         entries.add(entry);
         return applier.apply(
@@ -58,7 +69,7 @@ public final class SingleNodeLog implements ReplicatedLog {
     public CompletionStage<CommitOutcome<Long>> readIndex() {
         return CompletableFuture.completedFuture(
                 hasMajority
-                        ? new CommitOutcome.Committed<>(applier.lastApplied().index())
+                        ? new CommitOutcome.Committed<>(applier.lastApplied().index() + unapplied)
                         : new CommitOutcome.NotLeader<>(Optional.empty()));
     }
 

@@ -12,6 +12,7 @@ import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.EmailChange;
 import dev.agora.core.model.EmailId;
+import dev.agora.core.model.Freshness;
 import dev.agora.core.model.MailboxFields;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.ObjectChange;
@@ -54,9 +55,9 @@ public final class MailObjects {
         this.noSpace = noSpace;
     }
 
-    /** Waits until this node shows what the cluster had acknowledged; false when that takes longer than {@code most}: what is read then may be old. */
-    public boolean catchUp(Duration most) {
-        return writer.catchUp(most);
+    /** Waits, for {@code most}, until this node shows what the cluster had acknowledged. */
+    public Freshness catchUp(Duration most) {
+        return writer.freshness(most);
     }
 
     /** Why this node cannot reach the cluster, if so. */

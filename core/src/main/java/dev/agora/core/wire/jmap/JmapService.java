@@ -7,6 +7,7 @@ import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.mail.query.EmailQuery;
 import dev.agora.core.mime.Slice;
 import dev.agora.core.model.AccountId;
+import dev.agora.core.model.Freshness;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.push.Pushers;
 import dev.agora.core.rpc.NodeRpc;
@@ -70,11 +71,17 @@ public final class JmapService implements HttpService {
      * The cluster around this node.
      *
      * @param leader who leads, as far as this node knows
+     * @param cutOffFor for how long this node has known that it is cut off; zero while it is not
      * @param host by which the other nodes reach this one
      * @param redirects whether clients that write are sent to the leader
      */
     public record Cluster(
-            NodeId self, NodeRpc rpc, Supplier<Optional<NodeId>> leader, String host, boolean redirects) {}
+            NodeId self,
+            NodeRpc rpc,
+            Supplier<Optional<NodeId>> leader,
+            Supplier<Duration> cutOffFor,
+            String host,
+            boolean redirects) {}
 
     /** With these settings. */
     public JmapService(JmapSettings settings, Services services) {
@@ -96,7 +103,8 @@ public final class JmapService implements HttpService {
                 new JmapProcessor(mail, methods),
                 session,
                 new UnderWay(JmapSettings.MOST_REQUESTS),
-                new KeyedRequests(mail, services.sources));
+                new KeyedRequests(mail, services.sources),
+                () -> services.sources.clock().instant().minus(services.cluster.cutOffFor.get()));
         HeldErrands held = new HeldErrands(services.sources.ticker(), services.sources.random());
         this.routing = new Routing(services.cluster, settings.url(), requests, held);
         this.events = feed(services, settings.eventThrottle());
@@ -238,7 +246,7 @@ public final class JmapService implements HttpService {
         Optional<Slice> blob;
         try {
             blob = blobs.open(account, id);
-            if (blob.isEmpty() && mail.catchUp(settings.readTimeout())) {
+            if (blob.isEmpty() && mail.catchUp(settings.readTimeout()) == Freshness.NEWEST) {
                 blob = blobs.open(account, id); // It may have come by way of another node.
             }
         } catch (MethodError unavailable) {

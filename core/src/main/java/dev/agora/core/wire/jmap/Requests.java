@@ -4,16 +4,24 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.wire.jmap.call.JmapProcessor;
 import dev.agora.core.wire.jmap.call.RequestError;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import java.util.function.Supplier;
 
-/** Carries out requests within what users may have under way, on a replica that has caught up. Safe for all threads; blocks. */
+/**
+ * Carries out requests within what users may have under way, on a replica that has caught up. Safe for all threads; blocks.
+ *
+ * @param cutOffSince when this node lost sight of a majority; the present moment while it does not know that yet
+ */
 record Requests(
         JmapSettings settings,
         MailObjects mail,
         JmapProcessor processor,
         SessionResource session,
         UnderWay underWay,
-        KeyedRequests keyed) {
+        KeyedRequests keyed,
+        Supplier<Instant> cutOffSince) {
     /** The answer; empty when this node did not catch up with the cluster in time. */
     Optional<Answer> answer(Errand errand) {
         if (!underWay.begin(errand.user().account())) {
@@ -21,14 +29,30 @@ record Requests(
                     "maxConcurrentRequests", "an account has at most " + JmapSettings.MOST_REQUESTS + " at once")));
         }
         try {
-            if (!mail.catchUp(settings.readTimeout()) && !settings.servesOldReads()) {
-                return Optional.empty();
-            }
-            boolean isOnce = errand.key().isPresent() && processor.writes(errand.request());
-            return Optional.of(isOnce ? keyed.answer(errand, this::carryOut) : carryOut(errand));
+            return switch (mail.catchUp(settings.readTimeout())) {
+                case NEWEST -> Optional.of(answerHere(errand));
+                case BEHIND -> Optional.empty();
+                case UNCONFIRMED ->
+                    settings.servesOldReads() ? Optional.of(markedAsOld(answerHere(errand))) : Optional.empty();
+            };
         } finally {
             underWay.end(errand.user().account());
         }
+    }
+
+    private Answer answerHere(Errand errand) {
+        boolean isOnce = errand.key().isPresent() && processor.writes(errand.request());
+        return isOnce ? keyed.answer(errand, this::carryOut) : carryOut(errand);
+    }
+
+    private Answer markedAsOld(Answer answer) {
+        if (answer.isResponse()) {
+            answer.json()
+                    .put(
+                            "mayBeOldSince",
+                            cutOffSince.get().truncatedTo(ChronoUnit.SECONDS).toString());
+        }
+        return answer;
     }
 
     private Answer carryOut(Errand errand) {

@@ -105,11 +105,7 @@ class DirectoryImportTest {
                         .contains("bob@example.net", ANN);
             });
             assertThat(inbox(kept).getLast().content().octets()).isGreaterThan(LARGE.length());
-            assertThat(kept.mail
-                            .mailbox(ACCOUNT, "work/now")
-                            .found()
-                            .orElseThrow()
-                            .messages())
+            assertThat(kept.mail.mailbox(ACCOUNT, "work/now").orElseThrow().messages())
                     .isOne();
         }
     }

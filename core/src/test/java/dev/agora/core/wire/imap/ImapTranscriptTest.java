@@ -17,6 +17,7 @@ import dev.agora.core.store.CommandCodec;
 import dev.agora.core.store.Entry;
 import dev.agora.core.store.Operation;
 import dev.agora.core.store.OperationResult;
+import dev.agora.core.store.rocks.RocksStore;
 import dev.agora.core.wire.imap.execute.ImapServices;
 import dev.agora.core.wire.net.ListenerConfig;
 import dev.agora.core.wire.net.TlsContextSource;
@@ -66,11 +67,17 @@ final class ImapTranscriptTest {
 
     @BeforeEach
     void start() {
-        start(folder);
+        start(new SingleNodeMail(folder));
     }
 
-    private void start(Path home) {
-        node = new SingleNodeMail(home);
+    /** Starts anew, with a node that gives up its waits sooner. */
+    private void startImpatient() {
+        stop();
+        start(new SingleNodeMail(folder.resolve("impatient"), Duration.ofSeconds(1)));
+    }
+
+    private void start(SingleNodeMail made) {
+        node = made;
         node.useLatestFormat();
         account = ((OperationResult.AccountChanged) node.write(new Command.CreateAccount("anna", "hash"))).account();
         node.write(new Command.SetQuota("anna", 10_240));
@@ -125,6 +132,33 @@ final class ImapTranscriptTest {
 
         assertThat(transcript)
                 .containsSubsequence("* OK What this node shows may be old: ", "* 0 EXISTS", "b OK [READ-WRITE]");
+    }
+
+    @Test
+    void showsNothingOldWhileItIsBehindTheOthers() throws IOException {
+        startImpatient();
+        node.log.unapplied = 1;
+
+        String transcript = talk("a LOGIN anna secret\r\nb SELECT INBOX\r\nc LIST \"\" *\r\nd LOGOUT\r\n");
+
+        assertThat(transcript)
+                .contains("b NO [UNAVAILABLE] this node is behind", "c NO [UNAVAILABLE] this node is behind")
+                .doesNotContain("EXISTS", "* LIST");
+    }
+
+    @Test
+    void showsNoClientLessThanItHasWritten() throws IOException {
+        startImpatient();
+        try (RocksStore leader = RocksStore.open(folder.resolve("leader"), (_, _, _) -> {});
+                Socket socket = connect()) {
+            send(socket, "a LOGIN anna secret\r\nb APPEND INBOX {1+}\r\nx\r\nc SELECT INBOX\r\n");
+            readUntil(socket, "c OK");
+            node.log.leaveBehind(leader);
+
+            send(socket, "d STORE 1 +FLAGS.SILENT (\\Seen)\r\ne SEARCH UNSEEN\r\nf LOGOUT\r\n");
+
+            assertThat(readUntil(socket, "f OK")).contains("d OK", "e NO [UNAVAILABLE] this node is behind");
+        }
     }
 
     /** A suite that tries the grammar sends many mistakes, and good commands between them. */
@@ -218,7 +252,7 @@ final class ImapTranscriptTest {
     /** Each conversation has a server and mail of its own. */
     private void replayAnew(Path file) throws IOException {
         ImapTranscriptTest own = new ImapTranscriptTest();
-        own.start(folder.resolve(file.getFileName()));
+        own.start(new SingleNodeMail(folder.resolve(file.getFileName())));
         try {
             own.replay(file);
         } finally {

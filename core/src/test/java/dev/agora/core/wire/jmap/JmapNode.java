@@ -74,11 +74,13 @@ final class JmapNode implements AutoCloseable {
         this(
                 folder,
                 authority,
-                new JmapService.Cluster(new NodeId(1), new NoOtherNodes(), Optional::empty, "127.0.0.1", true));
+                new JmapService.Cluster(
+                        new NodeId(1), new NoOtherNodes(), Optional::empty, () -> Duration.ZERO, "127.0.0.1", true),
+                false);
     }
 
     /** One of several. */
-    JmapNode(Path folder, Optional<Path> authority, JmapService.Cluster cluster) {
+    JmapNode(Path folder, Optional<Path> authority, JmapService.Cluster cluster, boolean servesOldReads) {
         node = new SingleNodeMail(folder);
         node.useLatestFormat();
         account = ((OperationResult.AccountChanged) node.write(new Command.CreateAccount("anna@example.org", "hash")))
@@ -93,7 +95,7 @@ final class JmapNode implements AutoCloseable {
                         Optional.empty(),
                         MOST_OCTETS,
                         Duration.ofSeconds(5),
-                        false,
+                        servesOldReads,
                         Duration.ofMillis(50),
                         Duration.ofMillis(50)),
                 new JmapService.Services(

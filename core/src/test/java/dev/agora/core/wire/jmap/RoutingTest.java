@@ -1,9 +1,13 @@
 package dev.agora.core.wire.jmap;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.rpc.InProcessNodes;
+import dev.agora.core.runtime.WallClock;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -12,6 +16,9 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -21,6 +28,9 @@ import org.junit.jupiter.api.io.TempDir;
 /** Requests that write, sent to a node that does not lead. */
 final class RoutingTest {
     private static final NodeId LEADER = new NodeId(Integer.MAX_VALUE);
+    private static final Duration CUT_OFF_FOR = Duration.ofHours(1);
+    private static final String READ = "{\"using\":[\"urn:ietf:params:jmap:mail\"],\"methodCalls\":"
+            + "[[\"Mailbox/get\",{\"accountId\":\"a1\"},\"0\"]]}";
 
     @TempDir
     private Path folder = Path.of("");
@@ -39,7 +49,9 @@ final class RoutingTest {
         return new JmapNode(
                 folder.resolve(self.toString()),
                 Optional.empty(),
-                new JmapService.Cluster(self, rpc.of(self), () -> Optional.of(LEADER), "127.0.0.1", true));
+                new JmapService.Cluster(
+                        self, rpc.of(self), () -> Optional.of(LEADER), () -> CUT_OFF_FOR, "127.0.0.1", true),
+                true);
     }
 
     @AfterEach
@@ -130,8 +142,7 @@ final class RoutingTest {
 
     @Test
     void readsAndWhoCannotFollowAreAnsweredWhereTheyAsk() throws IOException {
-        HttpResponse<byte[]> read = follower.post("{\"using\":[\"urn:ietf:params:jmap:mail\"],\"methodCalls\":"
-                + "[[\"Mailbox/get\",{\"accountId\":\"a1\"},\"0\"]]}");
+        HttpResponse<byte[]> read = follower.post(READ);
         HttpResponse<String> browser = create("One", "Origin", "https://mail.example.org");
         // Perl's LWP takes a redirected POST for the answer.
         HttpResponse<String> perl = create("Two", "User-Agent", "libwww-perl/6.68");
@@ -139,6 +150,29 @@ final class RoutingTest {
         assertThat(read.statusCode()).isEqualTo(200);
         assertThat(browser.body()).contains("\"created\":{\"x\":");
         assertThat(perl.body()).contains("\"created\":{\"x\":");
+    }
+
+    @Test
+    void letsTheLeaderAnswerWhileItIsBehind() throws IOException {
+        assertThat(leader.post(create("One")).statusCode()).isEqualTo(200);
+        follower.node.log.unapplied = 1;
+
+        HttpResponse<byte[]> read = follower.post(READ);
+
+        assertThat(read.body()).asString().contains("\"One\"").doesNotContain("mayBeOldSince");
+    }
+
+    @Test
+    void saysSinceWhenItsAnswerMayBeOld() throws IOException {
+        follower.node.log.hasMajority = false;
+        follower.node.log.isolation = Optional.of("no leader");
+        Instant before = WallClock.system().instant();
+
+        JsonNode read = new ObjectMapper().readTree(follower.post(READ).body());
+
+        assertThat(read.path("methodResponses").toString()).contains("Inbox");
+        assertThat(Instant.parse(read.path("mayBeOldSince").asText()))
+                .isCloseTo(before.minus(CUT_OFF_FOR), within(1, ChronoUnit.MINUTES));
     }
 
     private HttpResponse<String> create(String mailbox, String header, String value) throws IOException {

@@ -2,9 +2,10 @@ package dev.agora.core.wire.imap.execute;
 
 import dev.agora.core.mail.MailService;
 import dev.agora.core.mail.MailboxInfo;
-import dev.agora.core.mail.MailboxLookup;
 import dev.agora.core.mail.WriteResult;
 import dev.agora.core.model.AccountId;
+import dev.agora.core.model.Freshness;
+import dev.agora.core.model.Position;
 import dev.agora.core.session.Sessions;
 import dev.agora.core.wire.imap.encode.ImapWriter;
 import dev.agora.core.wire.net.Connection;
@@ -22,6 +23,7 @@ public final class Client {
     private static final int MOST_BAD_IN_A_ROW = 100;
 
     private static final String UNCONFIRMED = "the other nodes did not confirm in time that it is the newest";
+    private static final String BEHIND = "this node is behind the others: try again, or on another node";
 
     final Connection connection;
     final Transport transport;
@@ -35,6 +37,9 @@ public final class Client {
     private @Nullable SelectedMailbox selected;
     private int badCommands;
     private boolean isToldOld;
+
+    /** The position of the client's last change, until this node is known to show it. */
+    private Position written = Position.NONE;
 
     /** A client that has not logged in; {@code appendLimit} is the size of the largest message that it may append. */
     public Client(Connection connection, Transport transport, ImapServices services, long appendLimit) {
@@ -189,13 +194,24 @@ public final class Client {
         }
     }
 
+    /** Whether a command may read or change mail here; if not, it is answered. A client is never shown less than it has written. */
+    boolean mayTouchMail(String tag) {
+        if (written.isAfter(Position.NONE)
+                && written.isAfter(mail.position(account()))
+                && mail.catchUp() != Freshness.NEWEST) {
+            return mayRead(tag, Freshness.BEHIND);
+        }
+        written = Position.NONE;
+        return mayRead(tag, services.isolation().get());
+    }
+
     /**
      * Says, before anything that is read, that it may be old, and later that it is not any more; once each. Where old mail shall not be read, the command
      * is answered, and this returns false.
      *
      * @param doubt why this node may lack what the others have
      */
-    boolean mayRead(String tag, Optional<String> doubt) {
+    private boolean mayRead(String tag, Optional<String> doubt) {
         if (doubt.isPresent() && !services.readsWhenIsolated()) {
             out.tagged(tag, "NO [UNAVAILABLE] " + doubt.get());
             return false;
@@ -208,20 +224,38 @@ public final class Client {
         return true;
     }
 
+    /** Waits until this node shows what the cluster has acknowledged. Where it may not be read from, the command is answered, and this returns false. */
+    boolean catchUp(String tag) {
+        return mayRead(tag, mail.catchUp());
+    }
+
+    private boolean mayRead(String tag, Freshness freshness) {
+        return switch (freshness) {
+            case NEWEST -> true;
+            case UNCONFIRMED ->
+                mayRead(tag, Optional.of(services.isolation().get().orElse(UNCONFIRMED)));
+            case BEHIND -> {
+                out.tagged(tag, "NO [UNAVAILABLE] " + BEHIND);
+                yield false;
+            }
+        };
+    }
+
     /** The mailbox of that name; without one the command is answered, and {@code absent} says that there is none only when that is certain. */
     Optional<MailboxInfo> mailbox(String tag, String name, String absent) {
-        MailboxLookup lookup = mail.mailbox(account(), name);
-        switch (lookup) {
-            case MailboxLookup.Found(var _, boolean isNewest) -> {
-                if (!isNewest
-                        && !mayRead(tag, Optional.of(services.isolation().get().orElse(UNCONFIRMED)))) {
-                    return Optional.empty();
-                }
-            }
-            case MailboxLookup.Absent _ -> out.tagged(tag, "NO [" + absent + "] No such mailbox");
-            case MailboxLookup.Unavailable(String text) -> out.tagged(tag, "NO [UNAVAILABLE] " + text);
+        Freshness freshness = mail.catchUp();
+        if (!mayRead(tag, freshness)) {
+            return Optional.empty();
         }
-        return lookup.found();
+        Optional<MailboxInfo> found = mail.mailbox(account(), name);
+        if (found.isEmpty()) {
+            out.tagged(
+                    tag,
+                    freshness == Freshness.NEWEST
+                            ? "NO [" + absent + "] No such mailbox"
+                            : "NO [UNAVAILABLE] the other nodes did not confirm in time whether the mailbox exists: try again");
+        }
+        return found;
     }
 
     /** Answers a write: {@code done} makes the reply of success; true when it was. {@code absent} is the code for a mailbox that is not there. */
@@ -229,6 +263,7 @@ public final class Client {
         switch (result) {
             case WriteResult.Done<T> success -> {
                 news.own(success.position());
+                written = success.position();
                 out.tagged(tag, "OK " + done.apply(success.value()));
                 return true;
             }

@@ -36,12 +36,12 @@ public final class Commands {
         switch (command) {
             case ImapCommand.OfAnybody anybody -> ofAnybody(anybody);
             case ImapCommand.OfAccount account -> {
-                if (isLoggedIn(command.tag()) && mayTouchMail(command.tag())) {
+                if (isLoggedIn(command.tag()) && client.mayTouchMail(command.tag())) {
                     ofAccount(account);
                 }
             }
             case ImapCommand.OfMailbox mailbox -> {
-                if (isLoggedIn(command.tag()) && hasSelected(command.tag()) && mayTouchMail(command.tag())) {
+                if (isLoggedIn(command.tag()) && hasSelected(command.tag()) && client.mayTouchMail(command.tag())) {
                     ofMailbox(mailbox);
                 }
             }
@@ -60,10 +60,6 @@ public final class Commands {
             client.bad(tag, "Select a mailbox first");
         }
         return client.hasSelected();
-    }
-
-    private boolean mayTouchMail(String tag) {
-        return client.mayRead(tag, client.services.isolation().get());
     }
 
     private void ofAnybody(ImapCommand.OfAnybody command) {

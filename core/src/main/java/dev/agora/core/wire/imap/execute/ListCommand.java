@@ -37,6 +37,9 @@ final class ListCommand {
             client.ok(list.tag(), "LIST");
             return;
         }
+        if (!client.catchUp(list.tag())) {
+            return;
+        }
         List<MailboxInfo> all = client.mail.mailboxes(client.account());
         names = all.stream().map(MailboxInfo::name).collect(Collectors.toCollection(TreeSet::new));
         if (!list.returns().metadata().isEmpty()) {
@@ -122,6 +125,9 @@ final class ListCommand {
     }
 
     void lsub(ImapCommand.Lsub lsub) {
+        if (!client.catchUp(lsub.tag())) {
+            return;
+        }
         MailboxPattern pattern = new MailboxPattern(lsub.reference() + lsub.pattern());
         lines(pattern, client.mail.subscriptions(client.account()))
                 .forEach((name, attributes) -> writer.lsub(attributes, name));

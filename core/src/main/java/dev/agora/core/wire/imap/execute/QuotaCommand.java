@@ -14,11 +14,11 @@ final class QuotaCommand {
     }
 
     void quota(ImapCommand.GetQuota get) {
-        if (get.root().isEmpty()) {
+        if (!get.root().isEmpty()) {
+            client.out.tagged(get.tag(), "NO [NONEXISTENT] No such quota root");
+        } else if (client.catchUp(get.tag())) {
             writer.quota(client.mail.storage(client.account()));
             client.ok(get.tag(), "GETQUOTA");
-        } else {
-            client.out.tagged(get.tag(), "NO [NONEXISTENT] No such quota root");
         }
     }
 
