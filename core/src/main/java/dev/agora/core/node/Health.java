@@ -24,7 +24,7 @@ record Health(Signs signs, WallClock clock) implements Supplier<List<HealthCheck
      * Where faults show.
      *
      * @param damage why the store cannot be read
-     * @param stall that the disk completes no write
+     * @param lag that the replica is behind the others
      * @param failure why the replica has stopped
      * @param offClock what is wrong with this node's clock
      * @param certificateEnds when the certificate of the client listeners expires
@@ -35,7 +35,7 @@ record Health(Signs signs, WallClock clock) implements Supplier<List<HealthCheck
     record Signs(
             Supplier<Readiness> readiness,
             Supplier<Optional<String>> damage,
-            Supplier<Optional<String>> stall,
+            Supplier<Optional<String>> lag,
             Supplier<Optional<String>> failure,
             Supplier<MembershipView> members,
             Supplier<Optional<String>> offClock,
@@ -51,7 +51,7 @@ record Health(Signs signs, WallClock clock) implements Supplier<List<HealthCheck
         Signs signs = new Signs(
                 raft.readiness()::now,
                 replication.store()::damage,
-                raft::stall,
+                raft::lag,
                 raft::failure,
                 replication.membership()::view,
                 replication.clock()::trouble,
@@ -67,10 +67,11 @@ record Health(Signs signs, WallClock clock) implements Supplier<List<HealthCheck
     public List<HealthCheck> get() {
         Readiness now = signs.readiness.get();
         return List.of(
-                check("cluster", now, Hindrance.Kind.JOINING),
-                check("majority", now, Hindrance.Kind.NO_MAJORITY),
-                check("space", now, Hindrance.Kind.NO_SPACE),
-                new HealthCheck("disk", true, signs.stall.get()),
+                check(now, Hindrance.Kind.JOINING),
+                check(now, Hindrance.Kind.NO_MAJORITY),
+                check(now, Hindrance.Kind.NO_SPACE),
+                check(now, Hindrance.Kind.STALLED),
+                new HealthCheck("lag", true, signs.lag.get()),
                 new HealthCheck("store", true, damaged()),
                 new HealthCheck("certificate", true, expired()),
                 new HealthCheck("renewal", false, renewal()),
@@ -82,9 +83,19 @@ record Health(Signs signs, WallClock clock) implements Supplier<List<HealthCheck
                         "namesake", false, Optional.of(signs.otherCluster.get()).filter(words -> !words.isEmpty())));
     }
 
-    private static HealthCheck check(String name, Readiness now, Hindrance.Kind kind) {
+    /** The name of the check that repeats a hindrance. */
+    static String name(Hindrance.Kind kind) {
+        return switch (kind) {
+            case JOINING -> "cluster";
+            case NO_MAJORITY -> "majority";
+            case STALLED -> "disk";
+            case NO_SPACE -> "space";
+        };
+    }
+
+    private static HealthCheck check(Readiness now, Hindrance.Kind kind) {
         return new HealthCheck(
-                name,
+                name(kind),
                 true,
                 now.hindrances().stream()
                         .filter(hindrance -> hindrance.kind() == kind)

@@ -4,22 +4,19 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.admin.web.HealthCheck;
-import java.util.Set;
+import dev.agora.core.raft.Hindrance;
 import java.util.stream.Stream;
 
 /**
  * What is wrong with one node.
  *
  * @param kind the name of the check that found it, or {@code node} when the node is silent
- * @param stopsMail whether the node takes no mail meanwhile
+ * @param stopsMail whether the node takes no mail meanwhile, or should be given no clients
  * @param reason cause and remedy
  */
 record Trouble(String kind, boolean stopsMail, String reason) {
     /** A node that does not answer. */
     static final String SILENT = "node";
-
-    /** The checks that repeat a {@link dev.agora.core.raft.Hindrance}. */
-    private static final Set<String> HINDRANCES = Set.of("cluster", "majority", "space");
 
     static Stream<Trouble> of(HealthCheck check) {
         return check.trouble().stream().map(reason -> new Trouble(check.name(), check.isNeeded(), reason));
@@ -45,6 +42,7 @@ record Trouble(String kind, boolean stopsMail, String reason) {
         return kind.equals(SILENT)
                 || kind.equals("coordinator")
                 || kind.equals("namesake")
-                || (isOwn && HINDRANCES.contains(kind));
+                || (isOwn
+                        && Stream.of(Hindrance.Kind.values()).map(Health::name).anyMatch(kind::equals));
     }
 }

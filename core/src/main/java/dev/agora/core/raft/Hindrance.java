@@ -17,6 +17,8 @@ public record Hindrance(Kind kind, String reason, Duration age) {
         JOINING(true),
         /** The node was in its cluster, and no leader with a majority of the voters is in sight. */
         NO_MAJORITY(true),
+        /** The disk of the log completes no write, so the replica learns nothing new. */
+        STALLED(true),
         /** The disks have no room for new mail; all else goes on. */
         NO_SPACE(false);
 
@@ -26,7 +28,7 @@ public record Hindrance(Kind kind, String reason, Duration age) {
             this.isCutOff = isCutOff;
         }
 
-        /** Whether nothing can be committed from this node, nor be known to be the newest. */
+        /** Whether this node can neither see a write of its own committed, nor know that it shows the newest state. */
         public boolean isCutOff() {
             return isCutOff;
         }

@@ -1,5 +1,6 @@
 package dev.agora.core.raft;
 
+import java.time.Duration;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcFactory;
@@ -51,6 +52,9 @@ public final class PromptAppenders implements RpcType {
 
     /** Sends the log to one follower, on a thread of its own. */
     private static final class Appender extends GrpcLogAppender {
+        /** A new member that has not answered for so long is given up. It may ask again. */
+        private static final Duration JOINER_SILENCE = Duration.ofSeconds(10);
+
         private final AwaitForSignal signal = new KeptSignal(getFollowerId());
         private final NextEntry next;
         private volatile long told = -1;
@@ -92,6 +96,7 @@ public final class PromptAppenders implements RpcType {
         @Override
         public AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
                 throws RaftLogIOException {
+            giveUpSilentJoiner();
             // Beside entries that are under way, a heartbeat moves no commit.
             long news = hasPendingDataRequests() ? told : news();
             AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
@@ -99,6 +104,18 @@ public final class PromptAppenders implements RpcType {
                 told = Math.max(news, request.getLeaderCommit());
             }
             return request;
+        }
+
+        /**
+         * Ratis looks whether a new member gets on only when that member answers, or when the leader has nothing else to do. A busy leader would wait for a dead one for
+         * ever, and change nothing else in the group meanwhile. Reporting an answer has it look; it then finds the silence.
+         */
+        private void giveUpSilentJoiner() {
+            FollowerInfo follower = getFollower();
+            if (getLeaderState().isFollowerBootstrapping(follower)
+                    && follower.getLastRpcResponseTime().elapsedTimeMs() > JOINER_SILENCE.toMillis()) {
+                getLeaderState().onFollowerSuccessAppendEntries(follower);
+            }
         }
     }
 }

@@ -11,6 +11,7 @@ import dev.agora.core.rpc.RpcDispatcher;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Ticker;
+import dev.agora.core.runtime.UncaughtFailures;
 import dev.agora.core.wireformat.raft.JoinAnswer;
 import dev.agora.core.wireformat.raft.RemoveRequest;
 import dev.agora.spi.TlsMaterial;
@@ -66,7 +67,7 @@ public final class RaftNode implements AutoCloseable {
     private final NodeDriver driver;
     private final Recovery recovery;
     private final LogCompaction compaction;
-    private final StallWatch stalls;
+    private final ProgressWatch progress;
     private volatile Membership.Registration heardAgain = () -> {}; // Ended by whoever closes the node.
 
     private RaftNode(
@@ -102,7 +103,7 @@ public final class RaftNode implements AutoCloseable {
                 new NodeDriver.Parts(lane, applier, parts.replica(), proven, readiness, parts.sources()));
         this.recovery = new Recovery(driver, rpc, lane);
         this.compaction = new LogCompaction(ratis, applier);
-        this.stalls = new StallWatch(ratis, group, ticker);
+        this.progress = new ProgressWatch(ratis, group, readiness, ticker);
     }
 
     /** What a node is made of beside its settings and state. */
@@ -127,6 +128,9 @@ public final class RaftNode implements AutoCloseable {
             throws IOException {
         PeerNames.register();
         ExitUtils.disableSystemExit();
+        // Ratis has just set a handler of its own, which logs "Terminating" although nothing is.
+        Thread.setDefaultUncaughtExceptionHandler(
+                (thread, failure) -> UncaughtFailures.report(thread.getName(), failure));
         Identity identity = directory.identity();
         RpcDispatcher dispatcher = new RpcDispatcher();
         GrpcNodeRpc rpc = new GrpcNodeRpc(
@@ -179,7 +183,7 @@ public final class RaftNode implements AutoCloseable {
         } else {
             ServingReplica.serve(rpc, ratis);
             compaction.start();
-            stalls.start();
+            progress.start();
         }
         try {
             ratis.server().start();
@@ -271,9 +275,9 @@ public final class RaftNode implements AutoCloseable {
         return ratis.failure();
     }
 
-    /** That the disk of the log has stalled, with the remedy; empty while it works. */
-    public Optional<String> stall() {
-        return stalls.trouble();
+    /** That the replica is far behind the others, with the remedy; empty while it keeps up. */
+    public Optional<String> lag() {
+        return progress.lag();
     }
 
     /** Where it listens, with the port that was chosen when the settings said 0. */
@@ -371,7 +375,7 @@ public final class RaftNode implements AutoCloseable {
         handOver(node -> true);
         lane.close();
         compaction.close();
-        stalls.close();
+        progress.close();
         driver.markLast();
         ratis.closes();
         RaftServer.Division division = ratis.division(); // Not to be had any more once the server closes.

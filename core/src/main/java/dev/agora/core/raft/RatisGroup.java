@@ -9,10 +9,11 @@ import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.apache.ratis.client.impl.ClientProtoUtils;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
-import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
+import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
 import org.apache.ratis.protocol.GroupManagementRequest;
 import org.apache.ratis.protocol.RaftClientReply;
@@ -157,17 +158,43 @@ final class RatisGroup {
         if (division == null || !division.getInfo().isLeader()) {
             return;
         }
-        RoleInfoProto role = division.getInfo().getRoleInfoProto();
-        List<RaftPeerId> silent = role.getLeaderInfo().getFollowerInfoList().stream()
-                .filter(follower -> follower.getLastRpcElapsedTimeMs() > silence.toMillis())
-                .map(follower -> RaftPeerId.valueOf(follower.getId().getId()))
-                .toList();
-        Collection<RaftPeer> voters = division.getRaftConf().getCurrentPeers();
-        long reached =
-                voters.stream().filter(voter -> !silent.contains(voter.getId())).count();
-        if (role.getRoleElapsedTimeMs() > silence.toMillis() && 2 * reached <= voters.size()) {
+        long reached = 1 + answeringVoters(division, silence);
+        if (division.getInfo().getRoleInfoProto().getRoleElapsedTimeMs() > silence.toMillis()
+                && 2 * reached <= division.getRaftConf().getCurrentPeers().size()) {
             resign(division, "no majority of the voters has answered for " + silence);
         }
+    }
+
+    /** How many of the other voters have answered this leader within that time; 0 when this node does not lead. */
+    long answeringVoters(RaftServer.Division division, Duration within) {
+        return followers(division).stream()
+                .filter(follower ->
+                        isVoter(division, follower) && follower.getLastRpcElapsedTimeMs() <= within.toMillis())
+                .count();
+    }
+
+    private static List<ServerRpcProto> followers(RaftServer.Division division) {
+        return division.getInfo().getRoleInfoProto().getLeaderInfo().getFollowerInfoList();
+    }
+
+    private static boolean isVoter(RaftServer.Division division, ServerRpcProto follower) {
+        return division.getRaftConf().getCurrentPeers().stream()
+                .anyMatch(voter ->
+                        voter.getId().toByteString().equals(follower.getId().getId()));
+    }
+
+    /** How far each of the other voters has flushed its log. Only a leader knows; for all others there are no numbers. */
+    long[] flushedByVoters(RaftServer.Division division) {
+        // Ratis lists the followers and their indexes in the same order, listeners among them.
+        List<ServerRpcProto> followers = followers(division);
+        long[] flushed = division.getInfo().getFollowerMatchIndices();
+        if (flushed == null || flushed.length != followers.size()) {
+            return new long[0];
+        }
+        return IntStream.range(0, flushed.length)
+                .filter(at -> isVoter(division, followers.get(at)))
+                .mapToLong(at -> flushed[at])
+                .toArray();
     }
 
     /** Steps down as leader and leaves the choice of the next one to an election. Does not wait: the caller looks again whether this node still leads. */

@@ -37,7 +37,10 @@ final class Replica {
     private final RatisLog ratis;
     private final RatisGroup group;
     private final LogMark mark;
-    private Optional<ReplicaCheck> check;
+
+    /** The last entry of the log when it was last read from disk; null when there was no log, or it has been open since. */
+    private @Nullable TermIndex lastOnDisk;
+
     private Optional<String> doubt;
     /** The voters as the replica named them when it was open last: one that is closed for a while is still one of them. */
     private List<Founder> lastVoters;
@@ -54,7 +57,8 @@ final class Replica {
         this.ratis = parts.log();
         this.group = parts.group();
         this.mark = parts.mark();
-        this.check = parts.check();
+        Optional<ReplicaCheck> check = parts.check();
+        this.lastOnDisk = check.map(found -> found.log().last()).orElse(null);
         this.doubt = check.flatMap(ReplicaCheck::doubt);
         this.lastVoters = check.map(found -> found.log().voters()).orElse(List.of());
     }
@@ -82,7 +86,7 @@ final class Replica {
     /** Index of the last entry that it can show. */
     long lastIndex() {
         return Math.max(
-                check.map(found -> found.log().lastIndex()).orElse(0L),
+                lastOnDisk == null ? 0 : lastOnDisk.getIndex(),
                 applier.lastApplied().index());
     }
 
@@ -124,12 +128,25 @@ final class Replica {
         Standing.Last shown = new Standing.Last(applied.term(), applied.index());
         TermIndex logged = division != null && division.getInfo().isAlive()
                 ? division.getRaftLog().getLastEntryTermIndex()
-                : check.map(found -> found.log().last()).orElse(null);
+                : lastOfClosedLog();
         if (logged == null) {
             return shown;
         }
         Standing.Last end = new Standing.Last(logged.getTerm(), logged.getIndex());
         return end.compareTo(shown) > 0 ? end : shown;
+    }
+
+    /** A replica that has closed itself has acknowledged entries that it has not applied. Without them a shorter log might be taken for the newest. */
+    private @Nullable TermIndex lastOfClosedLog() {
+        Optional<ClusterEpoch> replica = directory.identity().replica();
+        if (lastOnDisk == null && running && replica.isPresent()) {
+            try {
+                lastOnDisk = LogInspection.of(directory.group(replica.get())).last();
+            } catch (IOException failed) {
+                log.debug("the closed log cannot be read, so only what was applied counts", failed);
+            }
+        }
+        return lastOnDisk;
     }
 
     private List<Founder> voters(RaftServer.@Nullable Division division) {
@@ -146,6 +163,7 @@ final class Replica {
         group.open(replica, identity.founding().map(Founding::members).orElse(List.of()));
         directory.change(Identity::started);
         running = true;
+        lastOnDisk = null;
         log.info("replica of cluster {} runs as peer {}", replica.cluster(), PeerNames.peerId(identity.founder()));
     }
 
@@ -160,7 +178,7 @@ final class Replica {
 
     /** The directory holds a new epoch: what was found at the start does not count any more. */
     void renewed() {
-        check = Optional.empty();
+        lastOnDisk = null;
         lastVoters = List.of();
         doubt = Optional.empty();
     }
@@ -193,6 +211,7 @@ final class Replica {
                 closed ? "it had closed itself" : "the node was given another role");
         group.close(replica);
         group.open(replica, List.of());
+        lastOnDisk = null;
         return true;
     }
 

@@ -25,7 +25,7 @@ final class HealthTest {
 
     private List<Hindrance> hindrances = List.of();
     private Optional<String> damage = Optional.empty();
-    private Optional<String> stall = Optional.empty();
+    private Optional<String> lag = Optional.empty();
     private Optional<String> failure = Optional.empty();
     private Optional<String> offClock = Optional.empty();
     private Instant certificateEnds = NOW.plusSeconds(60);
@@ -38,7 +38,7 @@ final class HealthTest {
             new Health.Signs(
                     () -> new Readiness(Duration.ZERO, hindrances),
                     () -> damage,
-                    () -> stall,
+                    () -> lag,
                     () -> failure,
                     new TestMembers(7)::view,
                     () -> offClock,
@@ -58,7 +58,8 @@ final class HealthTest {
                 hindered("cluster", Hindrance.Kind.JOINING),
                 hindered("majority", Hindrance.Kind.NO_MAJORITY),
                 hindered("space", Hindrance.Kind.NO_SPACE),
-                fault("disk", true, "no write", node -> node.stall = Optional.of("no write")),
+                hindered("disk", Hindrance.Kind.STALLED),
+                fault("lag", true, "is behind", node -> node.lag = Optional.of("it is behind")),
                 fault("store", true, "bad block", node -> node.damage = Optional.of("bad block")),
                 fault("certificate", true, "agora certificate add", node -> node.certificateEnds = NOW.minusSeconds(1)),
                 fault(

@@ -29,7 +29,7 @@ import dev.agora.core.store.LogFormats;
 import dev.agora.core.store.OperationWriter;
 import dev.agora.core.store.rocks.RocksStore;
 import dev.agora.spi.CoordinatorHealth;
-import dev.agora.spi.tck.server.PortBlock;
+import dev.agora.spi.tck.TestContext;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -60,7 +60,7 @@ final class VersionedNodes implements AutoCloseable {
 
     VersionedNodes(Path home, int count) throws IOException {
         this.home = home;
-        this.addresses = Stream.generate(() -> new HostPort("127.0.0.1", PortBlock.next()))
+        this.addresses = Stream.generate(() -> new HostPort("127.0.0.1", TestContext.freePort()))
                 .limit(count)
                 .toList();
     }
@@ -173,7 +173,7 @@ final class VersionedNodes implements AutoCloseable {
         Health.Signs signs = new Health.Signs(
                 node.raft().readiness()::now,
                 node.store()::damage,
-                node.raft()::stall,
+                node.raft()::lag,
                 node.raft()::failure,
                 new View(node.id())::view,
                 node.clock()::trouble,

@@ -7,7 +7,7 @@ import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.formation.Founding;
 import dev.agora.core.runtime.RandomSource;
-import dev.agora.spi.tck.server.PortBlock;
+import dev.agora.spi.tck.TestContext;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -50,13 +50,14 @@ class FailedLogTest {
         machines = new Machines(applier, mark);
         RaftSettings settings = new RaftSettings(Duration.ofMillis(500), LONG, 1, LONG);
         RaftProperties properties = RatisProperties.properties(
-                settings, new HostPort("127.0.0.1", PortBlock.next()), folder.resolve(DataDirectory.RAFT));
+                settings, new HostPort("127.0.0.1", TestContext.freePort()), folder.resolve(DataDirectory.RAFT));
         RaftConfigKeys.Rpc.setType(properties, SupportedRpcType.GRPC);
         RaftServer server = RaftServer.newBuilder()
                 .setServerId(PeerNames.peerId(identity.founder()))
                 .setStateMachineRegistry(_ -> machines.open())
                 .setProperties(properties)
                 .build();
+        RatisProperties.storage(server.getProperties(), folder.resolve(DataDirectory.RAFT));
         server.start();
         ratis = new RatisLog(server, settings, machines);
         replica = new Replica(
@@ -100,6 +101,18 @@ class FailedLogTest {
         failLogAndAwaitClosed();
 
         assertThat(ratis.hasFailed()).isFalse();
+    }
+
+    @Test
+    void aClosedReplicaNamesTheLastEntryOfItsLog() {
+        var _ = ratis.submit(new byte[] {1});
+        assertThat(applyBegun).succeedsWithin(LONG);
+        long acknowledged = division.getRaftLog().getFlushIndex();
+        applyEnds.complete(null);
+
+        failLogAndAwaitClosed();
+
+        assertThat(replica.standing().last().index()).isEqualTo(acknowledged);
     }
 
     /** Else the others take it for one that never was a member, and may go on from a shorter log. */

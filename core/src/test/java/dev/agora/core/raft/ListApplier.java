@@ -12,6 +12,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,6 +24,7 @@ final class ListApplier implements LogApplier {
     private AppliedEntry last = new AppliedEntry(0, 0);
     private long epoch;
     private volatile List<String> published = List.of();
+    private volatile CompletableFuture<Void> hold = CompletableFuture.completedFuture(null);
     private volatile Optional<String> damage = Optional.empty();
 
     ListApplier(Path file) throws IOException {
@@ -75,6 +77,11 @@ final class ListApplier implements LogApplier {
         return damage;
     }
 
+    /** Applies nothing until {@code end} completes. */
+    void holdUntil(CompletableFuture<Void> end) {
+        hold = end;
+    }
+
     List<String> entries() {
         return published;
     }
@@ -110,7 +117,12 @@ final class ListApplier implements LogApplier {
     }
 
     @Override
-    public synchronized byte[] apply(AppliedEntry at, byte[] entry) {
+    public byte[] apply(AppliedEntry at, byte[] entry) {
+        hold.join();
+        return append(at, entry);
+    }
+
+    private synchronized byte[] append(AppliedEntry at, byte[] entry) {
         entries.add(new String(entry, StandardCharsets.UTF_8));
         reach(at);
         store(file);

@@ -1,0 +1,168 @@
+package dev.agora.core.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.agora.core.model.HostPort;
+import dev.agora.core.model.NodeId;
+import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.wireformat.raft.JoinRequest;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.util.CodeInjectionForTesting;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Three nodes in one process, of which one does not get on: its disk stalls, its entries get lost, it applies nothing, or it dies while it joins. */
+class HinderedReplicaIT {
+    private static final Duration LONG = Duration.ofSeconds(60);
+
+    /** Long enough that a busy machine causes no election. */
+    private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(3);
+
+    private static final List<HostPort> SEEDS = List.of(new HostPort("127.0.0.1", 0));
+
+    /** Ratis passes this point before its thread that writes the log takes any work. */
+    private static final String LOG_WRITER = "SegmentedRaftLogWorker.runWorker";
+
+    /** And this one before a follower takes a request to append. */
+    private static final String APPEND = "RaftServerImpl.appendEntries";
+
+    private final CompletableFuture<Void> mended = new CompletableFuture<>();
+    private TestCluster cluster;
+    private RaftNode leader;
+    private NodeId follower;
+
+    @BeforeEach
+    void start(@TempDir Path home) throws IOException {
+        cluster = new TestCluster(home, 100_000, 3, ELECTION_TIMEOUT);
+        for (int id = 1; id <= 3; id++) {
+            cluster.start(id, "n" + id, SEEDS);
+        }
+        await().atMost(LONG)
+                .until(() -> cluster.running().values().stream()
+                        .allMatch(one -> one.node().status().voters().size() == 3
+                                && one.node().readiness().now().isReady()));
+        cluster.commit("one");
+        cluster.awaitEntries("one");
+        leader = cluster.leader().orElseThrow().node();
+        follower = new NodeId(leader.status().leader().orElseThrow().value() % 3 + 1);
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        CodeInjectionForTesting.remove(LOG_WRITER);
+        CodeInjectionForTesting.remove(APPEND);
+        mended.complete(null);
+        cluster.close();
+    }
+
+    private TestCluster.Running follower() {
+        return Optional.ofNullable(cluster.running().get(follower)).orElseThrow();
+    }
+
+    private RaftNode restartFollowerWithStalledDisk() throws IOException {
+        cluster.stop(follower.value());
+        CodeInjectionForTesting.put(LOG_WRITER, (peer, _, _) -> {
+            if (PeerNames.node((RaftPeerId) peer).equals(Optional.of(follower))) {
+                mended.join();
+            }
+            return true;
+        });
+        RaftNode stalled =
+                cluster.start(follower.value(), "n" + follower, SEEDS).node();
+        await().atMost(LONG).until(() -> stalled.readiness().now().isReady());
+        return stalled;
+    }
+
+    private static List<Hindrance.Kind> hindrances(RaftNode node) {
+        return node.readiness().now().hindrances().stream().map(Hindrance::kind).toList();
+    }
+
+    @Test
+    void takesNoMailWhileItsDiskStalls() throws IOException {
+        RaftNode stalled = restartFollowerWithStalledDisk();
+
+        cluster.commit("two");
+
+        await().atMost(LONG).untilAsserted(() -> assertThat(hindrances(stalled)).contains(Hindrance.Kind.STALLED));
+        mended.complete(null);
+        cluster.awaitEntries("one", "two");
+        await().atMost(LONG).untilAsserted(() -> assertThat(hindrances(stalled)).isEmpty());
+    }
+
+    @Test
+    void stepsDownWhenItLeadsWithAStalledDisk() throws IOException {
+        RaftNode stalled = restartFollowerWithStalledDisk();
+
+        await().atMost(LONG).until(() -> {
+            cluster.leader().ifPresent(present -> present.node().handOver(follower::equals));
+            return stalled.status().role() == LogStatus.Role.LEADER;
+        });
+
+        await().atMost(LONG)
+                .untilAsserted(() -> assertThat(stalled.status().role()).isNotEqualTo(LogStatus.Role.LEADER));
+        cluster.commit("two");
+    }
+
+    @Test
+    void stepsDownWhenOnlyItsHeartbeatsArrive() {
+        Optional<NodeId> first = leader.status().leader();
+        CodeInjectionForTesting.put(APPEND, (_, sender, arguments) -> {
+            boolean hasEntries = ((AppendEntriesRequestProto) arguments[1]).getEntriesCount() > 0;
+            if (hasEntries && PeerNames.node((RaftPeerId) sender).equals(first)) {
+                mended.join();
+            }
+            return true;
+        });
+
+        cluster.commit("two");
+
+        assertThat(leader.status().role()).isNotEqualTo(LogStatus.Role.LEADER);
+    }
+
+    @Test
+    void saysThatItIsBehindUntilItHasCaughtUp() {
+        follower().applier().holdUntil(mended);
+
+        cluster.commit("two");
+
+        await().atMost(LONG)
+                .untilAsserted(() -> assertThat(follower().node().lag()).isPresent());
+        assertThat(leader.lag()).isEmpty();
+        mended.complete(null);
+        await().atMost(LONG)
+                .untilAsserted(() -> assertThat(follower().node().lag()).isEmpty());
+    }
+
+    /** Ratis looks for silent joiners only when it has nothing else to do, and makes one change at a time. */
+    @Test
+    void changesTheGroupOfABusyLeaderAfterAJoinerHasDied() throws Exception {
+        byte[] ofLostDirectory = JoinRequest.newBuilder()
+                .setData(Records.write(RandomSource.secure().dataId()))
+                .setReady(true)
+                .build()
+                .toByteArray();
+        try (Lane mail = new Lane("mail")) {
+            var _ = mail.every(
+                    Duration.ofMillis(20), () -> leader.log().submit("more".getBytes(StandardCharsets.UTF_8)));
+            NodeId leading = leader.status().leader().orElseThrow();
+            assertThat(follower().node().rpc().call(leading, GroupKeeper.JOIN, ofLostDirectory, LONG))
+                    .succeedsWithin(LONG);
+
+            follower().node().leave(LONG);
+        }
+
+        assertThat(leader.status().voters()).hasSize(2).doesNotContain(follower);
+    }
+}
