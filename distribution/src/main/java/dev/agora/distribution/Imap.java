@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -15,6 +16,7 @@ public final class Imap implements AutoCloseable {
     private static final Pattern LITERAL = Pattern.compile("\\{(\\d+)}$");
     private static final Pattern NUMBER = Pattern.compile("\\d+");
     private static final Pattern UID = Pattern.compile("\\bUID (\\d+)");
+    private static final Pattern UID_NEXT = Pattern.compile("\\(UIDNEXT (\\d+)");
     private static final Pattern FLAGS = Pattern.compile("\\bFLAGS \\(([^)]*)\\)");
 
     private final LineConnection connection;
@@ -105,6 +107,12 @@ public final class Imap implements AutoCloseable {
         }
         return Optional.of(
                 exists == 0 ? List.of() : fetch("FETCH 1:* (UID FLAGS BODY.PEEK[HEADER.FIELDS (MESSAGE-ID)])"));
+    }
+
+    /** The UID that the inbox gives to its next message; empty when the node says that it may lack some. */
+    public OptionalLong nextUid() throws IOException {
+        Matcher next = UID_NEXT.matcher(String.join(" ", command("STATUS INBOX (UIDNEXT)")));
+        return mayBeOld || !next.find() ? OptionalLong.empty() : OptionalLong.of(Long.parseLong(next.group(1)));
     }
 
     /** The messages that a command such as FETCH shows with their bytes. */

@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Iterator;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -66,11 +67,24 @@ public final class Jmap implements AutoCloseable {
 
     /** Sends several calls, each as JSON, and returns their responses. */
     public JsonNode calls(String calls) throws IOException, InterruptedException {
+        return response(calls).path("methodResponses");
+    }
+
+    /** The state of the account's mail, which Agora counts upwards; empty when the node has none to show, or says that it may be old. */
+    public OptionalLong emailState() throws IOException, InterruptedException {
+        JsonNode response = response("[\"Email/get\",{\"accountId\":\"" + account() + "\",\"ids\":[]},\"c\"]");
+        JsonNode state = response.at("/methodResponses/0/1/state");
+        return response.has("mayBeOldSince") || state.isMissingNode()
+                ? OptionalLong.empty()
+                : OptionalLong.of(state.asLong());
+    }
+
+    private JsonNode response(String calls) throws IOException, InterruptedException {
         String answer = text(request(session.path("apiUrl").asText())
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(USING + "[" + calls + "]}", StandardCharsets.UTF_8))
                 .build());
-        return JSON.readTree(answer).path("methodResponses");
+        return JSON.readTree(answer);
     }
 
     /** Listens for changes; the first lines have come when this returns. */

@@ -28,17 +28,19 @@ final class DiskStalled implements DiskFault {
     @Override
     public void strike(Scene scene) throws Exception {
         NodeProcess leader = scene.leader();
-        LoopDisk disk =
-                DiskFault.disk(strikesLeader ? leader : scene.others(leader).getFirst());
-        disk.stall();
-        try {
-            scene.mark();
-            scene.pause(STALL);
-            if (!scene.first().isDone()) {
-                scene.blame("no mail was taken while the disk stalled");
+        NodeProcess victim = strikesLeader ? leader : scene.others(leader).getFirst();
+        LoopDisk disk = DiskFault.disk(victim);
+        try (OldReads reads = new OldReads(scene.others(victim).getLast(), victim)) {
+            disk.stall();
+            try {
+                scene.mark();
+                reads.compare(scene, STALL);
+                if (!scene.first().isDone()) {
+                    scene.blame("no mail was taken while the disk stalled");
+                }
+            } finally {
+                disk.resume();
             }
-        } finally {
-            disk.resume();
         }
     }
 

@@ -120,7 +120,20 @@ final class NamespaceNetwork implements Network {
 
     @Override
     public void cut(int from, int to) throws IOException {
-        rules(to, "add rule inet faults input ip saddr " + address(hosts.get(from - 1)) + " drop\n");
+        drop(from, to, "");
+    }
+
+    @Override
+    public void lose(int from, int to, Loss loss) throws IOException {
+        String packets = switch (loss) {
+            case RANDOM -> "numgen random mod 5 == 0";
+            case LARGE -> "meta length > 1200";
+        };
+        drop(from, to, packets);
+    }
+
+    private void drop(int from, int to, String packets) throws IOException {
+        rules(to, "add rule inet faults input ip saddr " + address(hosts.get(from - 1)) + " " + packets + " drop\n");
     }
 
     @Override

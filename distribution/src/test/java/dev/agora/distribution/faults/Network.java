@@ -26,6 +26,17 @@ interface Network extends AutoCloseable {
         cut(other, one);
     }
 
+    /** Which packets get lost. */
+    enum Loss {
+        /** One in five, by chance: a bad cable. */
+        RANDOM,
+        /** Those of more than 1,200 bytes: a tunnel with a wrong MTU. Heartbeats pass, and mail does not. */
+        LARGE
+    }
+
+    /** Drops some of what one node sends to another. @throws IOException also where the network has no packets */
+    void lose(int from, int to, Loss loss) throws IOException;
+
     /** Lets all nodes reach each other again. */
     void heal() throws IOException;
 

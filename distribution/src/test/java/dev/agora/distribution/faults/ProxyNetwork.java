@@ -144,6 +144,11 @@ final class ProxyNetwork implements Network {
         back.udp().cut(Direction.TO_CLIENT);
     }
 
+    @Override
+    public void lose(int from, int to, Loss loss) throws IOException {
+        throw new IOException("proxies cannot lose single packets: run this fault as root, with iproute2 and nftables");
+    }
+
     private Proxies proxies(int from, int to) {
         Proxies found = links.get(new Link(from, to));
         if (found == null) {
