@@ -1,7 +1,7 @@
 package dev.agora.core.raft;
 
 import java.time.Duration;
-import java.util.Arrays;
+import java.util.Collection;
 
 /** Tells from looks at the log whether its disk has stalled, and whether the other voters would do better without this leader. Pure; confined to one lane. */
 final class FlushProgress {
@@ -16,9 +16,8 @@ final class FlushProgress {
     }
 
     /** Whether the voters that have flushed more than their leader are a majority by themselves. Where all disks are slow, another leader is no help. */
-    static boolean followersAreAhead(long flushed, long[] flushedByVoters, int voters) {
-        long ahead =
-                Arrays.stream(flushedByVoters).filter(index -> index > flushed).count();
+    static boolean followersAreAhead(long flushed, Collection<Long> flushedByVoters, int voters) {
+        long ahead = flushedByVoters.stream().filter(index -> index > flushed).count();
         return 2 * ahead > voters;
     }
 }

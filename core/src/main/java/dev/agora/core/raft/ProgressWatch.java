@@ -65,14 +65,16 @@ final class ProgressWatch implements AutoCloseable {
         noteLag(lag.isBehind(committed(division), ratis.status().appliedIndex(), now)
                 && readiness.now().isolation().isEmpty());
         int voters = ratis.status().voters().size();
-        if (isStalled && FlushProgress.followersAreAhead(flushed, group.flushedByVoters(division), voters)) {
-            group.resign(division, "its disk has stalled, and those of the others work");
+        if (isStalled
+                && FlushProgress.followersAreAhead(
+                        flushed, group.flushedByVoters(division).values(), voters)) {
+            group.makeRoom(division, "its disk has stalled, and those of the others work");
         }
         // Only voters that answer could go on without this leader.
         boolean isDispensable = 2 * group.answeringVoters(division, CommitProgress.PATIENCE) > voters;
         long committed = entries.getLastCommittedIndex();
         if (commits.shouldGo(isDispensable ? flushed : committed, committed, now)) {
-            group.resign(division, UNCONFIRMED);
+            group.makeRoom(division, UNCONFIRMED);
         }
     }
 

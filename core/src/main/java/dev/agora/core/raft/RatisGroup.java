@@ -7,8 +7,11 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.ratis.client.impl.ClientProtoUtils;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
@@ -183,22 +186,56 @@ final class RatisGroup {
                         voter.getId().toByteString().equals(follower.getId().getId()));
     }
 
-    /** How far each of the other voters has flushed its log. Only a leader knows; for all others there are no numbers. */
-    long[] flushedByVoters(RaftServer.Division division) {
+    /** How far each of the other voters has flushed its log. Only a leader knows; for all others it is empty. */
+    Map<RaftPeerId, Long> flushedByVoters(RaftServer.Division division) {
         // Ratis lists the followers and their indexes in the same order, listeners among them.
         List<ServerRpcProto> followers = followers(division);
         long[] flushed = division.getInfo().getFollowerMatchIndices();
         if (flushed == null || flushed.length != followers.size()) {
-            return new long[0];
+            return Map.of();
         }
         return IntStream.range(0, flushed.length)
                 .filter(at -> isVoter(division, followers.get(at)))
-                .mapToLong(at -> flushed[at])
-                .toArray();
+                .boxed()
+                .collect(Collectors.toMap(
+                        at -> RaftPeerId.valueOf(followers.get(at).getId().getId()), at -> flushed[at]));
+    }
+
+    /**
+     * Steps down as leader, and asks the voter with the longest log to stand for election at once. Else this node would mostly win again: the timers of Ratis'
+     * followers take up to twice as long as that of a leader that has just stepped down. Does not wait.
+     */
+    void makeRoom(RaftServer.Division division, String reason) {
+        Optional<Map.Entry<RaftPeerId, Long>> successor =
+                flushedByVoters(division).entrySet().stream().max(Map.Entry.comparingByValue());
+        resign(division, reason);
+        successor.ifPresent(voter -> {
+            TermIndex last = division.getRaftLog().getTermIndex(voter.getValue());
+            if (last != null) {
+                StartLeaderElectionRequestProto request = election(division.getMemberId(), voter.getKey(), last);
+                Thread.ofVirtual().name("raft-successor").start(() -> askToStand(request));
+            }
+        });
+    }
+
+    private static StartLeaderElectionRequestProto election(
+            RaftGroupMemberId leader, RaftPeerId candidate, TermIndex last) {
+        return StartLeaderElectionRequestProto.newBuilder()
+                .setServerRequest(ClientProtoUtils.toRaftRpcRequestProtoBuilder(leader, candidate))
+                .setLeaderLastEntry(last.toProto())
+                .build();
+    }
+
+    private void askToStand(StartLeaderElectionRequestProto request) {
+        try {
+            log.server().getServerRpc().startLeaderElection(request);
+        } catch (IOException | RuntimeException away) {
+            logger.info("no successor was reached, the election timeout will find one: {}", away.getMessage());
+        }
     }
 
     /** Steps down as leader and leaves the choice of the next one to an election. Does not wait: the caller looks again whether this node still leads. */
-    void resign(RaftServer.Division division, String reason) {
+    private void resign(RaftServer.Division division, String reason) {
         logger.warn("this node leads no more: {}", reason);
         RaftGroupId group = division.getGroup().getGroupId();
         try {
@@ -223,12 +260,8 @@ final class RatisGroup {
         }
         RaftGroupMemberId sender =
                 RaftGroupMemberId.valueOf(peer, division.getGroup().getGroupId());
-        StartLeaderElectionRequestProto request = StartLeaderElectionRequestProto.newBuilder()
-                .setServerRequest(ClientProtoUtils.toRaftRpcRequestProtoBuilder(sender, division.getId()))
-                .setLeaderLastEntry(last.toProto())
-                .build();
         try {
-            log.server().startLeaderElection(request);
+            log.server().startLeaderElection(election(sender, division.getId(), last));
         } catch (IOException refused) {
             logger.info("no election was begun, the election timeout will do it: {}", refused.getMessage());
         }

@@ -3,6 +3,7 @@ package dev.agora.core.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** When a disk has stalled, and when its leader should go. */
@@ -39,11 +40,11 @@ class FlushProgressTest {
 
     @Test
     void aLeaderGoesOnlyForAMajorityThatIsAhead() {
-        assertThat(FlushProgress.followersAreAhead(7, new long[] {8, 8}, 3)).isTrue();
-        assertThat(FlushProgress.followersAreAhead(7, new long[] {8, 8, 8, 7}, 5))
+        assertThat(FlushProgress.followersAreAhead(7, List.of(8L, 8L), 3)).isTrue();
+        assertThat(FlushProgress.followersAreAhead(7, List.of(8L, 8L, 8L, 7L), 5))
                 .isTrue();
-        assertThat(FlushProgress.followersAreAhead(7, new long[] {8, 7}, 3)).isFalse();
-        assertThat(FlushProgress.followersAreAhead(7, new long[] {8}, 2)).isFalse();
-        assertThat(FlushProgress.followersAreAhead(7, new long[0], 1)).isFalse();
+        assertThat(FlushProgress.followersAreAhead(7, List.of(8L, 7L), 3)).isFalse();
+        assertThat(FlushProgress.followersAreAhead(7, List.of(8L), 2)).isFalse();
+        assertThat(FlushProgress.followersAreAhead(7, List.of(), 1)).isFalse();
     }
 }
