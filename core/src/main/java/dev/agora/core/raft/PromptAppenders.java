@@ -1,6 +1,8 @@
 package dev.agora.core.raft;
 
+import java.io.IOException;
 import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
 import org.apache.ratis.grpc.GrpcFactory;
@@ -16,12 +18,16 @@ import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.util.AwaitForSignal;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Ratis' gRPC, with a leader that tells its followers at once what is committed. By itself it does so with the next entry or heartbeat, so that a quiet
  * cluster would show a mail half a second later on the other nodes. Made by Ratis, which finds it by its name.
  */
 public final class PromptAppenders implements RpcType {
+    private static final Logger log = LoggerFactory.getLogger(PromptAppenders.class);
+
     @Override
     public String name() {
         return PromptAppenders.class.getName();
@@ -55,6 +61,8 @@ public final class PromptAppenders implements RpcType {
         /** A new member that has not answered for so long is given up. It may ask again. */
         private static final Duration JOINER_SILENCE = Duration.ofSeconds(10);
 
+        private static final Duration LOOK = Duration.ofMillis(100);
+
         private final AwaitForSignal signal = new KeptSignal(getFollowerId());
         private final NextEntry next;
         private volatile long told = -1;
@@ -62,6 +70,33 @@ public final class PromptAppenders implements RpcType {
         Appender(RaftServer.Division server, LeaderState leader, FollowerInfo follower, NextEntry next) {
             super(server, leader, follower);
             this.next = next;
+        }
+
+        /**
+         * Ratis replaces a sender that fails, but drops that of a new member, and a busy leader then never ends the change of the group. So this one stays, silent,
+         * until the member is given up.
+         */
+        @Override
+        public void run() throws IOException {
+            try {
+                super.run();
+            } catch (IOException | RuntimeException failed) {
+                if (!servesJoiner()) {
+                    throw failed;
+                }
+                log.warn("the log cannot be sent to the new member {}; it will ask again", getFollowerId(), failed);
+                while (servesJoiner()) {
+                    giveUpSilentJoiner();
+                    LockSupport.parkNanos(LOOK.toNanos());
+                }
+                if (isRunning()) {
+                    throw failed; // It has become a member meanwhile.
+                }
+            }
+        }
+
+        private boolean servesJoiner() {
+            return isRunning() && getLeaderState().isFollowerBootstrapping(getFollower());
         }
 
         /** The last entry of which the follower can be told that it is committed: it takes that only of what it has written. */
@@ -112,8 +147,7 @@ public final class PromptAppenders implements RpcType {
          */
         private void giveUpSilentJoiner() {
             FollowerInfo follower = getFollower();
-            if (getLeaderState().isFollowerBootstrapping(follower)
-                    && follower.getLastRpcResponseTime().elapsedTimeMs() > JOINER_SILENCE.toMillis()) {
+            if (servesJoiner() && follower.getLastRpcResponseTime().elapsedTimeMs() > JOINER_SILENCE.toMillis()) {
                 getLeaderState().onFollowerSuccessAppendEntries(follower);
             }
         }

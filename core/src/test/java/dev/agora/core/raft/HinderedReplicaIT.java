@@ -15,6 +15,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.util.CodeInjectionForTesting;
@@ -63,6 +65,7 @@ class HinderedReplicaIT {
     void stop() throws IOException {
         CodeInjectionForTesting.remove(LOG_WRITER);
         CodeInjectionForTesting.remove(APPEND);
+        CodeInjectionForTesting.remove(GrpcServicesImpl.GRPC_SEND_SERVER_REQUEST);
         mended.complete(null);
         cluster.close();
     }
@@ -145,6 +148,33 @@ class HinderedReplicaIT {
                 .untilAsserted(() -> assertThat(follower().node().lag()).isEmpty());
     }
 
+    /** Ratis starts a sender that has failed again, but not that of a joiner. */
+    @Test
+    void takesAJoinerInAfterItsSenderHasFailed() throws IOException {
+        AtomicBoolean hasFailed = new AtomicBoolean();
+        CodeInjectionForTesting.put(GrpcServicesImpl.GRPC_SEND_SERVER_REQUEST, (_, _, arguments) -> {
+            if (arguments[0] instanceof AppendEntriesRequestProto request
+                    && request.getServerRequest().getReplyId().toStringUtf8().startsWith("4_")
+                    && hasFailed.compareAndSet(false, true)) {
+                throw new IllegalStateException("the entry was purged");
+            }
+            return true;
+        });
+        try (Lane _ = steadyMail()) {
+            RaftNode joiner = cluster.start(4, "n4", SEEDS).node();
+
+            await().atMost(LONG).until(() -> joiner.readiness().now().isReady());
+        }
+
+        assertThat(hasFailed).isTrue();
+    }
+
+    private Lane steadyMail() {
+        Lane mail = new Lane("mail");
+        var _ = mail.every(Duration.ofMillis(20), () -> leader.log().submit("more".getBytes(StandardCharsets.UTF_8)));
+        return mail;
+    }
+
     /** Ratis looks for silent joiners only when it has nothing else to do, and makes one change at a time. */
     @Test
     void changesTheGroupOfABusyLeaderAfterAJoinerHasDied() throws Exception {
@@ -153,9 +183,7 @@ class HinderedReplicaIT {
                 .setReady(true)
                 .build()
                 .toByteArray();
-        try (Lane mail = new Lane("mail")) {
-            var _ = mail.every(
-                    Duration.ofMillis(20), () -> leader.log().submit("more".getBytes(StandardCharsets.UTF_8)));
+        try (Lane _ = steadyMail()) {
             NodeId leading = leader.status().leader().orElseThrow();
             assertThat(follower().node().rpc().call(leading, GroupKeeper.JOIN, ofLostDirectory, LONG))
                     .succeedsWithin(LONG);
