@@ -55,12 +55,15 @@ public final class DurableFiles {
         });
     }
 
-    /** Makes a directory last with all that is in it. */
+    /** Makes a directory last with all that is in it. It may be named by a link; links in it are not followed. */
     public static void syncTree(Path directory) throws IOException {
-        Files.walkFileTree(directory, new SimpleFileVisitor<>() {
+        Path real = directory.toRealPath();
+        Files.walkFileTree(real, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-                sync(file);
+                if (attributes.isRegularFile()) {
+                    sync(file);
+                }
                 return FileVisitResult.CONTINUE;
             }
 
@@ -70,7 +73,7 @@ public final class DurableFiles {
                 return FileVisitResult.CONTINUE;
             }
         });
-        syncParent(directory);
+        syncParent(real);
     }
 
     /** Makes it last that a file or directory was made, renamed or removed. */
