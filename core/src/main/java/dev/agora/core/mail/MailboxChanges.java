@@ -3,6 +3,7 @@ package dev.agora.core.mail;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.UidSet;
 import java.util.List;
+import java.util.SortedSet;
 
 /**
  * What changed in a mailbox after a position; of many changes some, in their order.
@@ -12,9 +13,16 @@ import java.util.List;
  * @param arrived UIDs of messages that came, and are there
  * @param gone UIDs of messages that left
  * @param changed messages whose flags changed, among them such that came or left; their latest state
+ * @param keywords that messages have or had there; none when nothing changed
  */
 public record MailboxChanges(
-        MailboxInfo info, Position upTo, boolean isComplete, UidSet arrived, UidSet gone, List<MessageRow> changed) {
+        MailboxInfo info,
+        Position upTo,
+        boolean isComplete,
+        UidSet arrived,
+        UidSet gone,
+        List<MessageRow> changed,
+        SortedSet<String> keywords) {
     /** Copies the list. */
     public MailboxChanges {
         changed = List.copyOf(changed);

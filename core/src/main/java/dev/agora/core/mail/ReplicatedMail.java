@@ -1,7 +1,5 @@
 package dev.agora.core.mail;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.agora.core.mime.Summary;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.EmailId;
@@ -31,6 +29,7 @@ import dev.agora.core.store.UidBlock.Bit;
 import java.text.Normalizer;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -46,31 +45,20 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Mail over the replicated store. Lists and look-ups by name first wait, within the commit timeout, until this replica shows what the
- * cluster had acknowledged; without a leader they are served as the replica is.
- */
+/** Mail over the replicated store: reads come from this replica as it is, and changes go through the log. Safe for all threads. */
 public final class ReplicatedMail implements MailService {
     private static final Logger log = LoggerFactory.getLogger(ReplicatedMail.class);
 
     /** Messages that are read together, so that no snapshot of the store is held while a client takes them. */
     private static final int PORTION = 200;
 
-    private static final int MOST_CLAIMED = 100_000;
-
     /** To read one message takes as long as to go past so many. */
     private static final int FEW_PART = 8;
-
-    /** A mailbox of an account. */
-    private record Place(AccountId account, MailboxId mailbox) {}
-
-    /** Up to which UID sessions of this node were told of messages, which the other nodes hear of later. */
-    private final Cache<Place, Long> claimed =
-            Caffeine.newBuilder().maximumSize(MOST_CLAIMED).build();
 
     private final Store store;
     private final OperationWriter writer;
     private final Bodies bodies;
+    private final RecentMarks recent;
     private final Supplier<Optional<String>> noSpace;
 
     /** Reads from {@code store}, writes by {@code writer}; {@code noSpace} says why the disks have no room for new mail, if so. */
@@ -78,6 +66,7 @@ public final class ReplicatedMail implements MailService {
         this.store = store;
         this.writer = writer;
         this.bodies = bodies;
+        this.recent = new RecentMarks(store, writer);
         this.noSpace = noSpace;
     }
 
@@ -166,7 +155,8 @@ public final class ReplicatedMail implements MailService {
             MailboxInfo info = info(found, reads.nameOf(account, found));
             Position now = position(reads, account);
             if (!found.changes().messages().isAfter(since)) {
-                return new MailboxChanges(info, now, true, UidSet.EMPTY, UidSet.EMPTY, List.of());
+                return new MailboxChanges(
+                        info, now, true, UidSet.EMPTY, UidSet.EMPTY, List.of(), Collections.emptySortedSet());
             }
             MessageReads messages = reads.messages(account);
             List<MessageRow> changed = new ArrayList<>();
@@ -185,7 +175,8 @@ public final class ReplicatedMail implements MailService {
                     isComplete,
                     messages.uids(mailbox, Bit.PRESENT, uidNext),
                     messages.vanished(mailbox, since, now),
-                    changed);
+                    changed,
+                    found.keywords());
         }));
     }
 
@@ -233,34 +224,17 @@ public final class ReplicatedMail implements MailService {
 
     @Override
     public long firstRecent(AccountId account, MailboxId mailbox) {
-        long here = claimed.asMap().getOrDefault(new Place(account, mailbox), 1L);
-        return Math.max(here, firstRecentOfAll(account, mailbox));
-    }
-
-    private long firstRecentOfAll(AccountId account, MailboxId mailbox) {
-        return store.read(reads -> reads.mailbox(account, mailbox)
-                .map(found -> found.uids().firstRecent())
-                .orElse(1L));
+        return recent.first(account, mailbox);
     }
 
     @Override
     public long claimRecent(AccountId account, MailboxId mailbox, long next) {
-        long ofAll = firstRecentOfAll(account, mailbox);
-        long[] first = {ofAll};
-        claimed.asMap().merge(new Place(account, mailbox), next, (before, now) -> {
-            first[0] = Math.max(ofAll, before);
-            return Math.max(before, now);
-        });
-        return first[0];
+        return recent.claim(account, mailbox, next);
     }
 
     @Override
     public void announced(AccountId account, MailboxId mailbox, long uid) {
-        if (firstRecentOfAll(account, mailbox) < uid) {
-            Thread.ofVirtual()
-                    .name("mail-announced")
-                    .start(() -> writer.write(new Command.Announced(account, mailbox, uid)));
-        }
+        recent.announce(account, mailbox, uid);
     }
 
     @Override
@@ -302,8 +276,10 @@ public final class ReplicatedMail implements MailService {
     public WriteResult<MailboxInfo> delete(AccountId account, String name) {
         var _ = catchUp(); // Only for the answer: the log decides what is deleted.
         Optional<MailboxInfo> before = mailbox(account, name);
-        WriteResult<OperationResult> result = write(new Command.DeleteMailbox(account, canonical(name)));
-        return map(result, done -> before.orElseGet(() -> absent((OperationResult.MailboxChanged) done)));
+        Command deletion = new Command.DeleteMailbox(account, canonical(name));
+        return Writes.answer(
+                writer.writeToEnd(account, deletion),
+                done -> before.orElseGet(() -> absent((OperationResult.MailboxChanged) done)));
     }
 
     /** RFC 9051 §6.3.6: INBOX gives its messages to the new mailbox and stays, and so do those below it. */

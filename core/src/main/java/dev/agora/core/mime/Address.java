@@ -2,6 +2,7 @@ package dev.agora.core.mime;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * An address of an envelope (RFC 9051 §7.5.2), each text a character for each octet.
@@ -12,9 +13,23 @@ import java.util.Optional;
  * @param host domain; empty marks the begin or end of a group
  */
 public record Address(Optional<String> name, Optional<String> route, Optional<String> mailbox, Optional<String> host) {
+    /** What a local part can have only within quotes (RFC 5322 §3.2.3). */
+    private static final Pattern SPECIAL = Pattern.compile("[\\s\"(),:;<>@\\[\\\\\\]]");
+
     /** The addresses in a field's value, read leniently and at most {@value AddressRead#MOST} of them. */
     public static List<Address> list(String value) {
         return AddressRead.parse(value);
+    }
+
+    /** The address as mail is sent to it, {@code "ada l"@example.org} (RFC 5322 §3.4.1); of one without a domain the words as they are. */
+    public String addrSpec() {
+        String local = mailbox.orElse("");
+        String quoted = SPECIAL.matcher(local).find()
+                ? '"' + local.replace("\\", "\\\\").replace("\"", "\\\"") + '"'
+                : local;
+        return host.filter(domain -> !domain.isEmpty())
+                .map(domain -> quoted + "@" + domain)
+                .orElse(local);
     }
 
     /** Whether a group begins here, named by {@link #mailbox}. */

@@ -3,10 +3,14 @@ package dev.agora.core.mime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Reads address lists leniently and at most {@value #MOST} of them (RFC 5322 §3.4). */
 final class AddressRead {
     static final int MOST = 4096;
+
+    /** RFC 5322 §4.4: blanks may stand around the dots of an address. */
+    private static final Pattern AROUND_DOT = Pattern.compile(" ?\\. ?");
 
     private final FieldReader reader;
     private final List<Address> addresses = new ArrayList<>();
@@ -108,7 +112,7 @@ final class AddressRead {
 
     private void bare(String words, String comment) {
         if (!words.isEmpty()) {
-            add("", words, comment);
+            add("", AROUND_DOT.matcher(words).replaceAll("."), comment);
         }
     }
 

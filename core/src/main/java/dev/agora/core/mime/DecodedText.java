@@ -3,41 +3,76 @@ package dev.agora.core.mime;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
-import java.nio.charset.IllegalCharsetNameException;
 import java.nio.charset.StandardCharsets;
-import java.nio.charset.UnsupportedCharsetException;
-import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apache.james.mime4j.codec.DecodeMonitor;
-import org.apache.james.mime4j.codec.DecoderUtil;
 
 /** Text as a reader sees it, of octets as a message has them: encoded words and charsets decoded. Never fails. Pure. */
 public final class DecodedText {
     /** What a decoder writes in place of octets that it cannot read. */
     private static final char UNREADABLE = '\uFFFD';
 
-    /** RFC 2231 §5: an encoded word may name its language behind the charset. */
-    private static final Pattern LANGUAGE = Pattern.compile("(=\\?[^?*\\s]++)\\*[^?\\s]*+(?=\\?)");
+    private static final Charset WESTERN = Charset.forName("windows-1252");
 
-    /** The beginning of an encoded word that has no end before the next one begins: mime4j would take both and all between them for one. */
-    private static final Pattern ENDLESS =
-            Pattern.compile("=\\?[^?\\s]++\\?[bBqQ]\\?(?=[^?]*+(?<==)\\?[^?=\\s][^?\\s]*+\\?[bBqQ]\\?)");
+    /** RFC 2231 §4: charset, language and text. */
+    private static final Pattern EXTENDED_VALUE = Pattern.compile("(?s)(?:([^']*+)'[^']*+')?(.*)");
+
+    private static final Pattern ESCAPE = Pattern.compile("%(\\p{XDigit}{2})");
+    private static final int HEXADECIMAL = 16;
 
     private DecodedText() {}
 
     /** Header text that has a character for each octet (RFC 2047, RFC 6532). */
     public static String ofHeader(String octets) {
-        String text = isAscii(octets) ? octets : utf8OrLatin(octets);
-        if (!text.contains("=?")) {
-            return text;
+        return EncodedWords.decode(isAscii(octets) ? octets : ofBody(slice(octets), ""));
+    }
+
+    /** A parameter by its name, also one in pieces, in a charset (RFC 2231) or in encoded words; empty text when it is not there. */
+    static String ofParameter(FieldValue field, String name) {
+        FieldValue joined = new FieldValue(field.value(), field.joined());
+        String extended = joined.parameter(name + "*");
+        Matcher parts = EXTENDED_VALUE.matcher(extended);
+        if (extended.isEmpty() || !parts.matches()) {
+            return ofHeader(joined.parameter(name));
         }
+        String octets = ESCAPE.matcher(parts.group(2))
+                .replaceAll(escape ->
+                        Matcher.quoteReplacement(Character.toString(Integer.parseInt(escape.group(1), HEXADECIMAL))));
+        return ofBody(slice(octets), parts.group(1) == null ? "" : parts.group(1));
+    }
+
+    /**
+     * Body text in a charset by its name, in UTF-8 when that is empty or unknown. What should be UTF-8 and mostly is not, is read as windows-1252; a few bad octets, or a cut
+     * within a character, spoil only themselves.
+     */
+    public static String ofBody(Slice octets, String charset) {
+        byte[] bytes = octets.toByteArray();
+        Charset named = MailCharsets.named(charset).orElse(StandardCharsets.UTF_8);
+        String text = new String(bytes, named);
+        boolean isWestern = named.equals(StandardCharsets.UTF_8) && isMostlyUnreadable(text) && !isIn(named, bytes);
+        return isWestern ? new String(bytes, WESTERN) : text;
+    }
+
+    /** Whether the charset is known, and all octets are text in it. */
+    public static boolean isClean(Slice octets, String charset) {
+        return MailCharsets.named(charset)
+                .filter(named -> isIn(named, octets.toByteArray()))
+                .isPresent();
+    }
+
+    /** Of the characters beyond US-ASCII. */
+    private static boolean isMostlyUnreadable(String text) {
+        return text.indexOf(UNREADABLE) >= 0
+                && 2 * text.chars().filter(letter -> letter == UNREADABLE).count()
+                        > text.chars().filter(letter -> letter >= 0x80).count();
+    }
+
+    private static boolean isIn(Charset charset, byte[] bytes) {
         try {
-            String words =
-                    ENDLESS.matcher(LANGUAGE.matcher(text).replaceAll("$1")).replaceAll("");
-            return DecoderUtil.decodeEncodedWords(words, DecodeMonitor.SILENT);
-        } catch (RuntimeException malformed) {
-            // mime4j gives up on some malformed words: then they are read as written.
-            return text;
+            var _ = charset.newDecoder().decode(ByteBuffer.wrap(bytes));
+            return true;
+        } catch (CharacterCodingException other) {
+            return false;
         }
     }
 
@@ -50,38 +85,7 @@ public final class DecodedText {
         return true;
     }
 
-    private static String utf8OrLatin(String octets) {
-        return ofBody(Slice.of(octets.getBytes(StandardCharsets.ISO_8859_1)), "");
-    }
-
-    /** Body text in a charset by its name; in UTF-8 or else ISO 8859-1 when that is empty, unknown or a subset of UTF-8. */
-    public static String ofBody(Slice octets, String charset) {
-        byte[] bytes = octets.toByteArray();
-        Optional<Charset> named = named(charset);
-        if (named.isPresent()) {
-            return new String(bytes, named.get());
-        }
-        String text = new String(bytes, StandardCharsets.UTF_8);
-        return text.indexOf(UNREADABLE) < 0 || isUtf8(bytes) ? text : new String(bytes, StandardCharsets.ISO_8859_1);
-    }
-
-    private static boolean isUtf8(byte[] bytes) {
-        try {
-            StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes));
-            return true;
-        } catch (CharacterCodingException other) {
-            return false;
-        }
-    }
-
-    /** A charset that is no subset of UTF-8. */
-    private static Optional<Charset> named(String charset) {
-        try {
-            return charset.isEmpty() || charset.equalsIgnoreCase("us-ascii") || charset.equalsIgnoreCase("utf-8")
-                    ? Optional.empty()
-                    : Optional.of(Charset.forName(charset));
-        } catch (IllegalCharsetNameException | UnsupportedCharsetException unknown) {
-            return Optional.empty();
-        }
+    private static Slice slice(String octets) {
+        return Slice.of(octets.getBytes(StandardCharsets.ISO_8859_1));
     }
 }

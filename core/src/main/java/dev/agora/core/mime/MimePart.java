@@ -36,7 +36,7 @@ public final class MimePart {
         return structure.embedded().map(inner -> new MimePart(bytes, inner.structure()));
     }
 
-    /** Its media type; a multipart without parts is application/octet-stream. */
+    /** Its media type; a multipart in which no part is found is text/plain. */
     public MediaType type() {
         return structure.type();
     }

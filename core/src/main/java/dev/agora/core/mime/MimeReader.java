@@ -40,7 +40,9 @@ final class MimeReader {
         boolean mayNest = depth < DEEPEST && parts < MOST_PARTS && headerOctets < MOST_HEADER_OCTETS;
         if (type.isType("MULTIPART")) {
             List<PartStructure> children = mayNest ? children(header.end(), end, type, depth) : List.of();
-            return structure(start, header, end, children.isEmpty() ? MediaType.OCTETS : type, children);
+            // A sender that forgot its boundaries still wrote something to be read.
+            MediaType whole = mayNest ? MediaType.PLAIN : MediaType.OCTETS;
+            return structure(start, header, end, children.isEmpty() ? whole : type, children);
         }
         if (type.isMessage() && mayNest) {
             PartStructure inner = part(header.end(), end, MediaType.PLAIN, depth + 1);

@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param place where its header and body are in the message
  * @param lines lines of the body of a text or a message; 0 for others
  * @param decodedOctets size of the body without its transfer encoding
- * @param type its media type; a multipart without parts is application/octet-stream
+ * @param type its media type; a multipart in which no part is found is text/plain
  * @param labels what its header says beside the type
  * @param children the parts of a multipart in order; empty for others
  * @param embedded the message in a message/rfc822; empty for others
@@ -105,11 +105,12 @@ public record PartStructure(
         return TransferEncoding.isKnown(labels.encoding);
     }
 
-    /** The file name it was given, as written; empty text when there is none. */
+    /** The file name it was given, decoded; empty text when there is none. */
     public String fileName() {
-        String name =
-                labels.disposition.map(field -> field.parameter("filename")).orElse("");
-        return name.isEmpty() ? type.parameters().parameter("name") : name;
+        String name = labels.disposition
+                .map(field -> DecodedText.ofParameter(field, "filename"))
+                .orElse("");
+        return name.isEmpty() ? DecodedText.ofParameter(type.parameters(), "name") : name;
     }
 
     /** The structure of the same message with {@code prefix} octets of whole header lines put before it; this is the message itself. */

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public final class SentDate {
     private static final List<String> MONTHS =
             List.of("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec");
-    private static final Pattern DAY = Pattern.compile("([0-9]{1,2})[ -]+([A-Za-z]{3})[a-z]*[ -]+([0-9]{2,4})");
+    private static final Pattern DAY = Pattern.compile("([0-9]{1,2})[\\s-]+([A-Za-z]{3})[a-z]*[\\s-]+([0-9]{2,4})");
     private static final Pattern TIME =
             Pattern.compile("([0-9]{1,2}):([0-9]{2})(?::([0-9]{2}))?\\s*(?:([+-][0-9]{2})([0-9]{2})|([A-Za-z]+))?");
     /** Hours behind Greenwich. */

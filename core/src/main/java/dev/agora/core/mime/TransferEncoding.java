@@ -42,7 +42,7 @@ final class TransferEncoding {
         return (int) (letters * 6 / 8);
     }
 
-    private static Slice base64(Slice body, int most) {
+    static Slice base64(Slice body, int most) {
         byte[] out = new byte[Math.min(most, body.size() / 4 * 3 + 3)];
         int size = 0;
         int bits = 0;
@@ -61,7 +61,7 @@ final class TransferEncoding {
         return Slice.of(out).first(size);
     }
 
-    private static Slice quotedPrintable(Slice body, int most) {
+    static Slice quotedPrintable(Slice body, int most) {
         byte[] out = new byte[Math.min(most, body.size())];
         return Slice.of(out).first(quotedPrintable(body, out.length, out));
     }

@@ -1,12 +1,8 @@
-package dev.agora.core.wire.jmap.call;
+package dev.agora.core.model;
 
-import dev.agora.core.model.AccountId;
-import dev.agora.core.model.EmailId;
-import dev.agora.core.model.MailboxId;
-import dev.agora.core.model.ThreadId;
 import java.util.OptionalLong;
 
-/** Ids as clients know them: a letter for the kind of object, and its number (RFC 8620 §1.2). Pure. */
+/** Ids as clients know them, the same by JMAP and IMAP: a letter for the kind of object, and its number (RFC 8620 §1.2, RFC 8474 §4). Pure. */
 public enum Ids {
     /** Accounts. */
     ACCOUNT('a'),

@@ -50,7 +50,7 @@ public record MessageText(String from, String to, String cc, String bcc, String 
         };
     }
 
-    /** The text of a message's parts, with a line between them, and the header fields of messages in it. */
+    /** The text of a message's parts, with a line between them, the names of its files, and the header fields of messages in it. */
     public static String body(MimePart message) {
         StringBuilder body = new StringBuilder();
         texts(message, body);
@@ -87,6 +87,10 @@ public record MessageText(String from, String to, String cc, String bcc, String 
             text.append(headers(inner.headerBlock())).append('\n');
             texts(inner, text);
         });
+        String name = part.structure().fileName();
+        if (!name.isEmpty() && text.length() < MOST_CHARACTERS) {
+            text.append(name).append('\n');
+        }
         // RFC 9051 §6.4.4: a search may leave out other types. Reports of failed deliveries are messages of types of
         // their own.
         boolean isText = part.type().isType("TEXT")

@@ -38,7 +38,7 @@ import java.util.Optional;
  * THREADS          account 8, thread 8                             ThreadRow
  * THREAD_PARTS     account 8, thread 8, 0, email 8 | 1, key 16     empty; of all messages until they are purged
  * THREAD_KEYS      account 8, key 16                               thread 8
- * CHANGES          account 8, type 1, position 8, object 8         created at 8, destroyed 1; one row an object, where it changed last
+ * CHANGES          account 8, type 1, position 8, object 8         created at 8, destroyed 1, [first seen at 8]; one row an object, where it changed last
  * CHANGES          account 8, type 1, 0 8, 0 8                     position 8 of the latest destroyed object whose row was removed
  * VANISHED         account 8, mailbox 8, position 8, uid 4         empty
  * VANISHED         account 8, mailbox 8, 0 8, 0 4                  position 8 of the latest row that was removed

@@ -16,9 +16,14 @@ public record LogFormats(int highest, Map<Class<? extends Command>, Integer> sin
     /** From this format on, a mailbox notes when something but its totals changed, and a refused deletion tells of mailboxes below. */
     public static final int MAILBOXES_APART = 5;
 
+    /**
+     * From this format on, the log of changes notes a message that has come back from {@code \Deleted}, and a thread that gains as many messages as it loses.
+     */
+    public static final int EXACT_CHANGES = 6;
+
     /** The formats of this version. */
     public static final LogFormats CURRENT = new LogFormats(
-            MAILBOXES_APART,
+            EXACT_CHANGES,
             Map.of(
                     Command.ChangeEmails.class, 3,
                     Command.ChangeMailbox.class, 3,

@@ -9,14 +9,29 @@ import java.nio.ByteBuffer;
  * @param object its id
  * @param at position of its last change
  * @param created position since which clients see it
+ * @param first position at which they saw it for the first time: the same, or an earlier one of a message that has come back from {@code \Deleted}
  * @param isDestroyed whether they see it no more
  */
-public record StoredChange(long object, Position at, Position created, boolean isDestroyed) {
+public record StoredChange(long object, Position at, Position created, Position first, boolean isDestroyed) {
+    /** The change of an object that was never away. */
+    public StoredChange(long object, Position at, Position created, boolean isDestroyed) {
+        this(object, at, created, created, isDestroyed);
+    }
+
     static StoredChange of(byte[] key, byte[] value) {
-        return new StoredChange(
-                Keys.changedObject(key),
-                Keys.changedAt(key),
-                new Position(ByteBuffer.wrap(value).getLong()),
-                value[Long.BYTES] != 0);
+        ByteBuffer row = ByteBuffer.wrap(value);
+        Position created = new Position(row.getLong());
+        boolean isDestroyed = row.get() != 0;
+        Position first = row.hasRemaining() ? new Position(row.getLong()) : created;
+        return new StoredChange(Keys.changedObject(key), Keys.changedAt(key), created, first, isDestroyed);
+    }
+
+    /** The value of its row. */
+    public byte[] encode() {
+        boolean wasAway = !first.equals(created);
+        ByteBuffer row = ByteBuffer.allocate(Long.BYTES + 1 + (wasAway ? Long.BYTES : 0))
+                .putLong(created.value())
+                .put((byte) (isDestroyed ? 1 : 0));
+        return (wasAway ? row.putLong(first.value()) : row).array();
     }
 }

@@ -1,5 +1,6 @@
 package dev.agora.core.submission;
 
+import dev.agora.core.mime.DecodedText;
 import dev.agora.core.mime.HeaderBlock;
 import dev.agora.core.mime.Slice;
 import java.nio.charset.StandardCharsets;
@@ -8,7 +9,6 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Base64;
 import java.util.Locale;
-import org.apache.james.mime4j.codec.DecoderUtil;
 import org.apache.james.mime4j.codec.EncoderUtil;
 import org.apache.james.mime4j.util.MimeUtil;
 
@@ -31,7 +31,7 @@ final class VacationAnswer {
         String answered = header.value("Message-ID").orElse("");
         String subject = vacation.subject()
                 .orElseGet(() -> "Auto: "
-                        + header.value("Subject").map(VacationAnswer::text).orElse("your message"));
+                        + header.value("Subject").map(DecodedText::ofHeader).orElse("your message"));
         StringBuilder message = new StringBuilder()
                 .append("From: <" + own + ">\r\n")
                 .append("To: <" + sender + ">\r\n")
@@ -54,13 +54,6 @@ final class VacationAnswer {
                         + "--=_answer\r\n" + part("html", html) + "--=_answer--\r\n")
                 .orElseGet(() -> part("plain", text)));
         return Slice.of(message.toString().getBytes(StandardCharsets.UTF_8));
-    }
-
-    /** A value as people read it; it was read an octet a character. */
-    private static String text(String value) {
-        return DecoderUtil.decodeEncodedWords(
-                new String(value.getBytes(StandardCharsets.ISO_8859_1), StandardCharsets.UTF_8),
-                StandardCharsets.UTF_8);
     }
 
     private static String field(String name, String text) {

@@ -214,16 +214,14 @@ class ReplicatedMailTest {
     }
 
     @Test
-    void removesADeletedMailboxAndAccountByThemselves() {
+    void removesADeletedMailboxAtOnceAndADeletedAccountByItself() {
         MailboxId work = done(mail.create(ann, "work", Optional.empty())).id();
         done(appendTo(work, MESSAGE));
 
         done(mail.delete(ann, "work"));
 
         assertThat(mail.mailbox(ann, "work")).isEmpty();
-        Awaitility.await("its room is free")
-                .atMost(Duration.ofMinutes(1))
-                .until(() -> mail.storage(ann).octets() == 0);
+        assertThat(mail.storage(ann).octets()).isZero();
         done(accounts.setAlias("ann@example.org", "Anna@example.org", true));
         assertThat(recipient("anna@example.org").account()).isEqualTo(ann);
         append(MESSAGE);

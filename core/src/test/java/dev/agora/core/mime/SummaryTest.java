@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -45,6 +46,13 @@ class SummaryTest {
                                 Summary.decode(HexFormat.of().parseHex(golden.getOrDefault(name, ""))))
                         .as(name)
                         .isEqualTo(of(message)));
+    }
+
+    /** RFC 5322 A.6.1, and a date that is folded with a tab. */
+    @Test
+    void readsObsoleteForms() {
+        assertThat(Address.list("jdoe@test  . example")).map(Address::addrSpec).containsExactly("jdoe@test.example");
+        assertThat(SentDate.instant("Thu, 13\tFeb 1969 23:32 -0330")).contains(Instant.parse("1969-02-14T03:02:00Z"));
     }
 
     @Test

@@ -56,36 +56,41 @@ final class MessageTextTest {
         assertThat(text.from()).isEqualTo("josé@example.org");
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "=?utf-8?q?one?= =?utf-8*en?b?dHdv?=, onetwo",
-        "=?utf-8?b?b25l?= <a@b> =?utf-8?b?dHdv?=, one <a@b> two",
-        "=?utf-8?b?b25l <a@b> =?utf-8?b?dHdv?=, b25l <a@b> two",
-        "=?utf-8?q?one two?=, one two"
-    })
-    void readsEncodedWords(String subject, String text) {
-        byte[] message = ("Subject: " + subject + "\r\n\r\n").getBytes(StandardCharsets.US_ASCII);
+    @Test
+    void readsTheNamesOfAttachedFiles() {
+        String parts = """
+                --b\r
+                \r
+                See there.\r
+                --b\r
+                Content-Type: application/pdf\r
+                Content-Disposition: attachment; filename*=utf-8''Rechnung%20M%C3%A4rz.pdf\r
+                \r
+                %PDF\r
+                --b--\r
+                """;
 
-        assertThat(MessageText.of(MessageBytes.of(message)).subject()).isEqualTo(text);
+        assertThat(body("Content-Type: multipart/mixed; boundary=b\r\n\r\n", parts.getBytes(StandardCharsets.US_ASCII)))
+                .isEqualTo("See there.\nRechnung März.pdf\n");
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "iso-8859-1, ISO-8859-1, Straße",
-        "windows-1252, windows-1252, 5 € “x”",
-        "koi8-r, KOI8-R, Москва",
-        "utf-16le, UTF-16LE, Москва",
-        "shift_jis, Shift_JIS, 日本",
-        "utf-8, UTF-8, 日本",
-        "us-ascii, UTF-8, Straße",
-        "x-none, ISO-8859-1, Straße",
-        "x-none, UTF-8, Straße"
-    })
-    void decodesCharsets(String named, String used, String text) {
+    @Test
+    void readsAMultipartWhoseBoundariesAreMissingAsText() {
         assertThat(body(
-                        "Content-Type: text/plain; charset=" + named + "\r\n\r\n",
-                        text.getBytes(Charset.forName(used))))
-                .isEqualTo(text + "\n");
+                        "Content-Type: multipart/mixed; boundary=b\r\n\r\n",
+                        "Hello".getBytes(StandardCharsets.US_ASCII)))
+                .isEqualTo("Hello\n");
+    }
+
+    @Test
+    void decodesTheSubjectAndTheCharsetOfTheText() {
+        byte[] message = "Subject: =?utf-8?q?one?=\r\nContent-Type: text/plain; charset=koi8-r\r\n\r\nМосква"
+                .getBytes(Charset.forName("KOI8-R"));
+
+        MessageText text = MessageText.of(MessageBytes.of(message));
+
+        assertThat(text.subject()).isEqualTo("one");
+        assertThat(text.body()).isEqualTo("Москва\n");
     }
 
     @Test

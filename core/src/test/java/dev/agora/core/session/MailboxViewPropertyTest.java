@@ -145,7 +145,8 @@ final class MailboxViewPropertyTest {
                 UidSet.of(gone.tailMap(since.value(), false).values().stream()
                         .mapToLong(uid -> uid)
                         .toArray()),
-                changed);
+                changed,
+                Collections.emptySortedSet());
     }
 
     private MessageRow row(long uid, int flag) {

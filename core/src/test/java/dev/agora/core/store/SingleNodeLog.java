@@ -20,7 +20,7 @@ public final class SingleNodeLog implements ReplicatedLog {
     /** Answers given instead of Committed, the first one first. */
     public final List<CommitOutcome<byte[]>> outcomes = new ArrayList<>();
 
-    /** Entries of another node that the log takes before the next one. */
+    /** Entries of another node that this one applies with its next write or confirmed read. */
     public final List<byte[]> others = new CopyOnWriteArrayList<>();
 
     /** Whether a majority answers this node. */
@@ -44,8 +44,7 @@ public final class SingleNodeLog implements ReplicatedLog {
         if (!hasMajority) {
             return CompletableFuture.completedFuture(new CommitOutcome.NotLeader<>(Optional.empty()));
         }
-        others.forEach(this::apply);
-        others.clear();
+        applyOthers();
         byte[] result = apply(entry);
         return CompletableFuture.completedFuture(
                 outcomes.isEmpty() ? new CommitOutcome.Committed<>(result) : outcomes.removeFirst());
@@ -59,6 +58,11 @@ public final class SingleNodeLog implements ReplicatedLog {
         before.forEach(this::apply);
     }
 
+    private synchronized void applyOthers() {
+        others.forEach(this::apply);
+        others.clear();
+    }
+
     private byte[] apply(byte[] entry) {
         entries.add(entry);
         return applier.apply(
@@ -67,6 +71,9 @@ public final class SingleNodeLog implements ReplicatedLog {
 
     @Override
     public CompletionStage<CommitOutcome<Long>> readIndex() {
+        if (!others.isEmpty()) {
+            applyOthers();
+        }
         return CompletableFuture.completedFuture(
                 hasMajority
                         ? new CommitOutcome.Committed<>(applier.lastApplied().index() + unapplied)

@@ -198,30 +198,52 @@ public final class AccountView {
         return reads.forgotten(account.id(), type);
     }
 
-    /** What changed after a state, at most {@code most} objects. */
-    public ObjectChanges changes(ChangeType type, Position since, int most) {
+    /** All that changed after a state. */
+    public ObjectChanges changes(ChangeType type, Position since) {
+        return changes(type, since, since, Integer.MAX_VALUE);
+    }
+
+    /**
+     * A page of what changed. An object stands in the log where it changed last, so one that was created before {@code since} may not have been on the earlier pages.
+     *
+     * @param origin the state from which the first page began
+     * @param since the state that the page before reached; of the first page {@code origin}
+     * @param most number of objects
+     */
+    public ObjectChanges changes(ChangeType type, Position origin, Position since, int most) {
         List<Long> created = new ArrayList<>();
         List<Long> updated = new ArrayList<>();
         List<Long> destroyed = new ArrayList<>();
+        List<Long> returned = new ArrayList<>();
         Position reached = since;
         List<StoredChange> portion;
         do {
             portion = reads.changes(account.id(), type, reached, PORTION);
             for (StoredChange change : portion) {
                 if (created.size() + updated.size() + destroyed.size() == most) {
-                    return new ObjectChanges(reached, true, created, updated, destroyed);
+                    return new ObjectChanges(reached, true, created, updated, destroyed, returned);
                 }
-                boolean isDefault = change.object() == ObjectChange.ONLY && DEFAULTS.contains(type);
-                boolean isNew = change.created().isAfter(since) && !isDefault;
-                if (!change.isDestroyed() || isDefault) {
-                    (isNew ? created : updated).add(change.object());
-                } else if (!isNew) {
-                    destroyed.add(change.object());
+                boolean mayBeKnown = !change.first().isAfter(since);
+                if (change.object() == ObjectChange.ONLY && DEFAULTS.contains(type)) {
+                    updated.add(change.object());
+                } else if (change.isDestroyed()) {
+                    addIf(mayBeKnown, change, destroyed);
+                } else if (change.created().isAfter(origin)) {
+                    created.add(change.object());
+                    addIf(mayBeKnown, change, returned);
+                } else {
+                    updated.add(change.object());
                 }
                 reached = change.at();
             }
         } while (portion.size() == PORTION);
-        return new ObjectChanges(state(type), false, created, updated, destroyed);
+        return new ObjectChanges(state(type), false, created, updated, destroyed, returned);
+    }
+
+    private static void addIf(boolean isSo, StoredChange change, List<Long> objects) {
+        if (isSo) {
+            objects.add(change.object());
+        }
     }
 
     /** One small object. */

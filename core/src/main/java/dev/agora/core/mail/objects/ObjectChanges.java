@@ -8,13 +8,20 @@ import java.util.List;
  *
  * @param state up to which this tells
  * @param hasMore whether more changed after that
+ * @param returned those of {@code created} that the client may still have: they were away in between
  */
 public record ObjectChanges(
-        Position state, boolean hasMore, List<Long> created, List<Long> updated, List<Long> destroyed) {
+        Position state,
+        boolean hasMore,
+        List<Long> created,
+        List<Long> updated,
+        List<Long> destroyed,
+        List<Long> returned) {
     /** Copies the lists. */
     public ObjectChanges {
         created = List.copyOf(created);
         updated = List.copyOf(updated);
         destroyed = List.copyOf(destroyed);
+        returned = List.copyOf(returned);
     }
 }

@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 
 /**
  * Runs queries over the messages of accounts. The list that clients ask for most, the latest of a mailbox, is read as it is stored and costs what is shown;
@@ -74,11 +75,16 @@ public final class EmailQuery {
 
     /** Runs a query. @throws SearchNotReadyException when the index is still reading; a later try finds it further */
     public Optional<Found> run(AccountId account, Question question) {
+        return run(account, question, (_, found) -> found);
+    }
+
+    /** The same, and {@code then} reads on in the account as it was at that moment. */
+    public <T> Optional<T> run(AccountId account, Question question, BiFunction<AccountView, Found, T> then) {
         Map<Words, FoundEmails> found = new HashMap<>();
         for (Words words : allWords(question.filter)) {
             found.put(words, search.find(account, words, searchWait).orElseThrow(SearchNotReadyException::new));
         }
-        return mail.read(account, view -> new Run(view, question, found).run());
+        return mail.read(account, view -> then.apply(view, new Run(view, question, found).run()));
     }
 
     private static List<Words> allWords(EmailFilter filter) {

@@ -5,9 +5,11 @@ import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.PositionRange;
 import dev.agora.core.store.Keys;
+import dev.agora.core.store.LogFormats;
+import dev.agora.core.store.MailReads;
 import dev.agora.core.store.StoredAccount;
+import dev.agora.core.store.StoredChange;
 import dev.agora.core.store.Table;
-import java.nio.ByteBuffer;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.Map;
@@ -19,9 +21,6 @@ import java.util.Set;
  * that a client which asks for changes hears of each object once. Confined to the applying thread.
  */
 final class ChangeLog {
-    private static final byte LIVE = 0;
-    private static final byte DESTROYED = 1;
-
     private final WriteSet writes;
     private final AccountId account;
     private final Place place;
@@ -46,17 +45,18 @@ final class ChangeLog {
         return last;
     }
 
-    /** Moves an object from where it stood, {@link Position#NONE} for a new one, to a position. */
-    void move(ChangeType type, long object, Position before, Position at, Position created, boolean isDestroyed) {
+    /** Moves an object from where it stood, {@link Position#NONE} for a new one, to the position of its change. */
+    void move(ChangeType type, Position before, StoredChange change) {
         if (!before.equals(Position.NONE)) {
-            writes.delete(Table.CHANGES, Keys.change(account, type, before, object));
+            writes.delete(Table.CHANGES, Keys.change(account, type, before, change.object()));
         }
-        byte[] value = ByteBuffer.allocate(Long.BYTES + 1)
-                .putLong(created.value())
-                .put(isDestroyed ? DESTROYED : LIVE)
-                .array();
-        writes.put(Table.CHANGES, Keys.change(account, type, at, object), value);
-        changed(type, at);
+        writes.put(Table.CHANGES, Keys.change(account, type, change.at(), change.object()), change.encode());
+        changed(type, change.at());
+    }
+
+    /** Whether the log has reached {@link LogFormats#EXACT_CHANGES}. */
+    boolean isExact() {
+        return new MailReads(writes).logFormat() >= LogFormats.EXACT_CHANGES;
     }
 
     /** Notes a change of a type that has no objects to list. */

@@ -7,6 +7,7 @@ import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
 import dev.agora.core.store.EmailCodec;
 import dev.agora.core.store.Keys;
+import dev.agora.core.store.StoredChange;
 import dev.agora.core.store.StoredEmail;
 import dev.agora.core.store.StoredEmail.Membership;
 import dev.agora.core.store.StoredMailbox;
@@ -55,15 +56,16 @@ final class EmailRows {
         boolean wasVisible = old != null && old.isVisible();
         list(Optional.empty(), email, wasVisible, email.isVisible());
         threads.count(old, email, concerned);
-        log.move(
-                ChangeType.EMAIL,
-                email.id().value(),
-                old == null ? Position.NONE : old.changes().last(),
-                at,
-                email.changes().created(),
-                !email.isVisible());
+        log.move(ChangeType.EMAIL, old == null ? Position.NONE : old.changes().last(), change(email));
         writes.put(Table.EMAILS, Keys.email(account, email.id()), EmailCodec.encode(email));
         return email;
+    }
+
+    private StoredChange change(StoredEmail email) {
+        StoredEmail.Changes changes = email.changes();
+        boolean wasAway = changes.created().isAfter(changes.arrived()) && log.isExact();
+        Position first = wasAway ? changes.arrived() : changes.created();
+        return new StoredChange(email.id().value(), changes.last(), changes.created(), first, !email.isVisible());
     }
 
     private StoredEmail stamped(@Nullable StoredEmail old, StoredEmail email, Position at) {

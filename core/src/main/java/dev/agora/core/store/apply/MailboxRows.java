@@ -10,6 +10,7 @@ import dev.agora.core.store.LogFormats;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.OperationResult.Reason;
 import dev.agora.core.store.RowCodec;
+import dev.agora.core.store.StoredChange;
 import dev.agora.core.store.StoredMailbox;
 import dev.agora.core.store.Table;
 import dev.agora.core.store.UidBlock;
@@ -116,7 +117,10 @@ final class MailboxRows {
         Position at = log.next();
         StoredMailbox.Changes changes = mailbox.changes();
         Position created = changes.created().equals(Position.NONE) ? at : changes.created();
-        log.move(ChangeType.MAILBOX, mailbox.id().value(), changes.last(), at, created, mailbox.isDropped());
+        log.move(
+                ChangeType.MAILBOX,
+                changes.last(),
+                new StoredChange(mailbox.id().value(), at, created, mailbox.isDropped()));
         return mailbox.withChanges(new StoredMailbox.Changes(created, at, at, isAsBefore ? changes.own() : at));
     }
 }

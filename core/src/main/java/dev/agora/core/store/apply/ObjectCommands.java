@@ -10,6 +10,7 @@ import dev.agora.core.store.ObjectCodec;
 import dev.agora.core.store.OperationResult;
 import dev.agora.core.store.OperationResult.ObjectOutcome;
 import dev.agora.core.store.OperationResult.Reason;
+import dev.agora.core.store.StoredChange;
 import dev.agora.core.store.StoredObject;
 import dev.agora.core.store.Table;
 import java.util.ArrayList;
@@ -58,7 +59,10 @@ final class ObjectCommands {
         Position last = before.map(StoredObject::changed).orElse(Position.NONE);
         kind.changeType()
                 .ifPresent(type -> edit.log()
-                        .move(type, id, last, at, created, change.value().isEmpty()));
+                        .move(
+                                type,
+                                last,
+                                new StoredChange(id, at, created, change.value().isEmpty())));
         return id;
     }
 

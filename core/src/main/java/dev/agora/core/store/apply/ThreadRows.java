@@ -8,12 +8,14 @@ import dev.agora.core.model.Position;
 import dev.agora.core.model.ThreadId;
 import dev.agora.core.store.EmailCodec;
 import dev.agora.core.store.Keys;
+import dev.agora.core.store.StoredChange;
 import dev.agora.core.store.StoredEmail;
 import dev.agora.core.store.StoredEmail.Membership;
 import dev.agora.core.store.StoredThread;
 import dev.agora.core.store.StoredThread.Share;
 import dev.agora.core.store.Table;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -27,6 +29,9 @@ final class ThreadRows {
     private final MailboxRows mailboxes;
     private final SortedMap<ThreadId, StoredThread> before = new TreeMap<>();
     private final SortedMap<ThreadId, StoredThread> now = new TreeMap<>();
+
+    /** Threads to which a message came, or that one left. */
+    private final Set<ThreadId> regrouped = new HashSet<>();
 
     ThreadRows(WriteSet writes, AccountId account, MailboxRows mailboxes) {
         this.writes = writes;
@@ -70,6 +75,7 @@ final class ThreadRows {
         if (difference != 0) {
             StoredThread thread = thread(email.thread());
             now.put(thread.id(), thread.withEmails(thread.emails() + difference));
+            regrouped.add(thread.id());
         }
     }
 
@@ -124,18 +130,24 @@ final class ThreadRows {
     void write(ChangeLog log) {
         now.forEach((id, thread) -> {
             StoredThread old = before.get(id);
-            if (thread.equals(old)) {
-                return;
+            boolean hasMoved =
+                    old == null || old.emails() != thread.emails() || (regrouped.contains(id) && log.isExact());
+            if (hasMoved || !thread.equals(old)) {
+                writes.put(
+                        Table.THREADS,
+                        Keys.thread(account, id),
+                        EmailCodec.encode(hasMoved ? moved(thread, log) : thread));
             }
-            StoredThread written = old != null && old.emails() == thread.emails() ? thread : moved(thread, log);
-            writes.put(Table.THREADS, Keys.thread(account, id), EmailCodec.encode(written));
         });
     }
 
     private static StoredThread moved(StoredThread thread, ChangeLog log) {
         Position at = log.next();
         Position created = thread.created().equals(Position.NONE) ? at : thread.created();
-        log.move(ChangeType.THREAD, thread.id().value(), thread.last(), at, created, thread.emails() == 0);
+        log.move(
+                ChangeType.THREAD,
+                thread.last(),
+                new StoredChange(thread.id().value(), at, created, thread.emails() == 0));
         return thread.movedTo(created, at);
     }
 }

@@ -1,8 +1,10 @@
 package dev.agora.core.wire.imap;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.mail.MailService;
+import dev.agora.core.mail.ReplicatedMail;
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.HostPort;
@@ -52,6 +54,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** IMAP over real sockets and a store on disk. */
 final class ImapTranscriptTest {
@@ -161,6 +165,54 @@ final class ImapTranscriptTest {
         }
     }
 
+    /** A mail program has several connections, and a balancer gives them to different nodes. */
+    @ParameterizedTest
+    @ValueSource(strings = {"NOOP", "CHECK"})
+    void aPollShowsWhatAnotherNodeHasAcknowledged(String poll) throws IOException {
+        try (Socket socket = connect()) {
+            send(socket, "a LOGIN anna secret\r\nb APPEND INBOX {1+}\r\nx\r\nc EXAMINE INBOX\r\n");
+            readUntil(socket, "Examined\r\n");
+            flagElsewhere();
+
+            send(socket, "d " + poll + "\r\n");
+
+            assertThat(readUntil(socket, "completed\r\n"))
+                    .isEqualTo("* 1 FETCH (FLAGS (\\Flagged \\Recent))\r\nd OK " + poll + " completed\r\n");
+        }
+    }
+
+    @Test
+    void aPollSaysWhenTheNodeIsBehind() throws IOException {
+        startImpatient();
+        try (Socket socket = connect()) {
+            send(socket, "a LOGIN anna secret\r\nb SELECT INBOX\r\n");
+            readUntil(socket, "b OK");
+            node.log.unapplied = 1;
+
+            send(socket, "c NOOP\r\nd LOGOUT\r\n");
+
+            assertThat(readUntil(socket, "d OK"))
+                    .contains("c OK NOOP completed; this node may lack the latest changes");
+        }
+    }
+
+    @Test
+    void otherNodesHearAtOnceThatASessionHasSelectedTheRecentMessages() throws IOException {
+        try (Socket socket = connect()) {
+            send(socket, "a LOGIN anna secret\r\nb APPEND INBOX {1+}\r\nx\r\nc SELECT INBOX\r\n");
+
+            assertThat(readUntil(socket, "c OK")).contains("* 1 RECENT");
+            awaitAnnounced();
+        }
+    }
+
+    /** Waits until the first message is not recent on another node. */
+    private void awaitAnnounced() {
+        MailService other = new ReplicatedMail(node.store, node.writer, node.bodies, Optional::empty);
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> other.firstRecent(account, node.inbox(account).id()) == 2);
+    }
+
     /** A suite that tries the grammar sends many mistakes, and good commands between them. */
     @Test
     void forgivesMistakesBeforeAGoodCommand() throws IOException {
@@ -194,11 +246,8 @@ final class ImapTranscriptTest {
         try (Socket socket = connect()) {
             send(socket, "a LOGIN anna secret\r\nb APPEND INBOX {1+}\r\nx\r\nc SELECT INBOX\r\nd NOOP\r\n");
             readUntil(socket, "d OK NOOP completed\r\n");
-            node.log.others.add(entry(new Command.ChangeMessages(
-                    account,
-                    node.inbox(account).id(),
-                    UidSet.range(1, 1),
-                    new Command.Change.SetFlags(Command.FlagMode.ADD, List.of("\\Flagged"), Optional.empty()))));
+            awaitAnnounced();
+            flagElsewhere();
 
             send(socket, "e STORE 1 +FLAGS.SILENT (\\Seen)\r\nf STORE 1 +FLAGS.SILENT (\\Draft)\r\n");
 
@@ -206,6 +255,15 @@ final class ImapTranscriptTest {
                     .isEqualTo(
                             "* 1 FETCH (FLAGS (\\Flagged \\Seen \\Recent))\r\ne OK STORE completed\r\nf OK STORE completed\r\n");
         }
+    }
+
+    /** Another node flags the first message; this one has not applied that yet. */
+    private void flagElsewhere() {
+        node.log.others.add(entry(new Command.ChangeMessages(
+                account,
+                node.inbox(account).id(),
+                UidSet.range(1, 1),
+                new Command.Change.SetFlags(Command.FlagMode.ADD, List.of("\\Flagged"), Optional.empty()))));
     }
 
     private static byte[] entry(Command command) {

@@ -1,6 +1,7 @@
 package dev.agora.core.wire.imap.content;
 
 import dev.agora.core.mail.MessageRow;
+import dev.agora.core.model.Ids;
 import dev.agora.core.runtime.Turns;
 import dev.agora.core.search.TextHits;
 import dev.agora.core.search.Words;
@@ -64,9 +65,8 @@ public final class SearchMatcher {
             case SearchKey.ModSeq(long least) -> row.modSeq().value() >= least;
             case SearchKey.Older(long seconds) -> age(row).compareTo(Duration.ofSeconds(seconds)) >= 0;
             case SearchKey.Younger(long seconds) -> age(row).compareTo(Duration.ofSeconds(seconds)) <= 0;
-            case SearchKey.EmailIdentity(String id) -> ObjectIds.of(row.email()).equals(id);
-            case SearchKey.ThreadIdentity(String id) ->
-                ObjectIds.of(row.thread()).equals(id);
+            case SearchKey.EmailIdentity(String id) -> Ids.of(row.email()).equals(id);
+            case SearchKey.ThreadIdentity(String id) -> Ids.of(row.thread()).equals(id);
         };
     }
 

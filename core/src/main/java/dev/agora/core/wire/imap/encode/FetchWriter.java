@@ -2,12 +2,12 @@ package dev.agora.core.wire.imap.encode;
 
 import dev.agora.core.mail.MessageRow;
 import dev.agora.core.mime.Slice;
+import dev.agora.core.model.Ids;
 import dev.agora.core.wire.imap.command.FetchItem;
 import dev.agora.core.wire.imap.command.FetchItem.Simple;
 import dev.agora.core.wire.imap.command.Partial;
 import dev.agora.core.wire.imap.command.Section;
 import dev.agora.core.wire.imap.content.MessageContent;
-import dev.agora.core.wire.imap.content.ObjectIds;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -100,8 +100,8 @@ public final class FetchWriter {
             case INTERNALDATE -> out.internalDate(row.internalDate());
             case RFC822_SIZE -> out.number(row.octets());
             case MODSEQ -> out.raw("(" + row.modSeq() + ")");
-            case EMAILID -> out.raw("(" + ObjectIds.of(row.email()) + ")");
-            case THREADID -> out.raw("(" + ObjectIds.of(row.thread()) + ")");
+            case EMAILID -> out.raw("(" + Ids.of(row.email()) + ")");
+            case THREADID -> out.raw("(" + Ids.of(row.thread()) + ")");
             case SAVEDATE -> out.internalDate(row.saved());
             case PREVIEW -> out.string(content.orElseThrow().preview().getBytes(StandardCharsets.UTF_8));
             case ENVELOPE -> structures.envelope(content.orElseThrow().envelope());

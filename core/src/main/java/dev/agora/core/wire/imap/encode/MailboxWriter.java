@@ -3,11 +3,11 @@ package dev.agora.core.wire.imap.encode;
 import dev.agora.core.mail.MailService;
 import dev.agora.core.mail.MailboxInfo;
 import dev.agora.core.mail.StorageUse;
+import dev.agora.core.model.Ids;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.wire.imap.command.Page;
 import dev.agora.core.wire.imap.command.SearchReturn;
 import dev.agora.core.wire.imap.command.StatusItem;
-import dev.agora.core.wire.imap.content.ObjectIds;
 import dev.agora.core.wire.imap.content.ThreadNode;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -92,7 +92,7 @@ public final class MailboxWriter {
             // RFC 7162 §7: a mod-sequence is at least 1.
             case HIGHESTMODSEQ ->
                 Long.toString(Math.max(1, mailbox.highestModSeq().value()));
-            case MAILBOXID -> "(" + ObjectIds.of(mailbox.id()) + ")";
+            case MAILBOXID -> "(" + Ids.of(mailbox.id()) + ")";
             case APPENDLIMIT -> Long.toString(appendLimit);
         };
     }

@@ -124,7 +124,7 @@ public final class Client {
         SelectedMailbox open = selected;
         selected = null;
         if (open != null) {
-            open.left();
+            open.announce();
         }
     }
 

@@ -68,10 +68,7 @@ public final class Commands {
                 client.out.untagged("CAPABILITY " + Capabilities.of(client));
                 client.ok(tag, "CAPABILITY");
             }
-            case ImapCommand.Noop(String tag) -> {
-                client.news.tellAll(false);
-                client.ok(tag, "NOOP");
-            }
+            case ImapCommand.Noop(String tag) -> client.news.poll(tag, "NOOP");
             case ImapCommand.Logout(String tag) -> {
                 client.out.untagged("BYE Logging out");
                 client.ok(tag, "LOGOUT");
@@ -117,10 +114,7 @@ public final class Commands {
 
     private void ofMailbox(ImapCommand.OfMailbox command) {
         switch (command) {
-            case ImapCommand.Check(String tag) -> {
-                client.news.tellAll(false);
-                client.ok(tag, "CHECK");
-            }
+            case ImapCommand.Check(String tag) -> client.news.poll(tag, "CHECK");
             case ImapCommand.Close close -> new ExpungeCommand(client).close(close);
             case ImapCommand.Unselect(String tag) -> {
                 client.unselect();

@@ -1,7 +1,7 @@
 package dev.agora.core.wire.imap.execute;
 
+import dev.agora.core.model.Ids;
 import dev.agora.core.wire.imap.command.ImapCommand;
-import dev.agora.core.wire.imap.content.ObjectIds;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -29,7 +29,7 @@ final class MailboxCommands {
                 create.tag(),
                 client.mail.create(client.account(), create.mailbox(), role),
                 "NONEXISTENT",
-                made -> "[MAILBOXID (" + ObjectIds.of(made.id()) + ")] CREATE completed");
+                made -> "[MAILBOXID (" + Ids.of(made.id()) + ")] CREATE completed");
     }
 
     void delete(ImapCommand.Delete delete) {

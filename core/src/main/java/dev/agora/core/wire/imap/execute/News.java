@@ -1,5 +1,6 @@
 package dev.agora.core.wire.imap.execute;
 
+import dev.agora.core.model.Freshness;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.UidSet;
@@ -84,6 +85,17 @@ final class News {
         if (client.hasSelected()) {
             var _ = arrived();
             client.selected().updates().tell(new Updates.Manner(true, withUid || notifications != null, true));
+        }
+    }
+
+    /** NOOP and CHECK: tells all that any node has acknowledged. They have no reply for a refusal, so a node that may lack some of it says that in words. */
+    void poll(String tag, String command) {
+        boolean isNewest = !client.hasSelected() || client.mail.catchUp() == Freshness.NEWEST;
+        tellAll(false);
+        if (isNewest) {
+            client.ok(tag, command);
+        } else {
+            client.out.tagged(tag, "OK " + command + " completed; this node may lack the latest changes");
         }
     }
 

@@ -4,6 +4,7 @@ import dev.agora.core.mail.MailboxChanges;
 import dev.agora.core.mail.MailboxContent;
 import dev.agora.core.mail.MailboxInfo;
 import dev.agora.core.mail.MessageRow;
+import dev.agora.core.model.Ids;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.Uid;
 import dev.agora.core.model.UidSet;
@@ -11,7 +12,6 @@ import dev.agora.core.session.MailboxView;
 import dev.agora.core.wire.imap.command.ImapCommand;
 import dev.agora.core.wire.imap.command.QuickResync;
 import dev.agora.core.wire.imap.command.SequenceSet;
-import dev.agora.core.wire.imap.content.ObjectIds;
 import dev.agora.core.wire.imap.encode.MailboxWriter;
 import java.util.List;
 import java.util.Optional;
@@ -67,7 +67,7 @@ final class SelectCommand {
         client.out.untagged("OK [UIDVALIDITY " + info.uidValidity() + "] UIDs are valid");
         client.out.untagged("OK [UIDNEXT " + info.uidNext() + "] Next UID");
         client.out.untagged("OK [HIGHESTMODSEQ " + Updates.modSeq(info) + "] Highest position");
-        client.out.untagged("OK [MAILBOXID (" + ObjectIds.of(info.id()) + ")] Id of the mailbox");
+        client.out.untagged("OK [MAILBOXID (" + Ids.of(info.id()) + ")] Id of the mailbox");
         if (client.enabled.isRev2) {
             new MailboxWriter(client.out).list(List.of(), info.name());
         }

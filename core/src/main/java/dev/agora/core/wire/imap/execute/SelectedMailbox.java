@@ -21,7 +21,10 @@ final class SelectedMailbox {
     private final Client client;
     private final MailboxView view;
     private final Updates updates;
-    private final RecentMessages recent = new RecentMessages();
+
+    /** Those of the numbered messages that are {@code \Recent} to this session (RFC 3501 §2.3.2). */
+    private UidSet recent = UidSet.EMPTY;
+
     private UidSet saved = UidSet.EMPTY;
 
     /** Clients fetch a large message in pieces; it is taken apart once. Forgotten when memory runs short, for there may be many clients. */
@@ -34,6 +37,7 @@ final class SelectedMailbox {
         this.view = view;
         this.updates = new Updates(client, this);
         claimRecent();
+        announce();
     }
 
     MailboxView view() {
@@ -133,12 +137,22 @@ final class SelectedMailbox {
     void claimRecent() {
         if (!client.enabled.isRev2) {
             long next = info().uidNext();
-            recent.add(
-                    view.isReadOnly()
-                            ? client.mail.firstRecent(client.account(), id())
-                            : client.mail.claimRecent(client.account(), id(), next),
-                    next);
+            long first = view.isReadOnly()
+                    ? client.mail.firstRecent(client.account(), id())
+                    : client.mail.claimRecent(client.account(), id(), next);
+            if (first < next) {
+                recent = recent.or(uids().within(first, next - 1));
+            }
         }
+    }
+
+    /** Takes note of messages that the client numbers no more, and returns whether one of them was recent. */
+    boolean forgetRecent(UidSet expunged) {
+        boolean wasRecent = !recent.and(expunged).isEmpty();
+        if (wasRecent) {
+            recent = recent.without(expunged);
+        }
+        return wasRecent;
     }
 
     boolean isRecent(Uid uid) {
@@ -146,7 +160,7 @@ final class SelectedMailbox {
     }
 
     UidSet recent() {
-        return recent.among(uids());
+        return recent;
     }
 
     /** The content of a message, if it is the one that was read last. */
@@ -166,8 +180,8 @@ final class SelectedMailbox {
         lastRead.clear();
     }
 
-    /** Nobody selects it any more. */
-    void left() {
+    /** Lets the other nodes know which messages this session was told of: when it selects the mailbox, and when it leaves. */
+    void announce() {
         if (!view.isReadOnly()) {
             client.mail.announced(client.account(), id(), info().uidNext());
         }

@@ -61,6 +61,9 @@ final class Updates {
                 client.bye("The selected mailbox was deleted");
                 return;
             }
+            if (manner.withFlags) {
+                learn(changes.get().keywords());
+            }
             tell(view.update(changes.get(), manner.mayExpunge), manner);
             isComplete = changes.get().isComplete() || client.connection.isClosing();
         }
@@ -74,11 +77,14 @@ final class Updates {
                 client.out.untagged(update.numbered().numberOf(update.expunged().at(index)) + " EXPUNGE");
             }
         }
+        boolean hasFewerRecent = mailbox.forgetRecent(update.expunged());
         if (!update.arrived().isEmpty()) {
             mailbox.claimRecent();
             client.out.untagged(mailbox.uids().size() + " EXISTS");
             recent();
             tellArrived(update.arrived());
+        } else if (hasFewerRecent) {
+            recent(); // A client cannot count it down: it need not know which messages are recent.
         }
         for (MessageRow row : manner.withFlags ? update.changed() : List.<MessageRow>of()) {
             flags(row, flagItems(manner.withUid, false));

@@ -6,6 +6,7 @@ import dev.agora.core.mail.objects.AccountAccess;
 import dev.agora.core.mail.objects.AccountView;
 import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.model.AccountId;
+import dev.agora.core.model.Ids;
 import dev.agora.core.runtime.Allowance;
 import java.util.HashMap;
 import java.util.Map;

@@ -5,6 +5,7 @@ import dev.agora.core.mail.objects.AccountView;
 import dev.agora.core.mail.objects.ObjectChanges;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
+import dev.agora.core.model.Ids;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
 import java.util.List;
@@ -12,6 +13,10 @@ import java.util.List;
 /** A {@code /changes} method (RFC 8620 §5.2). */
 public record ChangesMethod(String name, Capability capability, ChangeType type, Ids ids) implements JmapMethod {
     private static final long MOST = 100_000;
+
+    /** The state between two pages names, behind this, the state from which the first page began. */
+    private static final String ORIGIN_MARK = "-";
+
     private static final List<String> COUNTS = List.of("totalEmails", "unreadEmails", "totalThreads", "unreadThreads");
 
     @Override
@@ -25,19 +30,24 @@ public record ChangesMethod(String name, Capability capability, ChangeType type,
         String since = arguments.text("sinceState").orElseThrow(() -> MethodError.invalid("sinceState is missing"));
         int most = (int) Math.min(MOST, arguments.number("maxChanges", 1).orElse(MOST));
         return context.read(account, view -> {
-            Position state = State.since(since, view, type);
-            ObjectChanges changes = view.changes(type, state, most);
+            String[] states = since.split(ORIGIN_MARK, 2);
+            Position reached = State.since(states[0], view, type);
+            Position origin = states.length == 1 ? reached : State.since(states[1], view, type);
+            ObjectChanges changes = view.changes(type, origin, reached, most);
             ObjectNode response = Json.object()
                     .put("accountId", Ids.of(account))
                     .put("oldState", since)
-                    .put("newState", State.of(changes.state()))
+                    .put(
+                            "newState",
+                            State.of(changes.state()) + (changes.hasMore() ? ORIGIN_MARK + State.of(origin) : ""))
                     .put("hasMoreChanges", changes.hasMore());
             response.set("created", Json.array(changes.created(), ids::of));
             response.set("updated", Json.array(changes.updated(), ids::of));
             response.set("destroyed", Json.array(changes.destroyed(), ids::of));
             if (type == ChangeType.MAILBOX) {
                 response.set(
-                        "updatedProperties", areCounts(view, changes, state) ? Json.array(COUNTS, name -> name) : null);
+                        "updatedProperties",
+                        areCounts(view, changes, origin) ? Json.array(COUNTS, name -> name) : null);
             }
             return response;
         });

@@ -3,6 +3,7 @@ package dev.agora.core.wire.jmap.call;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.model.AccountId;
+import dev.agora.core.model.Ids;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;

@@ -3,6 +3,7 @@ package dev.agora.core.wire.jmap.call;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.model.AccountId;
+import dev.agora.core.model.Ids;
 import dev.agora.core.model.Position;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -56,7 +56,8 @@ final class DraftWriter {
         if (others == 0 && longest <= LONGEST_LINE) {
             encoding("7bit");
             out.write(bytes);
-        } else if (others > bytes.length / 6) {
+        } else if (others > bytes.length / 6 || value.endsWith(" ") || value.endsWith("\t")) {
+            // The encoder of quoted-printable would leave a last blank bare, and readers drop that.
             encoding("base64");
             out.write(Base64.getMimeEncoder().encode(bytes));
         } else {

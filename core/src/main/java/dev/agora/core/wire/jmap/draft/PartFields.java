@@ -112,9 +112,11 @@ final class PartFields {
         return value;
     }
 
-    /** A parameter on a line of its own; one that is long or not US-ASCII in pieces (RFC 2231). */
+    /** A parameter on a line of its own; one that is long, not US-ASCII or like an encoded word in pieces (RFC 2231). */
     private static String parameter(String name, String value) {
-        boolean isPlain = value.length() <= LONGEST_PIECE && value.chars().allMatch(letter -> letter < 0x7F);
+        boolean isPlain = value.length() <= LONGEST_PIECE
+                && !value.contains("=?")
+                && value.chars().allMatch(letter -> letter < 0x7F);
         if (isPlain) {
             return ";\r\n\t" + EncoderUtil.encodeHeaderParameter(name, value);
         }

@@ -5,12 +5,7 @@ import dev.agora.core.mime.DecodedText;
 import dev.agora.core.mime.MimePart;
 import dev.agora.core.mime.Slice;
 import dev.agora.core.wire.jmap.call.Json;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.IllegalCharsetNameException;
 import java.nio.charset.StandardCharsets;
-import java.nio.charset.UnsupportedCharsetException;
 import java.util.Optional;
 
 /** The text of a part (RFC 8621 §4.1.4, EmailBodyValue). Pure. */
@@ -29,7 +24,7 @@ final class BodyValue {
         String cut = cut(text, limit, part.type().subtype().equalsIgnoreCase("HTML"));
         return Json.object()
                 .put("value", cut)
-                .put("isEncodingProblem", decoded.isEmpty() || !isClean(octets, charset))
+                .put("isEncodingProblem", decoded.isEmpty() || !DecodedText.isClean(octets, charset))
                 .put("isTruncated", cut.length() < text.length());
     }
 
@@ -49,17 +44,5 @@ final class BodyValue {
         }
         // Some charsets decode to halves of characters, which JSON cannot have.
         return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
-    }
-
-    private static boolean isClean(Slice octets, String charset) {
-        try {
-            Charset named = charset.isEmpty() || charset.equalsIgnoreCase("us-ascii")
-                    ? StandardCharsets.UTF_8
-                    : Charset.forName(charset);
-            var _ = named.newDecoder().decode(ByteBuffer.wrap(octets.toByteArray()));
-            return true;
-        } catch (CharacterCodingException | IllegalCharsetNameException | UnsupportedCharsetException problem) {
-            return false;
-        }
     }
 }

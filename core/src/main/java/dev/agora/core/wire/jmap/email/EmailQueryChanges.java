@@ -7,16 +7,15 @@ import dev.agora.core.mail.objects.ObjectChanges;
 import dev.agora.core.mail.query.EmailFilter;
 import dev.agora.core.mail.query.EmailQuery;
 import dev.agora.core.mail.query.EmailSort;
-import dev.agora.core.mail.query.Found;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.EmailId;
+import dev.agora.core.model.Ids;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.ThreadId;
 import dev.agora.core.wire.jmap.call.Arguments;
 import dev.agora.core.wire.jmap.call.CallContext;
 import dev.agora.core.wire.jmap.call.ChangesMethod;
-import dev.agora.core.wire.jmap.call.Ids;
 import dev.agora.core.wire.jmap.call.MethodError;
 import dev.agora.core.wire.jmap.call.QueryDifference;
 import java.util.Collection;
@@ -43,27 +42,30 @@ record EmailQueryChanges(EmailQuery query) {
                 collapses || filter.looksAtThreads() || sort.stream().anyMatch(EmailSort::looksAtThreads);
         boolean isFixed =
                 !looksAtThreads && !filter.isMutable() && sort.stream().noneMatch(EmailSort::isMutable);
-        // What changes after the result was made is told the next time: its state is the older one.
-        Found found = query.run(account, new EmailQuery.Question(filter, sort, collapses, Integer.MAX_VALUE, false))
+        EmailQuery.Question question = new EmailQuery.Question(filter, sort, collapses, Integer.MAX_VALUE, false);
+        return query.run(
+                        account,
+                        question,
+                        (view, found) -> difference(view, since, looksAtThreads, isFixed)
+                                .answer(
+                                        account,
+                                        arguments,
+                                        since,
+                                        ChangesMethod.State.of(found.state()),
+                                        found.emails().stream().map(Ids::of).toList()))
                 .orElseThrow(() -> new MethodError("accountNotFound", "the account is gone"));
-        QueryDifference difference = context.read(account, view -> difference(view, since, looksAtThreads, isFixed));
-        return difference.answer(
-                account,
-                arguments,
-                since,
-                ChangesMethod.State.of(found.state()),
-                found.emails().stream().map(Ids::of).toList());
     }
 
     private static QueryDifference difference(AccountView view, String since, boolean looksAtThreads, boolean isFixed) {
         Position state = ChangesMethod.State.since(since, view, ChangeType.EMAIL);
-        ObjectChanges changes = view.changes(ChangeType.EMAIL, state, Integer.MAX_VALUE);
+        ObjectChanges changes = view.changes(ChangeType.EMAIL, state);
         Set<Long> created = new HashSet<>(changes.created());
-        Set<Long> updated = isFixed ? Set.of() : new TreeSet<>(changes.updated());
+        Set<Long> updated = new TreeSet<>(isFixed ? List.of() : changes.updated());
         if (looksAtThreads) {
-            updated = ofThreads(view, changes, state);
+            updated.addAll(ofThreads(view, changes, state));
             updated.removeAll(created);
         }
+        updated.addAll(changes.returned());
         Collection<String> removed = Stream.concat(updated.stream(), changes.destroyed().stream())
                 .map(Ids.EMAIL::of)
                 .toList();
@@ -80,9 +82,7 @@ record EmailQueryChanges(EmailQuery query) {
         Set<ThreadId> threads =
                 view.emails(emails).stream().map(EmailObject::thread).collect(Collectors.toSet());
         // Threads that a message left.
-        view.changes(ChangeType.THREAD, state, Integer.MAX_VALUE)
-                .updated()
-                .forEach(id -> threads.add(new ThreadId(id)));
+        view.changes(ChangeType.THREAD, state).updated().forEach(id -> threads.add(new ThreadId(id)));
         Set<Long> members = new TreeSet<>();
         threads.forEach(thread ->
                 view.thread(thread).forEach(email -> members.add(email.id().value())));

@@ -2,6 +2,7 @@ package dev.agora.core.wire.jmap.email;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.IntNode;
 import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -20,7 +21,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.james.mime4j.util.MimeParameterMapping;
 import org.jspecify.annotations.Nullable;
 
 /** Writes what messages say as JSON (RFC 8621 §4.1.2 to §4.1.4). Pure. */
@@ -53,7 +53,7 @@ final class EmailWriter {
             case "sender", "from", "to", "cc", "bcc", "replyTo" -> addresses(property, content.envelope());
             case "subject" -> text(content.envelope().subject());
             case "sentAt" -> content.envelope().date().map(HeaderForm::date).orElse(NullNode.instance);
-            case "hasAttachment" -> com.fasterxml.jackson.databind.node.BooleanNode.valueOf(content.hasAttachment());
+            case "hasAttachment" -> BooleanNode.valueOf(content.hasAttachment());
             case "preview" -> new TextNode(content.preview());
             case "headers" -> headers(content.fields());
             case "bodyStructure" -> part(content.parts().root(), content, true);
@@ -140,7 +140,7 @@ final class EmailWriter {
             case "blobId" ->
                 part.isMultipart() ? NullNode.instance : new TextNode(content.blobId() + "_" + part.number());
             case "size" -> IntNode.valueOf(part.isMultipart() ? 0 : structure.decodedOctets());
-            case "name" -> name(structure).<JsonNode>map(TextNode::new).orElse(NullNode.instance);
+            case "name" -> name(structure);
             case "type" -> new TextNode(part.type());
             case "charset" -> charset(structure);
             case "disposition" ->
@@ -156,19 +156,9 @@ final class EmailWriter {
         };
     }
 
-    /** The file name, also one in pieces and other charsets (RFC 2231). */
-    private static Optional<String> name(PartStructure part) {
-        return part.labels()
-                .disposition()
-                .flatMap(disposition -> parameter(disposition, "filename"))
-                .or(() -> parameter(part.type().parameters(), "name"))
-                .map(HeaderForm::text);
-    }
-
-    private static Optional<String> parameter(FieldValue field, String name) {
-        MimeParameterMapping mapping = new MimeParameterMapping();
-        field.parameters().forEach(mapping::addParameter);
-        return Optional.ofNullable(mapping.get(name));
+    private static JsonNode name(PartStructure part) {
+        String name = HeaderForm.normalized(part.fileName());
+        return name.isEmpty() ? NullNode.instance : new TextNode(name);
     }
 
     private static JsonNode charset(PartStructure part) {

@@ -94,7 +94,11 @@ public enum HeaderForm {
 
     /** Text of a field as a reader sees it. */
     public static String text(String octets) {
-        String decoded = DecodedText.ofHeader(octets);
+        return normalized(DecodedText.ofHeader(octets));
+    }
+
+    /** Decoded text in NFC, without blanks around it. */
+    public static String normalized(String decoded) {
         // Some charsets decode to halves of characters.
         String whole = new String(decoded.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
         return Normalizer.normalize(whole, Normalizer.Form.NFC).strip();
@@ -122,11 +126,9 @@ public enum HeaderForm {
     }
 
     private static ObjectNode json(Address address) {
-        String host = address.host().orElse("");
-        String mailbox = address.mailbox().orElse("");
         return Json.object()
                 .put("name", address.name().map(HeaderForm::text).orElse(null))
-                .put("email", utf8(host.isEmpty() ? mailbox : mailbox + "@" + host));
+                .put("email", utf8(address.addrSpec()));
     }
 
     private static JsonNode grouped(List<Address> addresses) {

@@ -1,13 +1,15 @@
 package dev.agora.core.wire.jmap.mailbox;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.mail.objects.MailboxObject;
 import dev.agora.core.mail.objects.ObjectChanges;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
+import dev.agora.core.model.Ids;
+import dev.agora.core.model.MailboxId;
 import dev.agora.core.wire.jmap.call.Arguments;
 import dev.agora.core.wire.jmap.call.CallContext;
 import dev.agora.core.wire.jmap.call.ChangesMethod;
-import dev.agora.core.wire.jmap.call.Ids;
 import dev.agora.core.wire.jmap.call.MethodError;
 import dev.agora.core.wire.jmap.call.QueryDifference;
 import java.util.List;
@@ -23,21 +25,22 @@ final class MailboxQueryChanges {
         String since =
                 arguments.text("sinceQueryState").orElseThrow(() -> MethodError.invalid("sinceQueryState is missing"));
         return context.read(account, view -> {
-            ObjectChanges changes = view.changes(
-                    ChangeType.MAILBOX, ChangesMethod.State.since(since, view, ChangeType.MAILBOX), Integer.MAX_VALUE);
-            List<String> removed = Stream.concat(changes.updated().stream(), changes.destroyed().stream())
+            ObjectChanges changes =
+                    view.changes(ChangeType.MAILBOX, ChangesMethod.State.since(since, view, ChangeType.MAILBOX));
+            List<MailboxObject> all = view.mailboxes();
+            Set<MailboxId> updated =
+                    changes.updated().stream().map(MailboxId::new).collect(Collectors.toSet());
+            List<Long> moved = selection.movedWith(updated, all).stream()
+                    .map(MailboxId::value)
+                    .toList();
+            List<String> removed = Stream.concat(moved.stream(), changes.destroyed().stream())
                     .map(Ids.MAILBOX::of)
                     .toList();
-            Set<String> changed = Stream.concat(changes.updated().stream(), changes.created().stream())
+            Set<String> changed = Stream.concat(moved.stream(), changes.created().stream())
                     .map(Ids.MAILBOX::of)
                     .collect(Collectors.toSet());
             return new QueryDifference(removed, changed, false)
-                    .answer(
-                            account,
-                            arguments,
-                            since,
-                            ChangesMethod.State.of(changes.state()),
-                            selection.of(view.mailboxes()));
+                    .answer(account, arguments, since, ChangesMethod.State.of(changes.state()), selection.of(all));
         });
     }
 }

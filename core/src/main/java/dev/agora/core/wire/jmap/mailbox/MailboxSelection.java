@@ -3,10 +3,10 @@ package dev.agora.core.wire.jmap.mailbox;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agora.core.mail.objects.MailboxObject;
 import dev.agora.core.mail.query.Collation;
+import dev.agora.core.model.Ids;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.wire.jmap.call.Arguments;
 import dev.agora.core.wire.jmap.call.FilterTree;
-import dev.agora.core.wire.jmap.call.Ids;
 import dev.agora.core.wire.jmap.call.SortRule;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -17,6 +17,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /** Picks and orders mailboxes as a query says (RFC 8621 §2.3). Confined to its call. */
@@ -59,6 +60,19 @@ final class MailboxSelection {
                 .filter(fitting::contains)
                 .map(Ids::of)
                 .toList();
+    }
+
+    /** Mailboxes whose place in the result may have changed with those named: in a tree, all below them too. */
+    Set<MailboxId> movedWith(Set<MailboxId> changed, List<MailboxObject> all) {
+        Set<MailboxId> moved = new TreeSet<>(changed);
+        if (sortsAsTree || filtersAsTree) {
+            for (MailboxObject mailbox : tree(all)) {
+                if (mailbox.parent().filter(moved::contains).isPresent()) {
+                    moved.add(mailbox.id());
+                }
+            }
+        }
+        return moved;
     }
 
     /** A mailbox stays only when all above it do. */

@@ -1,12 +1,12 @@
 package dev.agora.core.wire.jmap.submission;
 
 import dev.agora.core.model.ChangeType;
+import dev.agora.core.model.Ids;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.submission.Outgoing;
 import dev.agora.core.wire.jmap.call.Capability;
 import dev.agora.core.wire.jmap.call.ChangesMethod;
 import dev.agora.core.wire.jmap.call.GetMethod;
-import dev.agora.core.wire.jmap.call.Ids;
 import dev.agora.core.wire.jmap.call.JmapMethod;
 import dev.agora.core.wire.jmap.call.ReadMethod;
 import dev.agora.core.wire.jmap.call.SetMethod;

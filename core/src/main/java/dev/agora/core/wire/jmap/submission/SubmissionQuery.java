@@ -6,11 +6,11 @@ import dev.agora.core.mail.objects.AccountView;
 import dev.agora.core.mail.objects.ObjectChanges;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
+import dev.agora.core.model.Ids;
 import dev.agora.core.wire.jmap.call.Arguments;
 import dev.agora.core.wire.jmap.call.CallContext;
 import dev.agora.core.wire.jmap.call.ChangesMethod;
 import dev.agora.core.wire.jmap.call.FilterTree;
-import dev.agora.core.wire.jmap.call.Ids;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.MethodError;
 import dev.agora.core.wire.jmap.call.QueryDifference;
@@ -61,9 +61,7 @@ final class SubmissionQuery {
                 arguments.text("sinceQueryState").orElseThrow(() -> MethodError.invalid("sinceQueryState is missing"));
         return context.read(account, view -> {
             ObjectChanges changes = view.changes(
-                    ChangeType.EMAIL_SUBMISSION,
-                    ChangesMethod.State.since(since, view, ChangeType.EMAIL_SUBMISSION),
-                    Integer.MAX_VALUE);
+                    ChangeType.EMAIL_SUBMISSION, ChangesMethod.State.since(since, view, ChangeType.EMAIL_SUBMISSION));
             return new QueryDifference(
                             changes.destroyed().stream().map(Ids.SUBMISSION::of).toList(),
                             changes.created().stream().map(Ids.SUBMISSION::of).collect(Collectors.toSet()),

@@ -117,7 +117,7 @@ class SearchMatcherTest {
                 "MODSEQ 4096",
                 "OLDER 3600",
                 "YOUNGER 3600",
-                "EMAILID M9",
+                "EMAILID e9",
                 "FROM \"jürgen\"",
                 "FROM EXAMPLE.org",
                 "TO bob",
@@ -154,14 +154,14 @@ class SearchMatcherTest {
                 "MODSEQ 4097",
                 "OLDER 3601",
                 "YOUNGER 3599",
-                "EMAILID M8",
+                "EMAILID e8",
                 "CC bob",
                 "HEADER x-none \"\"",
                 "BODY hidden",
                 "BODY bob",
                 "SEEN DELETED",
                 "OR DELETED DRAFT",
-                "THREADID T1"
+                "THREADID t1"
             })
     void passesOverTheMessage(String keys) {
         assertThat(matches(keys)).as(keys).isFalse();

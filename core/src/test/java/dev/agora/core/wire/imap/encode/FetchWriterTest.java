@@ -51,7 +51,7 @@ class FetchWriterTest {
     void writesItemsOfTheRow() {
         assertThat(fetch("x", "(UID FLAGS INTERNALDATE RFC822.SIZE MODSEQ EMAILID THREADID)"))
                 .isEqualTo("UID 7 FLAGS (\\Seen \\Recent) INTERNALDATE \" 1-Feb-2026 11:00:00 +0000\" RFC822.SIZE 1 "
-                        + "MODSEQ (4096) EMAILID (M9) THREADID (T8)");
+                        + "MODSEQ (4096) EMAILID (e9) THREADID (t8)");
     }
 
     @Test

@@ -49,7 +49,7 @@ class MailboxWriterTest {
         assertThat(written())
                 .isEqualTo(
                         "* STATUS \"a b\" (MESSAGES 14 RECENT 1 UIDNEXT 12 UIDVALIDITY 11 UNSEEN 15 DELETED 2 SIZE 16 "
-                                + "HIGHESTMODSEQ 13 MAILBOXID (F4) APPENDLIMIT 3)\r\n");
+                                + "HIGHESTMODSEQ 13 MAILBOXID (m4) APPENDLIMIT 3)\r\n");
     }
 
     @Test

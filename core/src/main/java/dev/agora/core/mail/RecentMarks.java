@@ -1,0 +1,63 @@
+package dev.agora.core.mail;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.agora.core.model.AccountId;
+import dev.agora.core.model.MailboxId;
+import dev.agora.core.store.Command;
+import dev.agora.core.store.OperationWriter;
+import dev.agora.core.store.Store;
+
+/**
+ * Keeps, for each mailbox, the UID from which on messages are {@code \Recent} (RFC 3501 §2.3.2). Sessions of one node agree on it at once. Other nodes hear of it by the log, and
+ * until then a message is recent there too, as the RFC asks in doubt. Safe for all threads.
+ */
+final class RecentMarks {
+    private static final int MOST_CLAIMED = 100_000;
+
+    private final Store store;
+    private final OperationWriter writer;
+
+    /** Up to which UID sessions of this node were told of messages. */
+    private final Cache<Place, Long> claimed =
+            Caffeine.newBuilder().maximumSize(MOST_CLAIMED).build();
+
+    private record Place(AccountId account, MailboxId mailbox) {}
+
+    RecentMarks(Store store, OperationWriter writer) {
+        this.store = store;
+        this.writer = writer;
+    }
+
+    /** See {@link MailService#firstRecent}. */
+    long first(AccountId account, MailboxId mailbox) {
+        long here = claimed.asMap().getOrDefault(new Place(account, mailbox), 1L);
+        return Math.max(here, stored(account, mailbox));
+    }
+
+    /** See {@link MailService#claimRecent}. */
+    long claim(AccountId account, MailboxId mailbox, long next) {
+        long stored = stored(account, mailbox);
+        long[] first = {stored};
+        claimed.asMap().merge(new Place(account, mailbox), next, (before, now) -> {
+            first[0] = Math.max(stored, before);
+            return Math.max(before, now);
+        });
+        return first[0];
+    }
+
+    /** See {@link MailService#announced}. */
+    void announce(AccountId account, MailboxId mailbox, long next) {
+        if (stored(account, mailbox) < next) {
+            Thread.ofVirtual()
+                    .name("mail-announced")
+                    .start(() -> writer.write(new Command.Announced(account, mailbox, next)));
+        }
+    }
+
+    private long stored(AccountId account, MailboxId mailbox) {
+        return store.read(reads -> reads.mailbox(account, mailbox)
+                .map(found -> found.uids().firstRecent())
+                .orElse(1L));
+    }
+}

@@ -1,0 +1,63 @@
+package dev.agora.core.mime;
+
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Finds the charset that a message means by a name. Mail programs name a standard and write their system's superset of it: {@code iso-8859-1} with a euro sign,
+ * {@code gb2312} with characters of GBK. Pure. Source: WHATWG Encoding Standard §4.2.
+ */
+final class MailCharsets {
+    /** Names that Java lacks, or by which it means IBM's code page instead of Microsoft's. */
+    private static final Map<String, String> OTHER_NAMES = Map.of(
+            "iso-8859-6-i", "ISO-8859-6",
+            "iso-8859-8-i", "ISO-8859-8",
+            "macintosh", "x-MacRoman",
+            "cp874", "x-windows-874",
+            "cp932", "windows-31j",
+            "cp949", "x-windows-949",
+            "cp950", "x-windows-950",
+            "x-gbk", "GB18030");
+
+    /** By Java's canonical names. */
+    private static final Map<String, String> SUPERSETS = Map.ofEntries(
+            Map.entry("US-ASCII", "UTF-8"),
+            Map.entry("ISO-8859-1", "windows-1252"),
+            Map.entry("ISO-8859-9", "windows-1254"),
+            Map.entry("TIS-620", "x-windows-874"),
+            Map.entry("GB2312", "GB18030"),
+            Map.entry("GBK", "GB18030"),
+            Map.entry("Big5", "x-windows-950"),
+            Map.entry("EUC-KR", "x-windows-949"),
+            Map.entry("Shift_JIS", "windows-31j"),
+            Map.entry("EUC-JP", "x-eucJP-Open"),
+            Map.entry("ISO-2022-JP", "x-windows-50221"));
+
+    /** By all names in small letters. Java itself searches every jar for a name that it lacks, and a header may have thousands of them. */
+    private static final Map<String, Charset> ALL = all();
+
+    private MailCharsets() {}
+
+    /** The charset to read with; UTF-8 without a name, empty for a name that is not known. */
+    static Optional<Charset> named(String name) {
+        return name.isEmpty()
+                ? Optional.of(StandardCharsets.UTF_8)
+                : Optional.ofNullable(ALL.get(name.toLowerCase(Locale.ROOT)));
+    }
+
+    private static Map<String, Charset> all() {
+        Map<String, Charset> known = Charset.availableCharsets();
+        Map<String, Charset> all = new HashMap<>();
+        known.forEach((name, charset) -> {
+            Charset meant = known.getOrDefault(SUPERSETS.getOrDefault(name, name), charset);
+            all.put(name.toLowerCase(Locale.ROOT), meant);
+            charset.aliases().forEach(alias -> all.put(alias.toLowerCase(Locale.ROOT), meant));
+        });
+        OTHER_NAMES.forEach((name, meant) -> all.compute(name, (_, before) -> known.getOrDefault(meant, before)));
+        return Map.copyOf(all);
+    }
+}

@@ -1,0 +1,134 @@
+package dev.agora.core.wire.jmap;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.agora.core.mail.FlagChange;
+import dev.agora.core.mail.MailService;
+import dev.agora.core.mail.WriteResult;
+import dev.agora.core.model.MailboxId;
+import dev.agora.core.model.Uid;
+import dev.agora.core.model.UidSet;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A client that lives by {@code /changes} and {@code /queryChanges} ends with what the server has, whatever IMAP did meanwhile. */
+final class CachingClientTest {
+    private static final String BY_ARRIVAL = "'sort': [{'property': 'receivedAt', 'isAscending': false}]";
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    private JmapNode node;
+    private MailService imap;
+    private MailboxId inbox;
+    private CachingClient client;
+
+    @BeforeEach
+    void start() throws IOException {
+        node = new JmapNode(folder);
+        imap = node.node.mail;
+        inbox = node.node.inbox(node.account).id();
+        append(inbox);
+        append(inbox);
+        client = new CachingClient(node);
+    }
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    @Test
+    void hearsOnALaterPageOfAMessageThatCameFirstAndChangedLast() throws IOException {
+        append(inbox);
+        append(inbox);
+        store(3, FlagChange.Mode.ADD, "\\Seen");
+
+        client.assertFollowsObjects(1);
+    }
+
+    @Test
+    void hearsOnALaterPageOfANewNameBehindNewCounts() throws IOException {
+        client.call("Mailbox/set", "'update': {'m1': {'sortOrder': 7}}");
+        client.call("Mailbox/set", "'update': {'m2': {'sortOrder': 8}}");
+        append(inbox);
+
+        client.assertFollowsObjects(1);
+    }
+
+    @Test
+    void hearsOfTheEndOfAMessageThatWasBackForAWhile() throws IOException {
+        store(1, FlagChange.Mode.ADD, "\\Deleted");
+        store(1, FlagChange.Mode.REMOVE, "\\Deleted");
+        store(1, FlagChange.Mode.ADD, "\\Deleted");
+
+        client.assertFollowsObjects(10);
+    }
+
+    @Test
+    void listsAMessageOnceThatWasAwayForAWhile() throws IOException {
+        client.assertFollowsQuery("Email", BY_ARRIVAL);
+        store(1, FlagChange.Mode.ADD, "\\Deleted");
+        store(1, FlagChange.Mode.REMOVE, "\\Deleted");
+
+        client.assertFollowsQuery("Email", BY_ARRIVAL);
+    }
+
+    @Test
+    void hearsOfADraftThatWasReplacedInItsThread() throws IOException {
+        assertThat(imap.replace(node.account, inbox, new Uid(1), inbox, reply()))
+                .isInstanceOf(WriteResult.Done.class);
+
+        client.assertFollowsObjects(10);
+    }
+
+    @Test
+    void movesMailboxesOfATreeWithTheOneAboveThem() throws IOException {
+        String tree = "'sort': [{'property': 'name'}], 'sortAsTree': true";
+        imap.create(node.account, "A/below/further", Optional.empty());
+        client.assertFollowsQuery("Mailbox", tree);
+        imap.rename(node.account, "A", "Z");
+
+        client.assertFollowsQuery("Mailbox", tree);
+    }
+
+    @Test
+    void findsNoMessageOfAMailboxWhoseDeletionWasConfirmed() throws IOException {
+        imap.create(node.account, "Old", Optional.empty());
+        append(imap.mailbox(node.account, "Old").orElseThrow().id());
+
+        imap.delete(node.account, "Old");
+
+        assertThat(client.call("Email/query", BY_ARRIVAL)
+                        .get("ids")
+                        .valueStream()
+                        .map(JsonNode::asText))
+                .containsExactlyInAnyOrder("e1", "e2");
+    }
+
+    private void append(MailboxId mailbox) {
+        assertThat(imap.append(node.account, mailbox, List.of(reply()))).isInstanceOf(WriteResult.Done.class);
+    }
+
+    /** All are of one thread. */
+    private MailService.NewMail reply() {
+        byte[] message = "Subject: Re: plans\r\nReferences: <root@x>\r\n\r\nx\r\n".getBytes(StandardCharsets.US_ASCII);
+        return new MailService.NewMail(node.node.spool(message), Set.of(), Instant.EPOCH);
+    }
+
+    private void store(long uid, FlagChange.Mode mode, String flag) {
+        assertThat(imap.store(
+                        node.account, inbox, UidSet.of(uid), new FlagChange(mode, Set.of(flag)), Optional.empty()))
+                .isInstanceOf(WriteResult.Done.class);
+    }
+}
