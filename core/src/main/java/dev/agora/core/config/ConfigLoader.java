@@ -222,7 +222,8 @@ public final class ConfigLoader {
                 values.duration("security.window"),
                 values.duration("security.block-for"),
                 values.list("security.allowed-ips", String.class),
-                values.list("security.trusted-ips", String.class));
+                values.list("security.trusted-ips", String.class),
+                values.string("security.scram").equals("on"));
     }
 
     private static LogConfig log(Values values) {

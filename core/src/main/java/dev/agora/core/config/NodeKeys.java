@@ -94,7 +94,13 @@ final class NodeKeys {
                         "security.trusted-ips",
                         KeyType.ADDRESS_RANGES,
                         "",
-                        "Addresses that are never blocked automatically."));
+                        "Addresses that are never blocked automatically."),
+                row(
+                                "security.scram",
+                                KeyType.CHOICE,
+                                "off",
+                                "Whether IMAP and the MTA offer SCRAM-SHA-256. It works for passwords that are set while this is on; give all nodes the same value.")
+                        .choices("off", "on"));
     }
 
     private static ConfigKey.Row limit(String name, String defaultValue, String doc, String tooLow) {

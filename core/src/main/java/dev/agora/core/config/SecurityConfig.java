@@ -10,7 +10,8 @@ public record SecurityConfig(
         Duration window,
         Duration blockFor,
         List<String> allowedIps,
-        List<String> trustedIps) {
+        List<String> trustedIps,
+        boolean scram) {
     /** Copies the lists. */
     public SecurityConfig {
         allowedIps = List.copyOf(allowedIps);

@@ -4,6 +4,7 @@ import dev.agora.core.config.AgoraConfig;
 import dev.agora.core.config.PortSetting;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.push.Pushers;
+import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.security.AccessTokens;
@@ -83,7 +84,8 @@ record Listeners(LmtpServer lmtp, ImapServer imap, HttpServer jmap, Pushers push
                                 services.watch,
                                 services.isolation,
                                 config.raft().serveReadsWhenIsolated(),
-                                clock),
+                                clock,
+                                RandomSource.secure()),
                         tls,
                         ticker));
         imap.admit(services.blocking::mayConnect);

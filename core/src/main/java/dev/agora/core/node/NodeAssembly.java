@@ -233,8 +233,8 @@ public final class NodeAssembly {
         ExecutorService tellers = closing.add("notifier", Executors.newVirtualThreadPerTaskExecutor());
         PositionNotifier notifier = new PositionNotifier(replication.served(), tellers);
         cutFeed(notifier);
-        ReplicatedAccounts accounts = new ReplicatedAccounts(
-                replication.served(), writer, random, config.raft().acceptLoginsWhenIsolated());
+        ReplicatedAccounts accounts =
+                new ReplicatedAccounts(replication.served(), writer, random, NodeSecurity.policy(config));
         relay.connect(notifier, bus, accounts);
         bus.listen(relay);
         EventsTail tail = new EventsTail(replication.node(), clock);
@@ -450,7 +450,7 @@ public final class NodeAssembly {
                 replication.membership(),
                 bus,
                 replication.secrets(),
-                replication.secret().tokens(),
+                replication.secret(),
                 accounts,
                 sessions);
         return NodeSecurity.start(config, closing, parts, relay, new Sources(replication.clock(), ticker, random));

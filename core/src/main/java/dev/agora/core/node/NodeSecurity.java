@@ -20,6 +20,7 @@ import dev.agora.core.role.Roles;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Sources;
+import dev.agora.core.runtime.WallClock;
 import dev.agora.core.security.AccessTokens;
 import dev.agora.core.security.AddressBlocking;
 import dev.agora.core.security.AddressPolicy;
@@ -27,6 +28,8 @@ import dev.agora.core.security.Authenticator;
 import dev.agora.core.security.PeerWords;
 import dev.agora.core.security.ProtocolWatch;
 import dev.agora.core.security.ReplicatedAccounts;
+import dev.agora.core.security.ScramLogins;
+import dev.agora.core.security.StoredScram;
 import dev.agora.core.session.Sessions;
 import dev.agora.core.store.BlockChange;
 import dev.agora.core.store.ChangeListener;
@@ -71,16 +74,32 @@ final class NodeSecurity implements ChangeListener {
             CertificateAdmin certificateAdmin,
             TlsContextSource jmapTls,
             ChallengeAnswers answers,
-            AccessTokens tokens) {
+            Ways ways) {
         this.blocking = blocking;
         this.revocations = revocations;
-        this.authenticator = new GuardedAuthenticator(revocations.accounts(), blocking, logins);
+        this.authenticator = new GuardedAuthenticator(revocations.accounts(), ways.scram, blocking, logins);
         this.addresses = addresses;
         this.certificates = certificateAdmin.certificates();
         this.certificateAdmin = certificateAdmin;
         this.jmapTls = jmapTls;
         this.answers = answers;
-        this.tokens = tokens;
+        this.tokens = ways.tokens;
+    }
+
+    /** How users show who they are, beside sending a password. */
+    private record Ways(AccessTokens tokens, Optional<ScramLogins> scram) {
+        static Ways of(AgoraConfig config, Parts parts, WallClock clock) {
+            ScramLogins scram = new StoredScram(parts.accounts, () -> parts.keys.oldest(parts.store));
+            return new Ways(
+                    new AccessTokens(parts.keys.tokens(), parts.accounts, clock),
+                    Optional.of(scram).filter(_ -> config.security().scram()));
+        }
+    }
+
+    /** How passwords are kept and accepted. */
+    static ReplicatedAccounts.Policy policy(AgoraConfig config) {
+        return new ReplicatedAccounts.Policy(
+                config.raft().acceptLoginsWhenIsolated(), config.security().scram());
     }
 
     /** Connects it to the log and the bus; to be called before the bus has a coordinator. @throws IOException when no certificate can be had */
@@ -130,7 +149,7 @@ final class NodeSecurity implements ChangeListener {
                 certificateAdmin,
                 jmapTls(config, closing, shown, certificates),
                 answers,
-                new AccessTokens(parts.tokens, parts.accounts, sources.clock()));
+                Ways.of(config, parts, sources.clock()));
         relay.alsoTell(security);
         blocking.load();
         certificates.logged();
@@ -299,7 +318,7 @@ final class NodeSecurity implements ChangeListener {
             Membership membership,
             ClusterBus bus,
             SecretSealer secrets,
-            SecretSealer tokens,
+            StoreSecret keys,
             ReplicatedAccounts accounts,
             Sessions sessions) {}
 }

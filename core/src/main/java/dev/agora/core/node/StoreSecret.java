@@ -78,7 +78,12 @@ final class StoreSecret {
 
     /** The key by which push services know the cluster. */
     WebPushKey pushKey(Store store) {
-        return new WebPushKey(() -> hasClusterKey() ? history(store).getFirst() : kept.getFirst());
+        return new WebPushKey(() -> oldest(store));
+    }
+
+    /** The first key that the cluster had: what is derived from it stays the same when keys change. */
+    ClusterKey oldest(Store store) {
+        return hasClusterKey() ? history(store).getFirst() : kept.getFirst();
     }
 
     /** What {@link #FORMER} must hold before {@code next} is in use. */

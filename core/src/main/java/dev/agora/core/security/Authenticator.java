@@ -2,6 +2,7 @@ package dev.agora.core.security;
 
 import dev.agora.core.model.AccountId;
 import java.net.InetAddress;
+import java.util.Optional;
 
 /** Verifies passwords (Argon2id), two at a time. May block: call it on a virtual thread. Safe for all threads. */
 public interface Authenticator {
@@ -21,6 +22,11 @@ public interface Authenticator {
     /** The user behind a credential that was accepted earlier, on whatever node. */
     default LoginOutcome recognize(AccountId account, String credential) {
         return new LoginOutcome.Denied();
+    }
+
+    /** Logins by SCRAM; empty unless {@code security.scram} is on. */
+    default Optional<ScramLogins> scram() {
+        return Optional.empty();
     }
 
     /** What came of it. */

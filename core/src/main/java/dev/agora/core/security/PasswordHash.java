@@ -3,6 +3,7 @@ package dev.agora.core.security;
 import dev.agora.core.runtime.RandomSource;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
 import org.bouncycastle.crypto.generators.Argon2BytesGenerator.BlockPool;
@@ -41,9 +42,9 @@ final class PasswordHash {
                 + "$" + base64.encodeToString(hash);
     }
 
-    /** Whether a password fits a PHC string; false for one that cannot be read. */
-    static boolean fits(String password, String phc) {
-        String[] parts = phc.split("\\$", -1);
+    /** Whether a password fits the PHC string with which an account's hashes begin; false for one that cannot be read. */
+    static boolean fits(String password, String hashes) {
+        String[] parts = hashes.split(" ", 2)[0].split("\\$", -1);
         if (parts.length != 6 || !parts[0].isEmpty() || !parts[1].equals("argon2id") || !parts[2].equals("v=19")) {
             return false;
         }
@@ -64,6 +65,14 @@ final class PasswordHash {
             return MessageDigest.isEqual(expected, actual);
         } catch (IllegalArgumentException | ArrayIndexOutOfBoundsException unreadable) {
             return false;
+        }
+    }
+
+    static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException("every JDK has SHA-256", impossible);
         }
     }
 

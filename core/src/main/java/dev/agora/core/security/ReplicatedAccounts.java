@@ -22,13 +22,13 @@ import dev.agora.core.store.StoredObject;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
@@ -57,7 +57,7 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
     private final Store store;
     private final OperationWriter writer;
     private final RandomSource random;
-    private final boolean acceptsWhenIsolated;
+    private final Policy policy;
     private final HashingGate gate = new HashingGate();
     private final byte[] secret;
     private final String decoy;
@@ -87,15 +87,22 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
             Caffeine.newBuilder().maximumSize(MAX_FAMILIAR).build();
 
     /**
-     * Reads from {@code store}, writes by {@code writer}; salts and the process's secret come from {@code random}.
+     * What the operator has chosen.
      *
      * @param acceptsWhenIsolated whether a password that fits what this replica knows is enough while the cluster is out of reach
+     * @param keepsScram whether a new password gets a verifier for SCRAM too
      */
-    public ReplicatedAccounts(Store store, OperationWriter writer, RandomSource random, boolean acceptsWhenIsolated) {
+    public record Policy(boolean acceptsWhenIsolated, boolean keepsScram) {
+        /** The defaults. */
+        public static final Policy STANDARD = new Policy(false, false);
+    }
+
+    /** Reads from {@code store}, writes by {@code writer}; salts and the process's secret come from {@code random}. */
+    public ReplicatedAccounts(Store store, OperationWriter writer, RandomSource random, Policy policy) {
         this.store = store;
         this.writer = writer;
         this.random = random;
-        this.acceptsWhenIsolated = acceptsWhenIsolated;
+        this.policy = policy;
         this.secret = random.bytes(32);
         this.decoy = PasswordHash.fittingNothing(random);
     }
@@ -220,12 +227,12 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
             return accepted(known.get());
         }
         long now = period.get();
-        Freshness freshness = remembered.isPresent() ? writer.freshness() : writer.freshness(PATIENCE);
+        Freshness freshness = remembered.isPresent() ? writer.freshness() : freshness();
         boolean isNewest = freshness == Freshness.NEWEST;
         if (!isNewest && known.isPresent() && remembered.isPresent()) {
             return accepted(known.get());
         }
-        if (freshness == Freshness.BEHIND || (!isNewest && !acceptsWhenIsolated)) {
+        if (!mayAccept(freshness)) {
             return unconfirmed();
         }
         Optional<StoredAccount> usable = usable(name);
@@ -264,7 +271,17 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
         return failed.getIfPresent(client) == null ? HashingGate.Standing.NEW : HashingGate.Standing.FAILED;
     }
 
-    private Optional<StoredAccount> usable(String name) {
+    /** Waits, as long as a login may, until this node shows what the cluster had acknowledged. */
+    Freshness freshness() {
+        return writer.freshness(PATIENCE);
+    }
+
+    /** Whether a password that fits what this replica knows is enough. */
+    boolean mayAccept(Freshness freshness) {
+        return freshness == Freshness.NEWEST || (freshness == Freshness.UNCONFIRMED && policy.acceptsWhenIsolated);
+    }
+
+    Optional<StoredAccount> usable(String name) {
         return store.read(reads -> reads.account(lower(name))).filter(account -> !account.isDisabled());
     }
 
@@ -272,12 +289,12 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
         return Optional.ofNullable(verified.getIfPresent(cacheKey(name, password, account.passwordHash())));
     }
 
-    private static LoginOutcome accepted(StoredAccount account) {
+    static LoginOutcome accepted(StoredAccount account) {
         return new LoginOutcome.Accepted(account.id(), account.address(), credential(account.passwordHash()));
     }
 
     /** The account may be new, or its password changed, where this node cannot see it. */
-    private LoginOutcome unconfirmed() {
+    LoginOutcome unconfirmed() {
         return new LoginOutcome.Unavailable(
                 writer.isolation().orElse("the other nodes did not confirm in time which password holds: try again"));
     }
@@ -324,16 +341,23 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
         verified.invalidateAll();
     }
 
-    private WriteResult<AccountId> withHash(
-            String address, String password, java.util.function.Function<String, Command> command) {
+    private WriteResult<AccountId> withHash(String address, String password, Function<String, Command> command) {
         Optional<String> problem = problem(address, password);
         if (problem.isPresent()) {
             return new WriteResult.Refused<>(WriteResult.Reason.INVALID, problem.get());
         }
-        Optional<String> hash =
-                gate.run(ADMINISTRATION, () -> PasswordHash.of(password, random.bytes(PasswordHash.SALT_BYTES)));
+        Optional<String> hash = gate.run(ADMINISTRATION, () -> hashes(password));
         return hash.map(value -> answer(writer.write(command.apply(value))))
                 .orElseGet(() -> new WriteResult.Unavailable<>("too many passwords are being hashed: try again later"));
+    }
+
+    private String hashes(String password) {
+        String hash = PasswordHash.of(password, random.bytes(PasswordHash.SALT_BYTES));
+        return policy.keepsScram
+                ? hash + " "
+                        + ScramVerifier.of(password, ScramLogins.Salting.of(random.bytes(PasswordHash.SALT_BYTES)))
+                                .text()
+                : hash;
     }
 
     private static WriteResult<AccountId> answer(CommitOutcome<Applied> outcome) {
@@ -379,7 +403,8 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
 
     /** Names a stored hash, alike on all nodes, without telling it: it has a salt of 128 random bits. */
     private static String credential(String hash) {
-        return HexFormat.of().formatHex(sha256().digest(("credential " + hash).getBytes(StandardCharsets.UTF_8)));
+        return HexFormat.of()
+                .formatHex(PasswordHash.sha256().digest(("credential " + hash).getBytes(StandardCharsets.UTF_8)));
     }
 
     private String cacheKey(String name, String password, String hash) {
@@ -387,7 +412,7 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
     }
 
     private String digest(List<String> parts) {
-        MessageDigest digest = sha256();
+        MessageDigest digest = PasswordHash.sha256();
         digest.update(secret);
         for (String part : parts) {
             byte[] bytes = part.getBytes(StandardCharsets.UTF_8);
@@ -396,14 +421,6 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
             digest.update(bytes);
         }
         return HexFormat.of().formatHex(digest.digest());
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every JDK has SHA-256", impossible);
-        }
     }
 
     private static String lower(String address) {

@@ -12,7 +12,7 @@ import java.util.Map;
  * An account's row.
  *
  * @param address its name; {@code aliases} are more addresses by which it gets mail and logs in
- * @param passwordHash preceded by {@code !} while the account may not log in
+ * @param passwordHash one or more hashes of its password with blanks between them, preceded by {@code !} while the account may not log in
  */
 public record StoredAccount(
         AccountId id,

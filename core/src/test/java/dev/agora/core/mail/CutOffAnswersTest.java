@@ -119,7 +119,8 @@ class CutOffAnswersTest {
     void acceptsAnyPasswordThatFitsWhenTheSettingAllowsIt() {
         addAnn();
         cutOff();
-        ReplicatedAccounts lenient = new ReplicatedAccounts(node.store, node.writer, RandomSource.secure(), true);
+        ReplicatedAccounts lenient = new ReplicatedAccounts(
+                node.store, node.writer, RandomSource.secure(), new ReplicatedAccounts.Policy(true, false));
 
         assertThat(lenient.verify("ann@example.org", "secret")).isInstanceOf(LoginOutcome.Accepted.class);
         assertThat(lenient.verify("ann@example.org", "wrong")).isInstanceOf(LoginOutcome.Unavailable.class);

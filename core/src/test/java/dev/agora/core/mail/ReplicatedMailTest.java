@@ -113,7 +113,8 @@ class ReplicatedMailTest {
     @Test
     void aCredentialIsCurrentUntilThePasswordChanges() {
         LoginOutcome.Accepted login = (LoginOutcome.Accepted) accounts.verify("ann@example.org", "secret");
-        ReplicatedAccounts otherNode = new ReplicatedAccounts(node.store, node.writer, RandomSource.secure(), false);
+        ReplicatedAccounts otherNode = new ReplicatedAccounts(
+                node.store, node.writer, RandomSource.secure(), ReplicatedAccounts.Policy.STANDARD);
         assertThat(accounts.isCurrent(ann, login.credential())).isTrue();
         assertThat(otherNode.recognize(ann, login.credential())).isEqualTo(login);
         assertThat(otherNode.vouch("ann@example.org")).isEqualTo(login);

@@ -113,7 +113,7 @@ public final class SingleNodeMail implements AutoCloseable {
                 email -> bodies.read(new MessageRow.Source(
                                 email.content().blob(), email.content().header()))
                         .found());
-        accounts = new ReplicatedAccounts(store, writer, RandomSource.secure(), false);
+        accounts = new ReplicatedAccounts(store, writer, RandomSource.secure(), ReplicatedAccounts.Policy.STANDARD);
         jobs = new JobKeeper(log, store, writer);
     }
 

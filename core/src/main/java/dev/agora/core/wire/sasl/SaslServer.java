@@ -40,9 +40,9 @@ public final class SaslServer implements AutoCloseable {
     }
 
     private void serve(SocketChannel connection) throws IOException {
-        SaslDialogue dialogue = new SaslDialogue(accounts, gate);
+        SaslDialogue dialogue = new SaslDialogue(accounts, gate, random);
         String cookie = HexFormat.of().formatHex(random.bytes(COOKIE_BYTES));
-        write(connection, SaslDialogue.greeting(ProcessHandle.current().pid(), connections.incrementAndGet(), cookie));
+        write(connection, dialogue.greeting(ProcessHandle.current().pid(), connections.incrementAndGet(), cookie));
         LineReader reader = new LineReader(connection, LONGEST_LINE);
         Optional<String> line = reader.line();
         while (line.isPresent()) {

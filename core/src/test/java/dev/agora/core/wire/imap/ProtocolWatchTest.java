@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.HostPort;
+import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.security.Authenticator.LoginOutcome;
@@ -56,7 +57,8 @@ final class ProtocolWatchTest {
                         broken::add,
                         () -> isolation,
                         false,
-                        WallClock.system()),
+                        WallClock.system(),
+                        RandomSource.secure()),
                 TlsContextSource.none(),
                 Ticker.system());
         server.start();

@@ -3,6 +3,7 @@ package dev.agora.core.wire.sasl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.model.AccountId;
+import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.security.Authenticator;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
@@ -16,8 +17,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What Postfix says, and hears. */
 class SaslDialogueTest {
     private final List<InetAddress> failed = new ArrayList<>();
-    private final SaslDialogue dialogue =
-            new SaslDialogue(new Accounts(), peer -> !peer.getHostAddress().equals("203.0.113.9"));
+    private final SaslDialogue dialogue = new SaslDialogue(
+            new Accounts(), peer -> !peer.getHostAddress().equals("203.0.113.9"), RandomSource.secure());
 
     private static String base64(String text) {
         return Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8));
@@ -30,7 +31,7 @@ class SaslDialogueTest {
         "bob|ada|right, FAIL reason=one user cannot log in as another",
         "|ada|wrong, FAIL reason=wrong name or password",
         "|late|right, FAIL temp reason=try again later",
-        "ada right, FAIL reason=one user cannot log in as another",
+        "ada right, FAIL reason=the response is none of PLAIN",
     })
     void plainSaysAllAtOnce(String response, String answer) {
         String line =
@@ -63,10 +64,10 @@ class SaslDialogueTest {
 
     @ParameterizedTest
     @CsvSource({
-        "AUTH|1|SCRAM-SHA-256, FAIL|1|reason=the mechanisms are PLAIN and LOGIN",
+        "AUTH|1|SCRAM-SHA-256, 'FAIL|1|reason=the mechanisms are PLAIN, LOGIN'",
         "AUTH|1|PLAIN|rip=example.org, FAIL|1|reason=rip is no address",
         "AUTH|1|PLAIN|resp=%, FAIL|1|reason=the response is not in Base64",
-        "AUTH, FAIL||reason=the mechanisms are PLAIN and LOGIN",
+        "AUTH, 'FAIL||reason=the mechanisms are PLAIN, LOGIN'",
     })
     void whatIsMalformedFailsWithItsReason(String line, String answer) {
         assertThat(dialogue.answer(line.replace('|', '\t'))).contains(answer.replace('|', '\t'));

@@ -1,11 +1,13 @@
 package dev.agora.core.wire.imap.execute;
 
+import dev.agora.core.wire.sasl.Mechanism;
+
 /** What is offered to a client (RFC 9051 §6.1.1): all of it is understood in full, and nothing else is offered. */
 public final class Capabilities {
     private static final String ALWAYS = "IMAP4rev1 IMAP4rev2 LITERAL+ SASL-IR ID ENABLE";
     private static final String AFTER_LOGIN =
             " IDLE NAMESPACE UIDPLUS MULTIAPPEND MOVE UNSELECT CONDSTORE QRESYNC ESEARCH SEARCHRES SORT THREAD=ORDEREDSUBJECT THREAD=REFERENCES"
-                    + " LIST-EXTENDED LIST-STATUS SPECIAL-USE CHILDREN STATUS=SIZE BINARY OBJECTID PREVIEW QUOTA QUOTA=RES-STORAGE"
+                    + " LIST-EXTENDED LIST-STATUS SPECIAL-USE CREATE-SPECIAL-USE CHILDREN STATUS=SIZE BINARY OBJECTID PREVIEW QUOTA QUOTA=RES-STORAGE"
                     + " UTF8=ACCEPT WITHIN SAVEDATE REPLACE PARTIAL METADATA LIST-METADATA NOTIFY APPENDLIMIT=";
 
     private Capabilities() {}
@@ -20,6 +22,8 @@ public final class Capabilities {
         }
         return ALWAYS
                 + (client.connection.canStartTls() ? " STARTTLS" : "")
-                + (client.isPrivate() ? " AUTH=PLAIN" : " LOGINDISABLED");
+                + (client.isPrivate()
+                        ? " AUTH=" + String.join(" AUTH=", Mechanism.names(client.services.authenticator()))
+                        : " LOGINDISABLED");
     }
 }

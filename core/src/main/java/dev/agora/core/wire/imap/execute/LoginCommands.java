@@ -4,11 +4,13 @@ import dev.agora.core.runtime.Repeats;
 import dev.agora.core.security.Authenticator.LoginOutcome;
 import dev.agora.core.session.Sessions;
 import dev.agora.core.wire.imap.command.ImapCommand;
-import dev.agora.core.wire.imap.command.Octets;
 import dev.agora.core.wire.net.Connection;
+import dev.agora.core.wire.sasl.Mechanism;
+import dev.agora.core.wire.sasl.Mechanism.Step;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -22,8 +24,11 @@ final class LoginCommands {
 
     private final Client client;
     private final Connection connection;
-    private @Nullable String awaitedTag;
+    private @Nullable Exchange awaited;
     private int failedLogins;
+
+    /** An AUTHENTICATE that is not over. */
+    private record Exchange(String tag, Mechanism mechanism) {}
 
     LoginCommands(Client client) {
         this.client = client;
@@ -32,57 +37,65 @@ final class LoginCommands {
 
     void login(ImapCommand.Login login) {
         if (mayLogIn(login.tag())) {
-            verify(login.tag(), login.user(), login.password());
+            answer(
+                    login.tag(),
+                    client.services.authenticator().verify(login.user(), login.password(), connection.peer()));
         }
     }
 
     void authenticate(ImapCommand.Authenticate authenticate) {
-        if (!authenticate.mechanism().equals("PLAIN")) {
-            client.out.tagged(authenticate.tag(), "NO [CANNOT] Only PLAIN is offered");
-            return;
-        }
-        if (!mayLogIn(authenticate.tag())) {
-            return;
-        }
-        Optional<Octets> response = authenticate.initialResponse();
-        if (response.isPresent()) {
-            plain(authenticate.tag(), response.get().array());
-        } else {
-            awaitedTag = authenticate.tag();
-            client.out.continuation("");
+        String tag = authenticate.tag();
+        Optional<Mechanism> mechanism = Mechanism.begin(
+                authenticate.mechanism(),
+                client.services.authenticator(),
+                Optional.of(connection.peer()),
+                client.services.random());
+        if (mechanism.isEmpty()) {
+            client.out.tagged(
+                    tag,
+                    "NO [CANNOT] The mechanisms are "
+                            + String.join(", ", Mechanism.names(client.services.authenticator())));
+        } else if (mayLogIn(tag)) {
+            Exchange exchange = new Exchange(tag, mechanism.get());
+            authenticate
+                    .initialResponse()
+                    .ifPresentOrElse(
+                            response -> respond(exchange, response.array()),
+                            () -> challenge(exchange, exchange.mechanism.firstChallenge()));
         }
     }
 
-    /** Whether the next line is no command but the response to AUTHENTICATE. */
+    /** Whether the next line is no command but a response to AUTHENTICATE. */
     boolean isAwaitingResponse() {
-        return awaitedTag != null;
+        return awaited != null;
     }
 
     void response(String line) {
-        String tag = String.valueOf(awaitedTag);
-        awaitedTag = null;
+        Exchange exchange = Objects.requireNonNull(awaited, "no response is awaited");
+        awaited = null;
+        byte[] response;
         try {
-            plain(tag, Base64.getDecoder().decode(line.strip()));
+            response = Base64.getDecoder().decode(line.strip());
         } catch (IllegalArgumentException cancelled) {
-            client.bad(tag, "AUTHENTICATE cancelled, or its response is not base64");
+            client.bad(exchange.tag, "AUTHENTICATE cancelled, or its response is not base64");
+            return;
+        }
+        respond(exchange, response);
+    }
+
+    private void respond(Exchange exchange, byte[] response) {
+        switch (exchange.mechanism.respond(new String(response, StandardCharsets.UTF_8))) {
+            case Step.Challenge(String text) -> challenge(exchange, text);
+            case Step.Done(LoginOutcome outcome) -> answer(exchange.tag, outcome);
+            case Step.Malformed(String reason) -> client.bad(exchange.tag, reason);
+            case Step.OtherUser _ ->
+                client.out.tagged(exchange.tag, "NO [AUTHORIZATIONFAILED] Nobody may act as another user");
         }
     }
 
-    private void plain(String tag, byte[] response) {
-        String text = new String(response, StandardCharsets.UTF_8);
-        int first = text.indexOf('\0');
-        int second = text.indexOf('\0', first + 1);
-        if (first < 0 || second < 0) {
-            client.bad(tag, "Not a response of PLAIN");
-            return;
-        }
-        String user = text.substring(first + 1, second);
-        String actsAs = text.substring(0, first);
-        if (!actsAs.isEmpty() && !actsAs.equalsIgnoreCase(user)) {
-            client.out.tagged(tag, "NO [AUTHORIZATIONFAILED] Nobody may act as another user");
-            return;
-        }
-        verify(tag, user, text.substring(second + 1));
+    private void challenge(Exchange exchange, String text) {
+        awaited = exchange;
+        client.out.continuation(Base64.getEncoder().encodeToString(text.getBytes(StandardCharsets.UTF_8)));
     }
 
     private boolean mayLogIn(String tag) {
@@ -97,8 +110,8 @@ final class LoginCommands {
         return true;
     }
 
-    private void verify(String tag, String user, String password) {
-        switch (client.services.authenticator().verify(user, password, connection.peer())) {
+    private void answer(String tag, LoginOutcome outcome) {
+        switch (outcome) {
             case LoginOutcome.Accepted accepted -> {
                 opened(accepted);
                 client.transport.loggedIn(accepted.account());

@@ -1,5 +1,7 @@
 package dev.agora.core.wire.imap.execute;
 
+import dev.agora.core.mail.MailboxInfo;
+import dev.agora.core.mail.WriteResult;
 import dev.agora.core.model.Ids;
 import dev.agora.core.wire.imap.command.ImapCommand;
 import java.util.List;
@@ -25,9 +27,17 @@ final class MailboxCommands {
         }
         Optional<String> role =
                 create.uses().stream().findFirst().map(use -> use.substring(1).toLowerCase(Locale.ROOT));
+        WriteResult<MailboxInfo> result = client.mail.create(client.account(), create.mailbox(), role);
+        if (result instanceof WriteResult.Refused<MailboxInfo>(WriteResult.Reason reason, String text)
+                && reason == WriteResult.Reason.EXISTS
+                && role.isPresent()
+                && client.mail.mailbox(client.account(), create.mailbox()).isEmpty()) {
+            client.out.tagged(create.tag(), "NO [USEATTR] " + text); // RFC 6154 §3: the name is free, the use is not.
+            return;
+        }
         client.answer(
                 create.tag(),
-                client.mail.create(client.account(), create.mailbox(), role),
+                result,
                 "NONEXISTENT",
                 made -> "[MAILBOXID (" + Ids.of(made.id()) + ")] CREATE completed");
     }

@@ -1,0 +1,50 @@
+package dev.agora.core.security;
+
+import dev.agora.core.crypto.ClusterKey;
+import dev.agora.core.model.Freshness;
+import dev.agora.core.security.Authenticator.LoginOutcome;
+import dev.agora.core.store.StoredAccount;
+import java.net.InetAddress;
+import java.util.Arrays;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * SCRAM by the verifiers in the replicated store. The client does the hashing, so nothing is queued or remembered here. Safe for all threads.
+ *
+ * @param key one that all nodes share and that never changes: the salts of names without an account come from it
+ */
+public record StoredScram(ReplicatedAccounts accounts, Supplier<ClusterKey> key) implements ScramLogins {
+    @Override
+    public Salting salting(String name) {
+        var _ = accounts.freshness(); // Should this fail, the salt may be old, and verify says so.
+        byte[] invented =
+                ScramVerifier.hmac(key.get().derive("SCRAM salts", ClusterKey.BYTES), name.toLowerCase(Locale.ROOT));
+        return verifier(accounts.usable(name))
+                .map(ScramVerifier::salting)
+                .orElseGet(() -> Salting.of(Arrays.copyOf(invented, PasswordHash.SALT_BYTES)));
+    }
+
+    @Override
+    public Verdict verify(Proof proof, Optional<InetAddress> peer) {
+        Freshness freshness = accounts.freshness();
+        if (!accounts.mayAccept(freshness)) {
+            return new Verdict(accounts.unconfirmed(), "");
+        }
+        Optional<StoredAccount> account = accounts.usable(proof.name());
+        Optional<ScramVerifier> verifier = verifier(account);
+        if (verifier.filter(known -> !known.salting().equals(proof.salting())).isPresent()) {
+            return new Verdict(new LoginOutcome.Unavailable("the password was changed meanwhile: try again"), "");
+        }
+        return verifier.filter(known -> known.fits(proof.authMessage(), proof.clientProof()))
+                .map(known -> new Verdict(
+                        ReplicatedAccounts.accepted(account.orElseThrow()), known.sign(proof.authMessage())))
+                .orElseGet(() -> new Verdict(
+                        freshness == Freshness.NEWEST ? new LoginOutcome.Denied() : accounts.unconfirmed(), ""));
+    }
+
+    private static Optional<ScramVerifier> verifier(Optional<StoredAccount> account) {
+        return account.map(StoredAccount::passwordHash).flatMap(ScramVerifier::in);
+    }
+}

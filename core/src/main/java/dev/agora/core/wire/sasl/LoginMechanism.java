@@ -1,0 +1,27 @@
+package dev.agora.core.wire.sasl;
+
+import org.jspecify.annotations.Nullable;
+
+/** LOGIN, which old clients know: the name, then the password (draft-murchison-sasl-login). Confined to its login. */
+final class LoginMechanism implements Mechanism {
+    private final Passwords passwords;
+    private @Nullable String user;
+
+    LoginMechanism(Passwords passwords) {
+        this.passwords = passwords;
+    }
+
+    @Override
+    public String firstChallenge() {
+        return "Username:";
+    }
+
+    @Override
+    public Step respond(String response) {
+        if (user != null) {
+            return passwords.verify(user, response);
+        }
+        user = response;
+        return new Step.Challenge("Password:");
+    }
+}
