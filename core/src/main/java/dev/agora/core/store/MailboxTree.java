@@ -17,9 +17,14 @@ public final class MailboxTree {
         all.forEach(mailbox -> byId.put(mailbox.id(), mailbox));
     }
 
+    /** A mailbox of the tree; empty for one that is being deleted, which messages may still name. */
+    public Optional<StoredMailbox> find(MailboxId mailbox) {
+        return Optional.ofNullable(byId.get(mailbox));
+    }
+
     /** The full name of a mailbox in the tree. */
     public String nameOf(MailboxId mailbox) {
-        return Optional.ofNullable(byId.get(mailbox)).map(this::nameOf).orElseThrow();
+        return find(mailbox).map(this::nameOf).orElseThrow();
     }
 
     /** The full name: the names of all levels, the highest first, parted by {@link MailboxName#SEPARATOR}. */

@@ -189,6 +189,19 @@ public final class MessageReads {
         return emails;
     }
 
+    /** The first message with these bytes that passes a test; those behind it are not read. */
+    public Optional<StoredEmail> firstOf(BlobId blob, Predicate<StoredEmail> test) {
+        List<StoredEmail> found = new ArrayList<>();
+        state.scanPrefix(Table.BLOB_USES, Keys.blobUses(blob, account), (key, use) -> {
+            long email = Keys.usedBy(key);
+            if (email > 0) {
+                email(new EmailId(email)).filter(test).ifPresent(found::add);
+            }
+            return found.isEmpty();
+        });
+        return found.stream().findFirst();
+    }
+
     /** What lists show of messages, in that order, as {@code mime.Summary} encodes it; null where there is none. Offsets count from the blob's begin. */
     public List<byte @Nullable []> summaries(List<EmailId> ids) {
         return state.getAll(

@@ -1,5 +1,7 @@
 package dev.agora.core.mail.importing;
 
+import dev.agora.core.model.MailboxFields;
+import java.util.Map;
 import dev.agora.core.mail.objects.SharedAccount;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.MailboxId;
@@ -23,7 +25,7 @@ import java.util.stream.Collectors;
 
 /**
  * Brings back what an account has besides mail: aliases, quota, mailboxes with their special use and metadata, subscriptions, identities, the answer while away,
- * and whose accounts the user may use. Blocks.
+ * and the rights of the user. Blocks.
  */
 final class AccountDetails {
     /** Kinds that mean the same in another cluster. */
@@ -51,10 +53,9 @@ final class AccountDetails {
         List<StoredMailbox> all = from.read(reads -> reads.mailboxes(source.id()));
         MailboxTree tree = new MailboxTree(all);
         Set<String> names = all.stream().map(tree::nameOf).collect(Collectors.toSet());
+        dropDefaults(account, all.stream().collect(Collectors.toMap(tree::nameOf, StoredMailbox::role)));
         for (StoredMailbox mailbox : all) {
-            String name = tree.nameOf(mailbox);
-            var _ = mailboxes.mailbox(account, name, mailbox.role());
-            write(new Command.Subscribe(account, name, mailbox.isSubscribed()));
+            adjust(account, mailboxes.require(account, tree.nameOf(mailbox)), mailbox);
         }
         Set<String> others = new HashSet<>(from.read(reads -> reads.danglingSubscriptions(source.id())));
         others.removeAll(names);
@@ -62,10 +63,13 @@ final class AccountDetails {
             write(new Command.Subscribe(account, name, true));
         }
         for (StoredMetadata entry : from.read(reads -> reads.metadata(source.id()))) {
+            if (entry.mailbox().filter(id -> tree.find(id).isEmpty()).isPresent()) {
+                continue;
+            }
             Optional<MailboxId> mailbox = Optional.empty();
             if (entry.mailbox().isPresent()) {
                 mailbox = Optional.of(
-                        mailboxes.mailbox(account, tree.nameOf(entry.mailbox().get()), ""));
+                        mailboxes.mailbox(account, tree.nameOf(entry.mailbox().get())));
             }
             annotate(account, mailbox, entry);
         }
@@ -73,6 +77,31 @@ final class AccountDetails {
             for (StoredObject object : from.read(reads -> reads.objects(source.id(), kind))) {
                 put(account, kind, object.id() == ObjectChange.ONLY ? ObjectChange.ONLY : 0, object.value());
             }
+        }
+    }
+
+    /**
+     * A new account has mailboxes of special use that its user may have renamed or deleted. They go unless they hold something.
+     *
+     * @param roles of the mailboxes that the user had, by their names
+     */
+    private void dropDefaults(AccountId account, Map<String, String> roles) throws IOException {
+        for (StoredMailbox present : target.read(reads -> reads.mailboxes(account))) {
+            if (present.parent().isEmpty() && !present.role().isEmpty() && !present.role().equals(roles.get(present.name()))) {
+                write(new Command.DropMailbox(account, present.id(), false));
+            }
+        }
+    }
+
+    /** Gives a mailbox the special use, place and subscription that it had. A use that another mailbox has here stays there. */
+    private void adjust(AccountId account, StoredMailbox present, StoredMailbox had) throws IOException {
+        boolean isFree = target.read(reads -> had.role().isEmpty()
+                || reads.mailboxes(account).stream().noneMatch(other -> other.role().equals(had.role())));
+        Optional<String> role = Optional.of(had.role()).filter(use -> isFree && !use.equals(present.role()));
+        if (role.isPresent() || present.sortOrder() != had.sortOrder() || present.isSubscribed() != had.isSubscribed()) {
+            MailboxFields fields = new MailboxFields(
+                    Optional.empty(), Optional.empty(), role, Optional.of(had.sortOrder()), Optional.of(had.isSubscribed()));
+            write(new Command.ChangeMailbox(account, Optional.of(present.id()), fields));
         }
     }
 
@@ -96,16 +125,21 @@ final class AccountDetails {
         }
     }
 
-    /** Lets the user of {@code source} use the accounts that are shared there, once all accounts are here. */
-    void share(Store from, StoredAccount source) throws IOException {
+    /** Gives the user of {@code source} the rights that it had: its role in the administration, and the accounts that were shared. All accounts must be here. */
+    void grant(Store from, StoredAccount source) throws IOException {
+        Optional<AccountId> user = target.read(reads -> reads.account(source.address())).map(StoredAccount::id);
+        if (user.isEmpty()) {
+            return;
+        }
+        for (StoredObject role : from.read(reads -> reads.objects(source.id(), ObjectKind.ADMIN_ROLE))) {
+            put(user.get(), ObjectKind.ADMIN_ROLE, ObjectChange.ONLY, role.value());
+        }
         for (StoredObject object : from.read(reads -> reads.objects(source.id(), ObjectKind.SHARED_ACCOUNT))) {
             SharedAccount shared = SharedAccount.decode(object.value());
             Optional<AccountId> owner = from.read(reads -> reads.account(shared.owner()))
                     .flatMap(account -> target.read(reads -> reads.account(account.address())))
                     .map(StoredAccount::id);
-            Optional<AccountId> user =
-                    target.read(reads -> reads.account(source.address())).map(StoredAccount::id);
-            if (owner.isPresent() && user.isPresent()) {
+            if (owner.isPresent()) {
                 byte[] value = new SharedAccount(owner.get(), shared.isReadOnly()).encode();
                 put(user.get(), ObjectKind.SHARED_ACCOUNT, 0, value);
             }

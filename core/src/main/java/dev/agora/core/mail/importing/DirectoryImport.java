@@ -1,5 +1,7 @@
 package dev.agora.core.mail.importing;
 
+import dev.agora.core.store.MailboxName;
+import dev.agora.core.store.StoredMailbox;
 import dev.agora.core.mail.Bodies;
 import dev.agora.core.mail.DeliveryFingerprint;
 import dev.agora.core.model.AccountId;
@@ -103,18 +105,28 @@ public final class DirectoryImport {
                 common == 0 ? Position.NONE : store.read(reads -> reads.firstPositionAfter(store.history(), common));
         try (Appends appends = new Appends(writer, counts)) {
             for (StoredAccount account : store.read(reads -> reads.accounts())) {
-                importAccount(new Origin(source, store, appends), account, since);
+                if (!wasDeleted(account, store, since)) {
+                    importAccount(new Origin(source, store, appends), account, since);
+                }
             }
             appends.finish();
         }
         if (isWhole) {
             for (StoredAccount account : store.read(reads -> reads.accounts())) {
-                new AccountDetails(target, writer).share(store, account);
+                new AccountDetails(target, writer).grant(store, account);
             }
         }
         for (BlockChange block : store.read(reads -> reads.blocks())) {
             var _ = write(new Command.ChangeBlock(block));
         }
+    }
+
+    /** Whether the cluster had an account before the two parted, and has it no more. An account is as old as its INBOX. */
+    private boolean wasDeleted(StoredAccount account, Store from, Position since) {
+        return from.read(reads -> reads.mailbox(account.id(), MailboxName.INBOX))
+                        .filter(inbox -> since.isAfter(inbox.changes().created()))
+                        .isPresent()
+                && target.read(reads -> reads.account(account.address())).isEmpty();
     }
 
     /** Where messages come from, and what takes them. */
@@ -134,33 +146,33 @@ public final class DirectoryImport {
                 return;
             }
             for (StoredEmail email : portion) {
-                boolean isWanted = !since.isAfter(email.changes().arrived());
-                if (isWanted && !email.mailboxes().isEmpty()) {
-                    List<MailboxId> into = new ArrayList<>();
-                    for (MailboxId mailbox : places(email)) {
-                        into.add(target(id, tree.nameOf(mailbox), mailbox, targets));
-                    }
-                    origin.appends.add(new Appends.Place(id, into), new Stored(origin, account.address(), email));
+                List<MailboxId> into = new ArrayList<>();
+                for (StoredMailbox mailbox : since.isAfter(email.changes().arrived()) ? List.<StoredMailbox>of() : places(email, tree)) {
+                    into.add(target(id, tree.nameOf(mailbox), mailbox, targets));
+                }
+                if (!into.isEmpty()) {
+                    origin.appends.add(new Appends.Place(id, into), new Stored(origin, account, email));
                 }
             }
             next = new EmailId(portion.getLast().id().value() + 1);
         }
     }
 
-    /** The mailboxes that hold a message without {@code \Deleted}; all when each has it marked. */
-    private static List<MailboxId> places(StoredEmail email) {
+    /** The mailboxes that hold a message without {@code \Deleted}; all when each has it marked. One that was being deleted holds nothing. */
+    private static List<StoredMailbox> places(StoredEmail email, MailboxTree tree) {
         return email.mailboxes().keySet().stream()
                 .filter(mailbox ->
                         !email.isVisible() || !email.in(mailbox).orElseThrow().isDeleted())
+                .flatMap(mailbox -> tree.find(mailbox).stream())
                 .toList();
     }
 
-    private MailboxId target(AccountId account, String name, MailboxId source, Map<MailboxId, MailboxId> known)
+    private MailboxId target(AccountId account, String name, StoredMailbox source, Map<MailboxId, MailboxId> known)
             throws IOException {
-        MailboxId found = known.get(source);
+        MailboxId found = known.get(source.id());
         if (found == null) {
-            found = mailboxes.mailbox(account, name, "");
-            known.put(source, found);
+            found = source.isSubscribed() ? mailboxes.shown(account, name) : mailboxes.mailbox(account, name);
+            known.put(source.id(), found);
         }
         return found;
     }
@@ -188,12 +200,12 @@ public final class DirectoryImport {
     /** A message of the directory, read when its turn comes. */
     private final class Stored implements Appends.Message {
         private final Origin origin;
-        private final String address;
+        private final StoredAccount account;
         private final StoredEmail email;
 
-        Stored(Origin origin, String address, StoredEmail email) {
+        Stored(Origin origin, StoredAccount account, StoredEmail email) {
             this.origin = origin;
-            this.address = address;
+            this.account = account;
             this.email = email;
         }
 
@@ -216,12 +228,12 @@ public final class DirectoryImport {
                     List.copyOf(flags),
                     email.content().received(),
                     email.content().header(),
-                    fingerprint(origin.replica, address, email)));
+                    fingerprint(origin, account, email)));
         }
 
         @Override
         public String source() {
-            return "message " + email.content().blob() + " of " + address;
+            return "message " + email.content().blob() + " of " + account.address();
         }
 
         @Override
@@ -260,19 +272,27 @@ public final class DirectoryImport {
         }
     }
 
-    /** Of a delivery the one that an MTA's retry has too; of any other message one of its own. */
-    private static byte[] fingerprint(UnusedReplica source, String address, StoredEmail email) {
+    /** Of a delivery the one that an MTA's retry has too; of a copy of it, and of any other message, one of its own. */
+    private static byte[] fingerprint(Origin origin, StoredAccount account, StoredEmail email) {
         BlobId blob = email.content().blob();
-        Matcher trace = TRACE.matcher(new String(email.content().header(), StandardCharsets.UTF_8));
-        return trace.matches()
-                ? DeliveryFingerprint.of(trace.group(1), trace.group(2), blob)
+        Optional<List<String>> envelope = envelope(email);
+        boolean isDelivery = envelope.isPresent()
+                && origin.store
+                        .read(reads -> reads.messages(account.id())
+                                .firstOf(blob, other -> !other.mailboxes().isEmpty() && envelope(other).equals(envelope)))
+                        .filter(first -> first.id().equals(email.id()))
+                        .isPresent();
+        return isDelivery
+                ? DeliveryFingerprint.of(envelope.get().getFirst(), envelope.get().getLast(), blob)
                 : DeliveryFingerprint.of(
-                        List.of(
-                                "import",
-                                source.cluster().toString(),
-                                address,
-                                email.id().toString()),
+                        List.of("import", origin.replica.cluster().toString(), account.address(), email.id().toString()),
                         blob);
+    }
+
+    /** Sender and recipient of a message that came by LMTP. */
+    private static Optional<List<String>> envelope(StoredEmail email) {
+        Matcher trace = TRACE.matcher(new String(email.content().header(), StandardCharsets.UTF_8));
+        return trace.matches() ? Optional.of(List.of(trace.group(1), trace.group(2))) : Optional.empty();
     }
 
     private Optional<NewMessage> message(Origin origin, BlobId blob) throws IOException {

@@ -33,14 +33,28 @@ final class MailboxMaker {
                 .collect(Collectors.joining(String.valueOf(MailboxName.SEPARATOR)));
     }
 
-    /** The mailbox; {@code role} is the special use of a new one. @throws IOException when it cannot be made */
-    MailboxId mailbox(AccountId account, String name, String role) throws IOException {
+    /** The mailbox, made without a special use when it is absent. @throws IOException when it cannot be made */
+    MailboxId mailbox(AccountId account, String name) throws IOException {
+        return require(account, name).id();
+    }
+
+    /** The same, and subscribed unless it has mail already: many mail programs show no other folders. */
+    MailboxId shown(AccountId account, String name) throws IOException {
+        StoredMailbox mailbox = require(account, name);
+        if (!mailbox.isSubscribed() && mailbox.totals().messages() == 0) {
+            var _ = Appends.require(writer.write(new Command.Subscribe(account, MailboxName.canonical(name), true)));
+        }
+        return mailbox.id();
+    }
+
+    /** The mailbox as it is here, made when it is absent. */
+    StoredMailbox require(AccountId account, String name) throws IOException {
         String canonical = MailboxName.canonical(name);
-        Optional<MailboxId> present = find(account, canonical);
+        Optional<StoredMailbox> present = find(account, canonical);
         if (present.isPresent()) {
             return present.get();
         }
-        CommitOutcome<Applied> outcome = writer.write(new Command.CreateMailbox(account, canonical, role));
+        CommitOutcome<Applied> outcome = writer.write(new Command.CreateMailbox(account, canonical));
         if (outcome instanceof CommitOutcome.Committed<Applied>(Applied applied)
                 && applied.result() instanceof OperationResult.Refused(var reason, String text)
                 && reason != OperationResult.Reason.EXISTS) {
@@ -51,7 +65,7 @@ final class MailboxMaker {
                         "mailbox '" + name + "' cannot be made now (" + outcome + "): run the import again"));
     }
 
-    private Optional<MailboxId> find(AccountId account, String name) {
-        return store.read(reads -> reads.mailbox(account, name)).map(StoredMailbox::id);
+    private Optional<StoredMailbox> find(AccountId account, String name) {
+        return store.read(reads -> reads.mailbox(account, name));
     }
 }

@@ -66,11 +66,11 @@ public final class MessageImport implements AutoCloseable {
         return target.bodies.spool();
     }
 
-    /** The mailbox of that name, made when it is absent; characters that a name must not have become {@code _}. */
+    /** The mailbox of that name, made and subscribed when it is absent; characters that a name must not have become {@code _}. */
     public MailboxId mailbox(String name) throws IOException {
         MailboxId present = known.get(name);
         if (present == null) {
-            present = mailboxes.mailbox(account, MailboxMaker.allowed(name), "");
+            present = mailboxes.shown(account, MailboxMaker.allowed(name));
             known.put(name, present);
         }
         return present;

@@ -3,6 +3,12 @@ package dev.agora.core.mail.importing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
+import dev.agora.core.store.MailReads;
+import dev.agora.core.security.AdminRole;
+import dev.agora.core.store.MailboxTree;
+import dev.agora.core.store.StoredMailbox;
+import dev.agora.core.mail.MailboxInfo;
+import dev.agora.core.model.MailboxFields;
 import dev.agora.core.mail.DeliveryService.Resolution;
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.mail.Spool;
@@ -150,6 +156,109 @@ class DirectoryImportTest {
     }
 
     @Test
+    void restoresMailboxesAsTheirUserHadArrangedThem() throws IOException {
+        List<String> arranged;
+        try (SingleNodeMail old = open("old")) {
+            old.write(new Command.CreateAccount(ANN, "hash"));
+            old.write(new Command.RenameMailbox(ACCOUNT, "Sent", "Post/Gesendet"));
+            old.write(new Command.DeleteMailbox(ACCOUNT, "Archive"));
+            change(old, "Trash", "", 3);
+            change(old, "Junk", "trash", 1);
+            deliver(old, "mail");
+            arranged = mailboxes(old);
+        }
+        try (SingleNodeMail kept = open("kept")) {
+            restore(kept);
+            restore(kept);
+
+            assertThat(mailboxes(kept)).isEqualTo(arranged);
+        }
+    }
+
+    @Test
+    void restoresEachCopyOfADeliveredMessage() throws IOException {
+        try (SingleNodeMail old = open("old")) {
+            old.write(new Command.CreateAccount(ANN, "hash"));
+            deliver(old, "twice");
+            old.write(new Command.ChangeMessages(ACCOUNT, INBOX, UidSet.of(1), new Command.Change.CopyTo(INBOX)));
+        }
+        try (SingleNodeMail kept = open("kept")) {
+            restore(kept);
+            restore(kept);
+            deliver(kept, "twice"); // The MTA's retry is still known.
+
+            assertThat(inbox(kept)).hasSize(2);
+        }
+    }
+
+    @Test
+    void restoresABackupThatWasMadeWhileAMailboxWasDeleted() throws IOException {
+        try (SingleNodeMail old = open("old")) {
+            old.write(new Command.CreateAccount(ANN, "hash"));
+            deliver(old, "stays in the inbox");
+            MailboxId junk = old.mail.mailbox(ACCOUNT, "Junk").orElseThrow().id();
+            old.write(new Command.ChangeMessages(ACCOUNT, INBOX, UidSet.of(1), new Command.Change.CopyTo(junk)));
+            old.write(new Command.DeleteMailbox(ACCOUNT, "Junk"));
+            old.log.hasMajority = false; // Its job gets no further.
+        }
+        try (SingleNodeMail kept = open("kept")) {
+            restore(kept);
+
+            assertThat(inbox(kept)).hasSize(1);
+            assertThat(kept.mail.mailbox(ACCOUNT, "Junk")).isEmpty();
+        }
+    }
+
+    @Test
+    void restoresTheAdministrators() throws IOException {
+        try (SingleNodeMail old = open("old")) {
+            old.write(new Command.CreateAccount(ANN, "hash"));
+            old.accounts.setRole(ANN, AdminRole.ADMIN);
+        }
+        try (SingleNodeMail kept = open("kept")) {
+            restore(kept);
+
+            assertThat(kept.accounts.role(ACCOUNT)).isEqualTo(AdminRole.ADMIN);
+        }
+    }
+
+    @Test
+    void subscribesAFolderThatFilesBring() throws IOException {
+        try (SingleNodeMail kept = open("kept")) {
+            kept.write(new Command.CreateAccount(ANN, "hash"));
+            try (MessageImport files = new MessageImport(
+                    new MessageImport.Target(kept.store, kept.writer, kept.bodies), ACCOUNT, Progress.NONE)) {
+                files.mailbox("work/now");
+                files.mailbox("work");
+            }
+
+            assertThat(kept.mail.subscriptions(ACCOUNT)).contains("work", "work/now");
+        }
+    }
+
+    private void restore(SingleNodeMail into) throws IOException {
+        new DirectoryImport(new MessageImport.Target(into.store, into.writer, into.bodies), Progress.NONE)
+                .whole()
+                .run(new UnusedReplica(home.resolve("old"), CLUSTER, Optional.empty()), Optional.empty());
+    }
+
+    private static void change(SingleNodeMail node, String name, String role, int sortOrder) {
+        MailboxFields fields = new MailboxFields(
+                Optional.empty(), Optional.empty(), Optional.of(role), Optional.of(sortOrder), Optional.of(false));
+        node.write(new Command.ChangeMailbox(ACCOUNT, node.mail.mailbox(ACCOUNT, name).map(MailboxInfo::id), fields));
+    }
+
+    /** All that a user sees of each mailbox. */
+    private static List<String> mailboxes(SingleNodeMail node) {
+        List<StoredMailbox> all = node.store.read(reads -> reads.mailboxes(ACCOUNT));
+        MailboxTree tree = new MailboxTree(all);
+        return all.stream()
+                .map(box -> List.of(tree.nameOf(box), box.role(), box.sortOrder(), box.isSubscribed(), box.totals()).toString())
+                .sorted()
+                .toList();
+    }
+
+    @Test
     void takesOfItsOwnClusterOnlyWhatCameAfterTheHistoriesParted() throws IOException {
         try (SingleNodeMail old = open("old")) {
             old.write(new Command.CreateAccount(ANN, "hash"));
@@ -169,6 +278,27 @@ class DirectoryImportTest {
 
             assertThat(summary).startsWith("0 accounts made, 1 messages stored, 0 were there");
             assertThat(inbox(kept)).hasSize(1);
+        }
+    }
+
+    @Test
+    void bringsNoAccountBackThatItsOwnClusterHasDeleted() throws IOException {
+        try (SingleNodeMail old = open("old")) {
+            old.write(new Command.CreateAccount(ANN, "hash"));
+        }
+        copy(home.resolve("old"), home.resolve("kept"));
+        try (SingleNodeMail old = open("old")) {
+            old.write(new Command.CreateAccount("new@example.org", "hash"));
+        }
+        UnusedReplica source = new UnusedReplica(home.resolve("old"), CLUSTER, Optional.empty());
+        try (SingleNodeMail kept = open("kept")) {
+            kept.store.beginEpoch(7);
+            kept.write(new Command.DeleteAccount(ANN));
+
+            run(kept, source, Optional.of(kept.store.history()));
+
+            List<StoredAccount> accounts = kept.store.read(MailReads::accounts);
+            assertThat(accounts).map(StoredAccount::address).containsExactly("new@example.org");
         }
     }
 
