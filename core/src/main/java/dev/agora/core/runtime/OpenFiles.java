@@ -27,6 +27,11 @@ public final class OpenFiles {
         return MOST - Math.min(RESERVED, MOST / 2);
     }
 
+    /** How many of them the store may keep open: half of those reserved. */
+    public static int mostForStore() {
+        return (MOST - mostForClients()) / 2;
+    }
+
     private static int read() {
         try {
             Matcher limit = LIMIT.matcher(Files.readString(Path.of("/proc/self/limits")));

@@ -1,5 +1,6 @@
 package dev.agora.core.store.rocks;
 
+import dev.agora.core.runtime.OpenFiles;
 import dev.agora.core.store.StateReader;
 import dev.agora.core.store.Table;
 import dev.agora.core.store.apply.WriteSet;
@@ -76,6 +77,7 @@ final class RocksDatabase {
                 .setParanoidChecks(true)
                 .setMaxBackgroundJobs(2)
                 .setKeepLogFileNum(2)
+                .setMaxOpenFiles(OpenFiles.mostForStore())
                 .setMaxTotalWalSize(UNFLUSHED_BYTES);
         LRUCache cache = new LRUCache(CACHE_BYTES);
         BloomFilter filter = new BloomFilter(FILTER_BITS);
