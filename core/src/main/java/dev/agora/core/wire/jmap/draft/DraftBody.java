@@ -98,6 +98,7 @@ final class DraftBody {
         JsonNode parts = email.get(property);
         boolean isOne = parts.isArray()
                 && parts.size() == 1
+                && parts.get(0).isObject()
                 && parts.get(0).path("type").asText(type).equalsIgnoreCase(type);
         if (!isOne) {
             throw MethodError.invalidProperties(property + " has exactly one part, of type " + type, property);
