@@ -1,5 +1,6 @@
 package dev.agora.core.raft;
 
+import dev.agora.core.raft.formation.UnmetSeed;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.agora.core.membership.MembershipView;
 import dev.agora.core.model.NodeId;
@@ -88,6 +89,11 @@ final class FormationDriver {
     Optional<String> beat(MembershipView members) {
         lane.requireOwner();
         return perform(proposer.beat(universe.view(members)));
+    }
+
+    /** A seed at which nobody was met, in words; empty when there is none. */
+    Optional<String> unmet(MembershipView members) {
+        return universe.view(members).unmet().stream().findFirst().map(UnmetSeed::toString);
     }
 
     /** Looks whether a change of membership removed the last obstacle. */

@@ -1,5 +1,8 @@
 package dev.agora.core.raft;
 
+import java.util.stream.Collectors;
+import dev.agora.core.model.ReplicaKind;
+import java.util.Map;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.Membership;
@@ -68,7 +71,7 @@ final class GroupKeeper {
         this.dead = new DeadVoters(settings.deadVoterTimeout());
     }
 
-    /** One heartbeat: as leader, removes voters that have been away for too long when fewer are needed without them. */
+    /** One heartbeat: as leader, removes voters that have been away for too long when fewer are needed without them, and nodes that were given another part. */
     void beat() {
         RaftServer.Division division = ratis.division();
         Optional<ClusterEpoch> replica = directory.identity().replica();
@@ -79,7 +82,11 @@ final class GroupKeeper {
         GroupPlan present = group.members(division);
         Set<NodeId> live = live();
         List<Founder> overdue = dead.overdue(present.voters(), live, ticker.nanos());
-        if (overdue.isEmpty() || changing) {
+        if (changing) {
+            return;
+        }
+        present.miscast(kinds()).ifPresent(node -> recast(replica.get(), present, node));
+        if (overdue.isEmpty()) {
             return;
         }
         present.withoutDead(overdue, live).ifPresent(plan -> {
@@ -90,6 +97,24 @@ final class GroupKeeper {
                     settings.deadVoterTimeout());
             change(replica.get(), present, plan);
         });
+    }
+
+    /** Takes a node out of the group; a read-only replica then asks to come in without a vote. */
+    private void recast(ClusterEpoch replica, GroupPlan present, NodeId node) {
+        present.without(node, live()).ifPresent(plan -> {
+            if (node.equals(directory.identity().node())) {
+                var _ = handOver(replica, plan);
+            } else {
+                log.info("node {} has another cluster.replica than before, and leaves the group", node);
+                change(replica, present, plan);
+            }
+        });
+    }
+
+    private Map<NodeId, ReplicaKind> kinds() {
+        return membership.view().members().stream()
+                .filter(member -> member.state() == MemberState.ALIVE)
+                .collect(Collectors.toMap(Member::id, member -> member.metadata().replica()));
     }
 
     /** Answers {@code raft-join}; called on a handler's thread, decided on the lane. */
@@ -241,7 +266,7 @@ final class GroupKeeper {
     private Set<NodeId> live() {
         Set<NodeId> live = new HashSet<>();
         for (Member member : membership.view().members()) {
-            if (member.state() == MemberState.ALIVE && member.metadata().formatVersion() >= ratis.logFormat()) {
+            if (member.state() == MemberState.ALIVE && member.metadata().replica() != ReplicaKind.NONE && member.metadata().formatVersion() >= ratis.logFormat()) {
                 live.add(member.id());
             }
         }

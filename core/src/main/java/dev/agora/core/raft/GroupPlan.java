@@ -1,5 +1,7 @@
 package dev.agora.core.raft;
 
+import dev.agora.core.model.ReplicaKind;
+import java.util.Map;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.formation.Founder;
 import java.util.ArrayList;
@@ -75,6 +77,22 @@ record GroupPlan(List<Founder> voters, List<Founder> listeners) {
         List<Founder> rest =
                 voters.stream().filter(voter -> !dead.contains(voter)).toList();
         return majority(rest) < majority(voters) ? safe(new GroupPlan(rest, listeners), live) : Optional.empty();
+    }
+
+    /**
+     * A node that has a part in the group which its settings give it no more: a vote as a read-only replica, or any part as a front end.
+     *
+     * @param kinds what the nodes that are alive say of themselves
+     */
+    Optional<NodeId> miscast(Map<NodeId, ReplicaKind> kinds) {
+        return all().stream()
+                .filter(member -> switch (kinds.getOrDefault(member.node(), ReplicaKind.VOTER)) {
+                    case VOTER -> false;
+                    case READ_ONLY -> voters.contains(member);
+                    case NONE -> true;
+                })
+                .map(Founder::node)
+                .findFirst();
     }
 
     private static int majority(List<Founder> voters) {

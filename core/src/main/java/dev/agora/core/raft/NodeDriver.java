@@ -277,9 +277,15 @@ final class NodeDriver implements Joining.Hears {
     }
 
     private void beginEpoch(long epoch, String reason) {
-        boolean isAlone = replica.standing().voters().size() <= 1;
-        if (!isAlone && epochBeats < EPOCH_BEATS) {
-            waits("goes on from its own data in " + (EPOCH_BEATS - epochBeats) + " heartbeats: " + reason);
+        // The copy of a lone voter's directory may be from before the cluster grew.
+        Optional<String> unmet = replica.standing().voters().size() > 1 ? Optional.empty() : formation.unmet(membership.view());
+        if (unmet.isPresent()) {
+            waits("waits for " + unmet.get() + ", which may have newer data; go on without it by 'agora cluster recover'");
+            epochBeats = 0;
+            return;
+        }
+        if (epochBeats < EPOCH_BEATS || standings.isFirstAnswerDue()) {
+            waits("goes on from its own data in " + Math.max(1, EPOCH_BEATS - epochBeats) + " heartbeats: " + reason);
             return;
         }
         log.warn("the cluster goes on from the data of this node: {}", reason);

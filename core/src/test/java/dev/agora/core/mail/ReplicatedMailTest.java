@@ -3,6 +3,7 @@ package dev.agora.core.mail;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.agora.core.store.StoredEmail;
 import dev.agora.core.mail.DeliveryService.Recipient;
 import dev.agora.core.mail.DeliveryService.Resolution;
 import dev.agora.core.mime.MessageBytes;
@@ -212,6 +213,21 @@ class ReplicatedMailTest {
         assertThat(mail.gone(ann, inbox.id(), before, before).isEmpty()).isTrue();
         assertThat(mail.gone(ann, inbox.id(), last, last).isEmpty()).isTrue();
         assertThat(mail.storage(ann).octets()).isEqualTo(1200L * MESSAGE.length);
+    }
+
+    /** What was lost before the epoch may have had the next UIDs and ids, and clients remember them. */
+    @Test
+    void givesOutNoUidAndNoIdAgainInANewEpoch() {
+        MailboxInfo before = node.inbox(ann);
+
+        node.store.beginEpoch(7);
+        node.store.beginEpoch(7);
+
+        assertThat(done(appendTo(before.id(), MESSAGE)).uids().first()).isEqualTo(1_000_001);
+        assertThat(node.inbox(ann).uidValidity()).isEqualTo(before.uidValidity());
+        assertThat(done(mail.create(ann, "new", Optional.empty())).id().value()).isGreaterThan(1_000_000);
+        List<StoredEmail> emails = node.store.read(reads -> reads.messages(ann).from(new EmailId(1), 2));
+        assertThat(emails).map(StoredEmail::id).containsExactly(new EmailId(1_000_001));
     }
 
     @Test

@@ -2,6 +2,8 @@ package dev.agora.core.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agora.core.model.ReplicaKind;
+import java.util.Map;
 import dev.agora.core.model.DataId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.formation.Founder;
@@ -25,6 +27,18 @@ class GroupPlanTest {
 
         assertThat(next(two, founder(2), true, false))
                 .contains(new GroupPlan(List.of(founder(1), founder(2), founder(3)), List.of()));
+    }
+
+    @Test
+    void findsANodeWhoseSettingsGiveItAnotherPart() {
+        GroupPlan group = new GroupPlan(List.of(founder(1), founder(2)), List.of(founder(3)));
+        NodeId voter = founder(2).node();
+        NodeId listener = founder(3).node();
+
+        assertThat(group.miscast(Map.of(voter, ReplicaKind.VOTER, listener, ReplicaKind.READ_ONLY))).isEmpty();
+        assertThat(group.miscast(Map.of(voter, ReplicaKind.READ_ONLY))).contains(voter);
+        assertThat(group.miscast(Map.of(voter, ReplicaKind.NONE))).contains(voter);
+        assertThat(group.miscast(Map.of(listener, ReplicaKind.NONE))).contains(listener);
     }
 
     @Test

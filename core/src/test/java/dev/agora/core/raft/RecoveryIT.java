@@ -62,6 +62,27 @@ class RecoveryIT {
     }
 
     @Test
+    void followsTheOthersWithACopyFromBeforeTheClusterGrew() throws IOException {
+        try (TestCluster cluster = new TestCluster(home, 1000)) {
+            cluster.start(1, "n1", List.of());
+            cluster.commit("alone");
+            cluster.stop(1);
+            copy(home.resolve("n1"), home.resolve("backup"));
+            cluster.start(1, "n1", List.of());
+            cluster.start(2, "n2", SEEDS);
+            cluster.start(3, "n3", SEEDS);
+            awaitVoters(cluster, 3);
+            cluster.commit("together");
+            cluster.stop(1);
+            cluster.commit("without it");
+
+            cluster.start(1, "backup", List.of());
+
+            cluster.awaitEntries("alone", "together", "without it");
+        }
+    }
+
+    @Test
     void takesBackAMachineThatLosesItsDiskAgainAndAgain() throws IOException {
         try (TestCluster cluster = three()) {
             cluster.commit("one");

@@ -1,5 +1,6 @@
 package dev.agora.core.store.blob;
 
+import java.util.Collections;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.LogStatus;
@@ -161,6 +162,11 @@ final class BlobFetcher {
         } else if (isComing) {
             later(wanted, FIRST_PAUSE_MILLIS);
         } else {
+            if (wanted.isFirstFailure()) {
+                log.warn(
+                        "blob {} is missing here and on every node that answers; tried again until one has it",
+                        wanted.blob.blob());
+            }
             int pause = wanted.nextPause();
             later(wanted, pause / 2 + sources.random().below(pause / 2 + 1));
         }
@@ -196,12 +202,18 @@ final class BlobFetcher {
         } finally {
             fetches.release();
         }
-        if (wanted.isFirstFailure()) {
-            log.warn(
-                    "blob {} is missing here and on every node that answers; tried again until one has it",
-                    wanted.blob.blob());
-        }
         return false;
+    }
+
+    /** Puts another node's file in the place of a damaged one. Where none has a sound one it stays: most of a message is better than none. Blocks. */
+    void mend(LargeBlob blob) {
+        if (!files.isDamaged(blob.blob())) {
+            return;
+        }
+        log.warn("blob {} is damaged here; another node is asked for it. Look at this node's disk", blob.blob());
+        if (!fetch(new Missing(blob))) {
+            log.error("blob {} is given out damaged; put {} back from a backup", blob.blob(), files.path(blob.blob()));
+        }
     }
 
     /** Fetches a blob from one node, whether this replica names it or not. Blocks; returns whether it is here now. */
@@ -215,7 +227,7 @@ final class BlobFetcher {
         holders.addAll(status.listeners());
         holders.remove(self);
         // Not all ask the same one first.
-        java.util.Collections.rotate(
+        Collections.rotate(
                 holders, holders.isEmpty() ? 0 : sources.random().below(holders.size()));
         return holders;
     }

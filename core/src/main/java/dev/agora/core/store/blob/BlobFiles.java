@@ -1,5 +1,8 @@
 package dev.agora.core.store.blob;
 
+import java.nio.file.attribute.FileTime;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.Cache;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.runtime.DurableFiles;
@@ -35,6 +38,7 @@ public final class BlobFiles {
     private static final Logger log = LoggerFactory.getLogger(BlobFiles.class);
     private static final int BUFFER_BYTES = 128 * 1024;
     private static final int PREFIX = 2;
+    private static final int MOST_VERDICTS = 10_000;
 
     private final Path root;
     private final Path temporary;
@@ -44,6 +48,14 @@ public final class BlobFiles {
     private final Map<BlobId, Long> pins = new ConcurrentHashMap<>();
 
     private final AtomicLong names = new AtomicLong();
+
+    /** Whether files were damaged when they were read last. */
+    private final Cache<Version, Boolean> verdicts = Caffeine.newBuilder()
+            .maximumSize(MOST_VERDICTS)
+            .expireAfterWrite(Duration.ofHours(1))
+            .build();
+
+    private record Version(BlobId blob, FileTime modified) {}
 
     private BlobFiles(Path root, Ticker ticker) {
         this.root = root;
@@ -116,8 +128,29 @@ public final class BlobFiles {
         }
     }
 
-    /** Whether the blob is here; pins it when it is. */
+    /** Whether the blob's file has another digest than its name; false when there is no file. Reads all of it, unless that was done within the hour. */
+    boolean isDamaged(BlobId blob) {
+        try {
+            Version version = new Version(blob, Files.getLastModifiedTime(path(blob)));
+            Boolean isDamaged = verdicts.getIfPresent(version);
+            if (isDamaged == null) {
+                isDamaged = !digest(path(blob)).equals(blob);
+                verdicts.put(version, isDamaged);
+            }
+            return isDamaged;
+        } catch (NoSuchFileException absent) {
+            return false;
+        } catch (IOException unreadable) {
+            log.warn("blob file {} cannot be read, and is taken for damaged: {}", path(blob), unreadable.toString());
+            return true;
+        }
+    }
+
+    /** Whether the blob is here and sound; pins it when it is. */
     boolean pin(BlobId blob, long octets) {
+        if (isDamaged(blob)) {
+            return false;
+        }
         synchronized (pins) {
             boolean isHere = has(blob, octets);
             if (isHere) {
@@ -140,6 +173,7 @@ public final class BlobFiles {
             pins.put(blob, ticker.nanos());
             Files.move(whole, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         }
+        verdicts.put(new Version(blob, Files.getLastModifiedTime(target)), false);
         DurableFiles.sync(directory);
     }
 

@@ -1,5 +1,6 @@
 package dev.agora.core.store.blob;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.rpc.NodeRpc;
@@ -22,12 +23,19 @@ final class BlobPrefetch {
     private static final String METHOD = "blob-names";
     private static final int PAGE = 1000;
     private static final int ENTRY_BYTES = Long.BYTES + BlobId.BYTES;
+
+    /** Each round asks a member in turn, and five vote at most unless the operator wants more. */
+    static final int MOST_SHORT_ROUNDS = 6;
+
     private static final Logger log = LoggerFactory.getLogger(BlobPrefetch.class);
 
     private final BlobFiles files;
     private final BlobFetcher fetcher;
     private final NodeRpc rpc;
     private final Duration timeout;
+
+    /** Rounds that went through all names and did not get all blobs. */
+    private final AtomicInteger shortRounds = new AtomicInteger();
 
     BlobPrefetch(BlobFiles files, BlobFetcher fetcher, NodeRpc rpc, Duration timeout) {
         this.files = files;
@@ -46,23 +54,34 @@ final class BlobPrefetch {
         });
     }
 
-    /** Fetches all that {@code member} names and this node lacks. @throws IOException when one could not be had: try again */
+    /**
+     * Fetches all that {@code member} names and this node lacks. What several rounds did not bring is left to the fetching after the join: a blob that no node has must not keep
+     * all nodes out.
+     *
+     * @throws IOException when one could not be had: try again
+     */
     void run(NodeId member) throws IOException, InterruptedException {
         byte[] after = new byte[0];
         int fetched = 0;
+        int lacking = 0;
         for (List<LargeBlob> page = ask(member, after); !page.isEmpty(); page = ask(member, after)) {
             for (LargeBlob blob : page) {
                 if (!files.pin(blob.blob(), blob.octets())) {
-                    if (!fetcher.fetchFrom(member, blob)) {
-                        throw new IOException("node " + member + " did not give blob " + blob.blob());
-                    }
-                    fetched++;
+                    boolean isFetched = fetcher.fetchFrom(member, blob);
+                    fetched += isFetched ? 1 : 0;
+                    lacking += isFetched ? 0 : 1;
                 }
             }
             after = page.getLast().blob().toByteArray();
         }
         if (fetched > 0) {
             log.info("{} large blobs fetched from node {} before joining", fetched, member);
+        }
+        if (lacking > 0) {
+            if (shortRounds.incrementAndGet() < MOST_SHORT_ROUNDS) {
+                throw new IOException("node " + member + " did not give " + lacking + " large blobs");
+            }
+            log.warn("{} large blobs were not to be had in {} rounds; this node joins without them, and keeps asking", lacking, MOST_SHORT_ROUNDS);
         }
     }
 

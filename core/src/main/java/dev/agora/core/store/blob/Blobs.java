@@ -43,6 +43,7 @@ public final class Blobs implements BlobListener, AutoCloseable {
     private final BlobFetcher fetcher;
     private final BlobSweeper sweeper;
     private final BlobPrefetch prefetch;
+    private final BlobScrub scrub;
     private final AtomicBoolean isSweeping = new AtomicBoolean();
 
     /** Serves other nodes at once; {@link #start} does the rest. */
@@ -58,11 +59,13 @@ public final class Blobs implements BlobListener, AutoCloseable {
         new BlobServer(files, settings.callTimeout()).serve(replica.rpc);
         this.prefetch = new BlobPrefetch(files, fetcher, replica.rpc, settings.callTimeout());
         prefetch.serve(store);
+        this.scrub = new BlobScrub(store, fetcher::mend);
     }
 
     /** Looks for what is missing, and begins to sweep. To be called when the store tells this of what it applies. */
     public void start() {
         replaced();
+        scrub.start();
         var _ = lane.every(settings.period(), () -> run(this::sweep));
     }
 
@@ -73,6 +76,7 @@ public final class Blobs implements BlobListener, AutoCloseable {
                     try {
                         prefetch.run(member);
                     } catch (IOException failed) {
+                        log.info("this node does not join yet: {}", failed.getMessage());
                         throw new UncheckedIOException(failed);
                     } catch (InterruptedException stopping) {
                         Thread.currentThread().interrupt();
@@ -99,8 +103,7 @@ public final class Blobs implements BlobListener, AutoCloseable {
 
     /** The bytes of a blob, mapped and not loaded; waits a while for one that is missing here, empty when it does not come. */
     public Optional<ByteBuffer> open(LargeBlob blob) {
-        boolean isHere = files.has(blob.blob(), blob.octets()) || fetcher.await(blob, settings.readWait());
-        if (!isHere) {
+        if (!obtain(blob)) {
             return Optional.empty();
         }
         try (FileChannel channel = files.read(blob.blob())) {
@@ -112,7 +115,7 @@ public final class Blobs implements BlobListener, AutoCloseable {
 
     /** Gives a blob's file a second name; waits a while for a blob that is missing here, false when it does not come. */
     public boolean link(LargeBlob blob, Path name) throws IOException {
-        boolean isHere = files.has(blob.blob(), blob.octets()) || fetcher.await(blob, settings.readWait());
+        boolean isHere = obtain(blob);
         if (isHere) {
             Files.createLink(name, files.path(blob.blob()));
         }
@@ -142,6 +145,12 @@ public final class Blobs implements BlobListener, AutoCloseable {
     @Override
     public void replaced() {
         run(this::lookForMissing);
+    }
+
+    /** Whether a blob is here, once it was mended or fetched where that was needed. */
+    private boolean obtain(LargeBlob blob) {
+        fetcher.mend(blob);
+        return files.has(blob.blob(), blob.octets()) || fetcher.await(blob, settings.readWait());
     }
 
     private void lookForMissing() {
@@ -191,6 +200,7 @@ public final class Blobs implements BlobListener, AutoCloseable {
     @Override
     public void close() {
         lane.close();
+        scrub.close();
         threads.shutdownNow();
     }
 

@@ -172,7 +172,9 @@ public final class RemoteStore implements Store, AutoCloseable {
     }
 
     private void saw(Place place) {
-        least.updateAndGet(place::orLater);
+        if (least.getAndUpdate(place::orLater).epoch() < place.epoch()) {
+            cache.clear();
+        }
     }
 
     /** Ends what is waited for. Idempotent. */

@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Rows that never change, as they were read last: bytes of messages, what lists show of them, which UID is whose. Nothing here can be old. Safe for all threads. */
+/** Rows that never change, as they were read last: bytes of messages, what lists show of them, which UID is whose. Within an epoch nothing here can be old. Safe for all threads. */
 final class RowCache {
     private static final Set<Table> UNCHANGING = Set.of(Table.BLOBS, Table.SUMMARIES, Table.UIDS);
     private static final long MOST_OCTETS = 64L << 20;
@@ -25,6 +25,11 @@ final class RowCache {
     /** The value, null when it is not known. */
     byte @Nullable [] get(Table table, byte[] key) {
         return UNCHANGING.contains(table) ? rows.getIfPresent(new Row(table, ByteBuffer.wrap(key))) : null;
+    }
+
+    /** Another epoch has begun: an account that it lacks may have a successor with the same id. */
+    void clear() {
+        rows.invalidateAll();
     }
 
     void put(Table table, byte[] key, byte[] value) {

@@ -1,5 +1,7 @@
 package dev.agora.core.store.rocks;
 
+import java.util.Arrays;
+import dev.agora.core.store.apply.EpochGap;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.Position;
@@ -199,7 +201,15 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
 
     @Override
     public void beginEpoch(long epoch) {
-        database.put(Table.META, Keys.EPOCH, Keys.number(epoch));
+        readState(state -> {
+            WriteSet writes = new WriteSet(state);
+            if (!Arrays.equals(state.get(Table.META, Keys.EPOCH), Keys.number(epoch))) {
+                EpochGap.leave(writes); // Once, however often the opening is tried.
+            }
+            writes.writes(Table.META).put(Keys.EPOCH, Optional.of(Keys.number(epoch)));
+            database.write(writes);
+            return writes;
+        });
     }
 
     @Override

@@ -3,6 +3,8 @@ package dev.agora.core.store.blob;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.nio.file.attribute.FileTime;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.CommitOutcome;
@@ -130,6 +132,65 @@ class BlobsTest {
 
         assertThat(nodes.get(0).blobs.open(blob)).isEmpty();
         assertThat(nodes.get(0).blobs.missing()).isOne();
+    }
+
+    @Test
+    void mendsADamagedFileBeforeItGivesItOut() throws IOException {
+        LargeBlob blob = everywhere();
+        damage(nodes.get(1), blob);
+
+        assertThat(nodes.get(1).blobs.open(blob)).contains(ByteBuffer.wrap(bytes));
+    }
+
+    @Test
+    void keepsADamagedFileThatIsTheLastOne() throws IOException {
+        LargeBlob blob = everywhere();
+        for (Node node : nodes) {
+            damage(node, blob);
+        }
+
+        assertThat(nodes.get(1).blobs.open(blob)).isPresent();
+        assertThat(nodes.get(1).files.pin(blob.blob(), OCTETS))
+                .as("counts for a majority")
+                .isFalse();
+    }
+
+    @Test
+    void aScrubComesToEachBlobThatIsNamed() throws IOException {
+        LargeBlob blob = everywhere();
+        List<LargeBlob> seen = new CopyOnWriteArrayList<>();
+
+        try (BlobScrub scrub = new BlobScrub(nodes.get(1).store, seen::add)) {
+            scrub.run();
+
+            await().atMost(PATIENCE).until(() -> seen.equals(List.of(blob)));
+        }
+    }
+
+    @Test
+    void joinsInTheEndWithoutABlobThatNobodyHas() throws IOException {
+        nodes.get(0).name(blob(new byte[1]));
+        Blobs joiner = nodes.get(2).blobs;
+
+        for (int round = 1; round < BlobPrefetch.MOST_SHORT_ROUNDS; round++) {
+            assertThat(joiner.prefetch(new NodeId(1))).failsWithin(PATIENCE);
+        }
+
+        assertThat(joiner.prefetch(new NodeId(1))).succeedsWithin(PATIENCE);
+    }
+
+    private LargeBlob everywhere() throws IOException {
+        assertThat(nodes.get(0).keep(bytes)).isTrue();
+        LargeBlob blob = blob(bytes);
+        await().atMost(PATIENCE).until(() -> nodes.stream().allMatch(node -> node.files.has(blob.blob(), OCTETS)));
+        nodes.forEach(node -> node.name(blob));
+        return blob;
+    }
+
+    private void damage(Node node, LargeBlob blob) throws IOException {
+        byte[] damaged = bytes.clone();
+        damaged[OCTETS / 2]++;
+        Files.setLastModifiedTime(Files.write(node.files.path(blob.blob()), damaged), FileTime.fromMillis(0));
     }
 
     @Test

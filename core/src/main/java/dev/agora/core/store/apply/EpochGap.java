@@ -1,0 +1,37 @@
+package dev.agora.core.store.apply;
+
+import dev.agora.core.model.Uid;
+import dev.agora.core.store.Keys;
+import dev.agora.core.store.MailReads;
+import dev.agora.core.store.RowCodec;
+import dev.agora.core.store.StoredAccount;
+import dev.agora.core.store.StoredMailbox;
+import dev.agora.core.store.Table;
+
+/**
+ * Skips UIDs and ids when a cluster goes on from one replica. Entries that this replica lacks may have given out the next ones, and a client that remembers them would take new mail
+ * for mail that it has. Runs on that replica alone, before the others copy it.
+ */
+public final class EpochGap {
+    /** More than an account is taken to have got in what was lost. */
+    static final long GAP = 1_000_000;
+
+    private EpochGap() {}
+
+    /** Moves the counters of all accounts and mailboxes on. */
+    public static void leave(WriteSet writes) {
+        MailReads reads = new MailReads(writes);
+        for (StoredAccount account : reads.accounts()) {
+            for (StoredMailbox mailbox : reads.mailboxes(account.id())) {
+                StoredMailbox.Uids uids = mailbox.uids();
+                long next = uids.next() + Math.min(GAP, Math.max(0, Uid.MAX - uids.next()) / 2);
+                StoredMailbox moved = mailbox.withUids(new StoredMailbox.Uids(uids.validity(), next, uids.firstRecent()));
+                writes.put(Table.MAILBOXES, Keys.mailbox(account.id(), mailbox.id()), RowCodec.encode(moved));
+            }
+            StoredAccount.Counters last = account.counters();
+            StoredAccount.Counters counters =
+                    new StoredAccount.Counters(last.mailbox() + GAP, last.email() + GAP, last.uidValidity(), last.mailboxes());
+            writes.put(Table.ACCOUNTS, Keys.account(account.id()), RowCodec.encode(account.withCounters(counters)));
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package dev.agora.core.store.blob;
+
+import dev.agora.core.runtime.Lane;
+import dev.agora.core.store.LargeBlob;
+import dev.agora.core.store.Store;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** Has each large blob of this replica looked at, an hour after the start and then each week: a damaged file is to be found while the other nodes still have theirs. Runs on its own lane. */
+final class BlobScrub implements AutoCloseable {
+    private static final Duration FIRST = Duration.ofHours(1);
+    private static final Duration EACH = Duration.ofDays(7);
+    private static final int PAGE = 100;
+
+    private final Lane lane = new Lane("blob-scrub");
+    private final Store store;
+    private final Consumer<LargeBlob> look;
+
+    BlobScrub(Store store, Consumer<LargeBlob> look) {
+        this.store = store;
+        this.look = look;
+    }
+
+    void start() {
+        var _ = lane.after(FIRST, this::run);
+        var _ = lane.every(EACH, this::run);
+    }
+
+    /** One round; returns at once. */
+    void run() {
+        goOn(new byte[0]);
+    }
+
+    private void goOn(byte[] after) {
+        lane.execute(() -> {
+            List<LargeBlob> page = store.read(reads -> reads.largeBlobsAfter(after, PAGE));
+            page.forEach(look);
+            if (!page.isEmpty()) {
+                goOn(page.getLast().blob().toByteArray());
+            }
+        });
+    }
+
+    @Override
+    public void close() {
+        lane.close();
+    }
+}
