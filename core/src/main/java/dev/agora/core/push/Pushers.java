@@ -19,6 +19,7 @@ import dev.agora.core.runtime.Throttle;
 import dev.agora.core.security.Authenticator;
 import dev.agora.core.store.ChangeListener;
 import java.io.IOException;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -247,7 +248,8 @@ public final class Pushers implements ChangeListener, AutoCloseable {
         try {
             return client.post(subscription, message);
         } catch (IOException | IllegalArgumentException failed) {
-            log.info("a push to {} failed: {}", subscription.url(), failed.toString());
+            // The rest of the URL is a secret: whoever knows it can post to the client (RFC 8030 §8.3).
+            log.info("a push to {} failed: {}", URI.create(subscription.url()).getHost(), failed.toString());
             return 0;
         }
     }

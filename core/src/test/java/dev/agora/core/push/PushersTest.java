@@ -3,6 +3,10 @@ package dev.agora.core.push;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.agora.core.crypto.ClusterKey;
@@ -34,11 +38,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** Who is posted to, how often, and what becomes of posts that fail. */
 class PushersTest {
@@ -202,5 +208,26 @@ class PushersTest {
 
             assertThat(receiver.await(0).json().path("changed").asText()).isEqualTo("{EMAIL=6}");
         }
+    }
+
+    @Test
+    void logsOnlyTheHostOfAServiceThatFails() {
+        Logger logger = (Logger) LoggerFactory.getLogger(Pushers.class);
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        log.list = new CopyOnWriteArrayList<>();
+        log.start();
+        logger.addAppender(log);
+        logger.setLevel(Level.INFO);
+        subscribe(EnumSet.allOf(ChangeType.class), Optional.empty());
+        receiver.close();
+
+        change(ChangeType.EMAIL, 6);
+        await().atMost(LONG).until(() -> !log.list.isEmpty());
+        logger.detachAppender(log);
+        logger.setLevel(null);
+
+        assertThat(log.list.getFirst().getFormattedMessage())
+                .startsWith("a push to localhost failed")
+                .doesNotContain("/post");
     }
 }
