@@ -63,7 +63,7 @@ final class ClientKeys {
                         "push.trust",
                         KeyType.PATH,
                         "",
-                        "Certificates of the authorities that vouch for push services, PEM; those of the JDK when absent."));
+                        "Certificates of authorities that vouch for push services beside those of the JDK, PEM."));
     }
 
     private static ConfigKey.Row throttle(String channel) {

@@ -18,12 +18,16 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
 import org.apache.hc.client5.http.classic.methods.HttpPost;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.config.RequestConfig;
@@ -36,6 +40,7 @@ import org.apache.hc.core5.http.HttpHeaders;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.io.CloseMode;
 import org.apache.hc.core5.util.Timeout;
+import org.jspecify.annotations.Nullable;
 
 /** Posts one message to a push service (RFC 8030), encrypted when the client gave keys, and signed by the cluster (RFC 8292). Safe for all threads; blocks. */
 public final class PushClient implements AutoCloseable {
@@ -56,7 +61,7 @@ public final class PushClient implements AutoCloseable {
      *
      * @param allowed private addresses that may be posted to
      * @param members gives the addresses of the cluster, to which nothing is posted
-     * @param trust file with the authorities' certificates, PEM; the JDK's when there is none
+     * @param trust file with certificates of authorities that are trusted beside the JDK's, PEM
      */
     public record Reach(AddressRanges allowed, Supplier<Set<String>> members, Optional<Path> trust) {}
 
@@ -87,20 +92,34 @@ public final class PushClient implements AutoCloseable {
     }
 
     private static SSLContext trusting(Path file) throws IOException {
-        try (InputStream pem = Files.newInputStream(file)) {
-            KeyStore authorities = KeyStore.getInstance(KeyStore.getDefaultType());
-            authorities.load(null, null);
-            for (Certificate one : CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
-                authorities.setCertificateEntry("authority " + authorities.size(), one);
-            }
-            TrustManagerFactory managers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            managers.init(authorities);
+        try {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, managers.getTrustManagers(), null);
+            context.init(null, new TrustManager[] {trustWith(file)}, null);
             return context;
         } catch (IOException | GeneralSecurityException unreadable) {
             throw new IOException("push.trust = " + file + " cannot be used: " + unreadable, unreadable);
         }
+    }
+
+    /** Trusts the authorities of the JDK and those in a PEM file. */
+    static X509TrustManager trustWith(Path file) throws IOException, GeneralSecurityException {
+        List<Certificate> all = new ArrayList<>(List.of(trustOf(null).getAcceptedIssuers()));
+        try (InputStream pem = Files.newInputStream(file)) {
+            all.addAll(CertificateFactory.getInstance("X.509").generateCertificates(pem));
+        }
+        KeyStore authorities = KeyStore.getInstance(KeyStore.getDefaultType());
+        authorities.load(null, null);
+        for (Certificate one : all) {
+            authorities.setCertificateEntry("authority " + authorities.size(), one);
+        }
+        return trustOf(authorities);
+    }
+
+    /** Null stands for the authorities of the JDK. */
+    private static X509TrustManager trustOf(@Nullable KeyStore authorities) throws GeneralSecurityException {
+        TrustManagerFactory managers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        managers.init(authorities);
+        return (X509TrustManager) managers.getTrustManagers()[0];
     }
 
     /** Posts; returns the status of the answer. @throws IOException when there was none */

@@ -30,6 +30,8 @@ import dev.agora.core.store.OperationResult;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
@@ -40,6 +42,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -229,5 +233,16 @@ class PushersTest {
         assertThat(log.list.getFirst().getFormattedMessage())
                 .startsWith("a push to localhost failed")
                 .doesNotContain("/post");
+    }
+
+    @Test
+    void trustsTheAuthoritiesOfTheJdkBesideTheGivenOne() throws IOException, GeneralSecurityException {
+        TrustManagerFactory jdk = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        jdk.init((KeyStore) null);
+        var usual = ((X509TrustManager) jdk.getTrustManagers()[0]).getAcceptedIssuers();
+
+        assertThat(PushClient.trustWith(receiver.authority()).getAcceptedIssuers())
+                .contains(usual)
+                .hasSize(usual.length + 1);
     }
 }
