@@ -2,6 +2,7 @@ package dev.agora.core.push;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.crypto.WebPushCipher;
 import dev.agora.core.crypto.WebPushKey;
 import dev.agora.core.runtime.RandomSource;
@@ -122,8 +123,8 @@ public final class PushClient implements AutoCloseable {
         return (X509TrustManager) managers.getTrustManagers()[0];
     }
 
-    /** Posts; returns the status of the answer. @throws IOException when there was none */
-    int post(Subscription subscription, JsonNode message) throws IOException {
+    /** Posts for the account with this address; returns the status of the answer. @throws IOException when there was none */
+    int post(String address, Subscription subscription, JsonNode message) throws IOException {
         HttpPost post = new HttpPost(subscription.url());
         byte[] clear = message.toString().getBytes(StandardCharsets.UTF_8);
         ContentType type = ContentType.APPLICATION_JSON;
@@ -141,19 +142,23 @@ public final class PushClient implements AutoCloseable {
         post.setEntity(new ByteArrayEntity(body, type));
         post.setHeader("TTL", "86400");
         post.setHeader("Urgency", "normal");
-        post.setHeader(HttpHeaders.AUTHORIZATION, "vapid t=" + token(subscription.url()) + ", k=" + key.publicKey());
+        post.setHeader(HttpHeaders.AUTHORIZATION, "vapid t=" + token(subscription.url(), address) + ", k=" + key.publicKey());
         return client.execute(post, answer -> answer.getCode());
     }
 
     /** Says to one push service who posts (RFC 8292 §2). */
-    private String token(String url) {
+    private String token(String url, String address) {
         URI place = URI.create(url);
-        String claims = JsonNodeFactory.instance
+        ObjectNode claims = JsonNodeFactory.instance
                 .objectNode()
                 .put("aud", place.getScheme() + "://" + place.getRawAuthority())
-                .put("exp", clock.instant().plus(SIGNED_FOR).getEpochSecond())
-                .toString();
-        String signed = base64("{\"typ\":\"JWT\",\"alg\":\"ES256\"}") + "." + base64(claims);
+                .put("exp", clock.instant().plus(SIGNED_FOR).getEpochSecond());
+        int at = address.lastIndexOf('@');
+        if (at >= 0) {
+            // Apple's service insists on a contact. Each mail domain has this one (RFC 5321 §4.5.1).
+            claims.put("sub", "mailto:postmaster" + address.substring(at));
+        }
+        String signed = base64("{\"typ\":\"JWT\",\"alg\":\"ES256\"}") + "." + base64(claims.toString());
         return signed + "." + BASE64.encodeToString(key.sign(signed.getBytes(StandardCharsets.US_ASCII)));
     }
 

@@ -1,6 +1,7 @@
 package dev.agora.core.push;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.agora.core.mail.objects.AccountView;
 import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.mail.objects.SmallObject;
 import dev.agora.core.membership.Member;
@@ -236,7 +237,7 @@ public final class Pushers implements ChangeListener, AutoCloseable {
             end(target, "it expired, or the password that made it is no longer the account's");
             return Outcome.OVER;
         }
-        int status = status(subscription.get(), message);
+        int status = status(target.account, subscription.get(), message);
         if (status == NOT_FOUND || status == GONE) {
             end(target, "the push service says " + status);
             return Outcome.OVER;
@@ -244,9 +245,9 @@ public final class Pushers implements ChangeListener, AutoCloseable {
         return status >= 200 && status < 300 ? Outcome.TAKEN : Outcome.FAILED;
     }
 
-    private int status(Subscription subscription, JsonNode message) {
+    private int status(AccountId account, Subscription subscription, JsonNode message) {
         try {
-            return client.post(subscription, message);
+            return client.post(mail.read(account, AccountView::address).orElse(""), subscription, message);
         } catch (IOException | IllegalArgumentException failed) {
             // The rest of the URL is a secret: whoever knows it can post to the client (RFC 8030 §8.3).
             log.info("a push to {} failed: {}", URI.create(subscription.url()).getHost(), failed.toString());

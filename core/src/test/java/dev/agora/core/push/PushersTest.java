@@ -145,6 +145,10 @@ class PushersTest {
         assertThat(post.headers().getFirst("TTL")).isNotBlank();
         assertThat(post.headers().getFirst("Authorization"))
                 .matches("vapid t=[\\w-]+\\.[\\w-]+\\.[\\w-]{86}, k=[\\w-]{87}");
+        String claims = String.valueOf(post.headers().getFirst("Authorization")).split("\\.", -1)[1];
+        assertThat(Base64.getUrlDecoder().decode(claims))
+                .asString(StandardCharsets.UTF_8)
+                .contains("\"sub\":\"mailto:postmaster@example.org\"");
     }
 
     @Test
