@@ -150,4 +150,18 @@ final class SharedAccountTest {
                         .body())
                 .isEqualTo("shared");
     }
+
+    @Test
+    void grantsOnlyReadingWhileItIsReadOnly() throws IOException {
+        String get = "[['Mailbox/get', {'accountId': 'a2', 'ids': ['m1']}, '0']]";
+        share(Sharing.READ);
+        JsonNode reader = call(get).at("/0/1/list/0/myRights");
+        share(Sharing.WRITE);
+        JsonNode writer = call(get).at("/0/1/list/0/myRights");
+
+        assertThat(reader.propertyStream().filter(right -> right.getValue().asBoolean()))
+                .singleElement()
+                .satisfies(right -> assertThat(right.getKey()).isEqualTo("mayReadItems"));
+        assertThat(writer.path("mayAddItems").asBoolean()).isTrue();
+    }
 }

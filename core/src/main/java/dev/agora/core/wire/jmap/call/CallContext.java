@@ -43,6 +43,11 @@ public final class CallContext {
                         .findFirst();
     }
 
+    /** Whether the user may change nothing in an account. */
+    public boolean isReadOnly(AccountId account) {
+        return account(Ids.of(account)).map(AccountAccess::isReadOnly).orElse(true);
+    }
+
     /** The method that is carried out. */
     JmapMethod method() {
         return Objects.requireNonNull(method, "no call was begun");

@@ -31,8 +31,9 @@ import java.util.stream.Stream;
 
 /** {@code Mailbox/get}, {@code changes} and {@code set}, and what mailboxes look like. */
 public final class MailboxMethods {
+    private static final String READ = "mayReadItems";
     private static final List<String> RIGHTS = List.of(
-            "mayReadItems",
+            READ,
             "mayAddItems",
             "mayRemoveItems",
             "maySetSeen",
@@ -68,6 +69,7 @@ public final class MailboxMethods {
     }
 
     private static GetMethod.Objects read(AccountId account, Optional<Set<String>> ids, CallContext context) {
+        boolean isReadOnly = context.isReadOnly(account);
         return context.read(
                 account,
                 view -> new GetMethod.Objects(
@@ -75,12 +77,11 @@ public final class MailboxMethods {
                         view.mailboxes().stream()
                                 .filter(mailbox -> ids.filter(wanted -> !wanted.contains(Ids.of(mailbox.id())))
                                         .isEmpty())
-                                .map(MailboxMethods::json)
+                                .map(mailbox -> json(mailbox, isReadOnly))
                                 .toList()));
     }
 
-    private static ObjectNode json(MailboxObject mailbox) {
-        boolean isInbox = mailbox.role().equals(INBOX);
+    private static ObjectNode json(MailboxObject mailbox, boolean isReadOnly) {
         ObjectNode json = Json.object()
                 .put("id", Ids.of(mailbox.id()))
                 .put("name", nameOf(mailbox))
@@ -93,9 +94,12 @@ public final class MailboxMethods {
                 .put("unreadThreads", mailbox.counts().unreadThreads())
                 .put("isSubscribed", mailbox.isSubscribed());
         ObjectNode rights = json.putObject("myRights");
-        RIGHTS.forEach(
-                right -> rights.put(right, !isInbox || !(right.equals("mayRename") || right.equals("mayDelete"))));
+        RIGHTS.forEach(right -> rights.put(right, isReadOnly ? right.equals(READ) : allows(mailbox, right)));
         return json;
+    }
+
+    private static boolean allows(MailboxObject mailbox, String right) {
+        return !mailbox.role().equals(INBOX) || !(right.equals("mayRename") || right.equals("mayDelete"));
     }
 
     /** Its name as people see it; IMAP writes the inbox in capitals. */
@@ -117,7 +121,7 @@ public final class MailboxMethods {
                     .read(call.account(), view -> view.mailbox(mailbox(id)))
                     .orElseThrow(() -> missing(id));
             MailboxFields fields =
-                    new MailboxDraft(call, Optional.of(present)).read(Patch.changes(json(present), patch));
+                    new MailboxDraft(call, Optional.of(present)).read(Patch.changes(json(present, false), patch));
             Results.require(call.context()
                     .mail()
                     .changeMailbox(call.account(), Optional.of(present.id()), fields, call.condition()));
@@ -142,7 +146,7 @@ public final class MailboxMethods {
     /** All properties that the client did not set itself. */
     private static ObjectNode created(SetCall call, MailboxId id, ObjectNode given) {
         ObjectNode made = call.context()
-                .read(call.account(), view -> view.mailbox(id).map(MailboxMethods::json))
+                .read(call.account(), view -> view.mailbox(id).map(mailbox -> json(mailbox, false)))
                 .orElseGet(() -> Json.object().put("id", Ids.of(id)));
         given.fieldNames().forEachRemaining(made::remove);
         return made.put("id", Ids.of(id));
