@@ -26,6 +26,7 @@ public final class CallContext {
     private final ArrayNode responses = Json.array();
     private String callId = "";
     private @Nullable JmapMethod method;
+    private boolean isUncertain;
 
     CallContext(MailObjects mail, User user, Set<Capability> using, Allowance room) {
         this.mail = mail;
@@ -108,12 +109,23 @@ public final class CallContext {
         try {
             respond(other.name(), other.call(new Arguments(arguments), this));
         } catch (MethodError error) {
-            respond("error", error.json());
+            fail(error);
         }
     }
 
+    /** Answers the call that is carried out with an error. */
+    void fail(MethodError error) {
+        isUncertain |= error.isUncertain();
+        respond("error", error.json());
+    }
+
+    /** Whether a call of this request has an unknown end. */
+    boolean isUncertain() {
+        return isUncertain;
+    }
+
     /** Adds a response of the call that is carried out. */
-    void respond(String name, ObjectNode arguments) {
+    private void respond(String name, ObjectNode arguments) {
         responses.addArray().add(name).add(arguments).add(callId);
     }
 

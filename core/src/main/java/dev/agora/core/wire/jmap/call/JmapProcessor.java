@@ -50,27 +50,23 @@ public final class JmapProcessor {
     private ObjectNode process(JmapRequest request, CallContext context) {
         Turns turns = new Turns();
         request.createdIds().ifPresent(ids -> ids.forEach(context::created));
-        boolean isUncertain = false;
         for (JmapRequest.Call call : request.calls()) {
             turns.next();
             context.begin(call.id());
             try {
                 JmapMethod method = method(request, call);
-                if (isUncertain && method.writes()) {
+                if (context.isUncertain() && method.writes()) {
                     throw new MethodError("serverUnavailable", "not tried: an earlier call has an unknown end");
                 }
                 callWhileAvailable(method, call, context);
             } catch (MethodError error) {
-                isUncertain |= error.isUncertain();
-                context.respond("error", error.json());
+                context.fail(error);
             } catch (SearchNotReadyException later) {
-                context.respond(
-                        "error", new MethodError("serverUnavailable", String.valueOf(later.getMessage())).json());
+                context.fail(new MethodError("serverUnavailable", String.valueOf(later.getMessage())));
             } catch (RuntimeException fault) {
                 log.error(
                         "{} of account {} failed", call.method(), context.user().account(), fault);
-                context.respond(
-                        "error", new MethodError("serverFail", "the server has a fault; its log says more").json());
+                context.fail(new MethodError("serverFail", "the server has a fault; its log says more"));
             }
         }
         ObjectNode response = Json.object();

@@ -1,0 +1,63 @@
+package dev.agora.core.wire.jmap;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.wire.jmap.call.Arguments;
+import dev.agora.core.wire.jmap.call.CallContext;
+import dev.agora.core.wire.jmap.call.Capability;
+import dev.agora.core.wire.jmap.call.JmapMethod;
+import dev.agora.core.wire.jmap.call.JmapProcessor;
+import dev.agora.core.wire.jmap.call.JmapRequest;
+import dev.agora.core.wire.jmap.call.Json;
+import dev.agora.core.wire.jmap.call.MethodError;
+import dev.agora.core.wire.jmap.call.User;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What clients hear of writes that fail through no fault of theirs. */
+final class FailedWritesTest {
+    @TempDir
+    private Path folder = Path.of("");
+
+    @Test
+    void triesNoWriteAfterAnImplicitCallWithUnknownEnd() {
+        JmapMethod implicit = new Write("implicit", _ -> {
+            throw new MethodError("serverPartialFail", "not confirmed");
+        });
+        JmapMethod outer = new Write("outer", context -> context.also(implicit, Json.object()));
+        JmapRequest.Call call = new JmapRequest.Call("outer", Json.object(), "0");
+        try (JmapNode node = new JmapNode(folder)) {
+            JsonNode response = new JmapProcessor(node.node.objects, List.of(outer))
+                    .process(
+                            new JmapRequest(Set.of(Capability.CORE), List.of(call, call), Optional.empty()),
+                            new User(node.account, "anna@example.org", "first"));
+
+            assertThat(response.findValuesAsText("type")).containsExactly("serverPartialFail", "serverUnavailable");
+        }
+    }
+
+    private record Write(String name, Consumer<CallContext> work) implements JmapMethod {
+        @Override
+        public Capability capability() {
+            return Capability.CORE;
+        }
+
+        @Override
+        public boolean writes() {
+            return true;
+        }
+
+        @Override
+        public ObjectNode call(Arguments arguments, CallContext context) {
+            work.accept(context);
+            return Json.object();
+        }
+    }
+}
