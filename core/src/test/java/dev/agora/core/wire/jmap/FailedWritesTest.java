@@ -13,6 +13,8 @@ import dev.agora.core.wire.jmap.call.JmapRequest;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.MethodError;
 import dev.agora.core.wire.jmap.call.User;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -40,6 +42,18 @@ final class FailedWritesTest {
                             new User(node.account, "anna@example.org", "first"));
 
             assertThat(response.findValuesAsText("type")).containsExactly("serverPartialFail", "serverUnavailable");
+        }
+    }
+
+    @Test
+    void blamesTheServerForAFullDisk() throws IOException {
+        String calls = "[['Email/set', {'create': {'m': {'mailboxIds': {'m1': true}, 'subject': 'x'}}}, '0']]";
+        try (JmapNode node = new JmapNode(folder)) {
+            node.node.noSpace = Optional.of("the disk of node 1 is short of space");
+
+            JsonNode answers = node.call(Json.read(calls.replace('\'', '"').getBytes(StandardCharsets.UTF_8)));
+
+            assertThat(answers.at("/0/1/type").asText()).isEqualTo("serverUnavailable");
         }
     }
 

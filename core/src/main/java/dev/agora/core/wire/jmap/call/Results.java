@@ -30,7 +30,9 @@ public final class Results {
             case INVALID -> "invalidProperties";
             case FORBIDDEN -> "forbidden";
             case TOO_LARGE -> "tooLarge";
-            case OVER_QUOTA, NO_SPACE -> "overQuota";
+            case OVER_QUOTA -> "overQuota";
+            // A full disk is not the user's fault, and the client should try again later.
+            case NO_SPACE -> "serverUnavailable";
             case OTHER_STATE -> "stateMismatch";
             case HAS_CHILDREN -> "mailboxHasChild";
             case HAS_EMAILS -> "mailboxHasEmail";
