@@ -99,6 +99,12 @@ final class ClientKeys {
                         .between(65_536, 1_073_741_824)
                         .effects("attachments are refused", "a few messages may fill the disk while they come in"),
                 row(
+                                "lmtp.over-quota",
+                                KeyType.CHOICE,
+                                "defer",
+                                "What an MTA hears of a mailbox that is over its quota: try again later (452), or return the mail to its sender (552).")
+                        .choices("defer", "refuse"),
+                row(
                         "smtp.smarthost",
                         KeyType.HOST_PORTS,
                         "",

@@ -189,7 +189,8 @@ public final class ConfigLoader {
                 values.port("lmtp.port"),
                 ListenAddress.of(values.string("lmtp.bind-addr")),
                 values.list("lmtp.trusted-ips", String.class),
-                values.get("lmtp.max-size", Long.class));
+                values.get("lmtp.max-size", Long.class),
+                values.string("lmtp.over-quota").equals("refuse"));
     }
 
     private static ImapConfig imap(Values values) {

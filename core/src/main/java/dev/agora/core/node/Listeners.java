@@ -62,7 +62,8 @@ record Listeners(LmtpServer lmtp, ImapServer imap, HttpServer jmap, Pushers push
                                                 "lmtp.port"),
                                         host,
                                         maxBytes)
-                                .trusting(trusted),
+                                .trusting(trusted)
+                                .refusingOverQuota(config.lmtp().refuseOverQuota()),
                         services.mail.delivery(),
                         tls,
                         ticker));

@@ -289,6 +289,12 @@ class ConfigLoaderTest {
     }
 
     @Test
+    void defersMailOverQuotaUnlessToldToRefuse() {
+        assertThat(loaded().lmtp().refuseOverQuota()).isFalse();
+        assertThat(loaded("--lmtp.over-quota=refuse").lmtp().refuseOverQuota()).isTrue();
+    }
+
+    @Test
     void refusesToOpenLmtpToTheWorldByOneSetting() {
         assertThat(problems(load("--lmtp.bind-addr=0.0.0.0")))
                 .singleElement()

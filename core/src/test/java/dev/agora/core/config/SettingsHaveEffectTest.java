@@ -65,6 +65,7 @@ class SettingsHaveEffectTest {
             Map.entry("tls.cert-path", "clientTls"),
             Map.entry("tls.key-path", "clientTls"),
             Map.entry("lmtp.max-size", "maxSizeBytes"),
+            Map.entry("lmtp.over-quota", "refuseOverQuota"),
             Map.entry("smtp.smarthost", "smarthost"),
             Map.entry("log.format", "json"));
 

@@ -34,7 +34,7 @@ final class LmtpConnection implements ConnectionHandler {
         this.hostName = settings.hostName();
         this.isTrusted = settings.mayDeliver(connection.peer());
         this.session =
-                new LmtpSession(settings.hostName(), settings.maxMessageBytes(), delivery::spool, delivery::noSpace);
+                new LmtpSession(settings.hostName(), settings.maxMessageBytes(), settings.refusesOverQuota(), delivery::spool, delivery::noSpace);
     }
 
     @Override

@@ -27,6 +27,7 @@ final class LmtpSession {
 
     private final String hostName;
     private final int maxMessageBytes;
+    private final boolean refusesOverQuota;
     private final Supplier<Spool> spools;
     private final Supplier<Optional<String>> refusal;
     private final CommandLine line = new CommandLine();
@@ -41,9 +42,10 @@ final class LmtpSession {
     private int badCommands;
 
     /** {@code refusal} says why there is no space for new mail, if so. */
-    LmtpSession(String hostName, int maxMessageBytes, Supplier<Spool> spools, Supplier<Optional<String>> refusal) {
+    LmtpSession(String hostName, int maxMessageBytes, boolean refusesOverQuota, Supplier<Spool> spools, Supplier<Optional<String>> refusal) {
         this.hostName = hostName;
         this.maxMessageBytes = maxMessageBytes;
+        this.refusesOverQuota = refusesOverQuota;
         this.spools = spools;
         this.refusal = refusal;
     }
@@ -295,13 +297,13 @@ final class LmtpSession {
                 : null;
     }
 
-    private static String replyTo(WriteResult<Delivered> result) {
+    private String replyTo(WriteResult<Delivered> result) {
         return switch (result) {
             case WriteResult.Done<Delivered> done -> "250 2.0.0 Delivered\r\n";
             case WriteResult.Refused<Delivered> refused ->
                 switch (refused.reason()) {
                             case NOT_FOUND -> "550 5.1.1 ";
-                            case OVER_QUOTA -> "452 4.2.2 ";
+                            case OVER_QUOTA -> refusesOverQuota ? "552 5.2.2 " : "452 4.2.2 ";
                             case NO_SPACE -> "452 4.3.1 ";
                             case TOO_LARGE -> "552 5.3.4 ";
                             case EXISTS, INVALID, FORBIDDEN, OTHER_STATE, HAS_CHILDREN, HAS_EMAILS -> "550 5.7.1 ";

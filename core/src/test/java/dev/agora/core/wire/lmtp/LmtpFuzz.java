@@ -29,7 +29,7 @@ public final class LmtpFuzz {
     }
 
     private static List<String> answers(List<ByteBuffer> pieces) {
-        LmtpSession session = new LmtpSession("mx.example", MOST_OCTETS, LmtpFuzz::spool, Optional::empty);
+        LmtpSession session = new LmtpSession("mx.example", MOST_OCTETS, false, LmtpFuzz::spool, Optional::empty);
         List<String> answers = new ArrayList<>();
         for (ByteBuffer piece : pieces) {
             Optional<LmtpAction> action = session.next(piece, true);

@@ -3,17 +3,21 @@ package dev.agora.core.wire.lmtp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.mail.Spool;
+import dev.agora.core.mail.WriteResult;
 import dev.agora.core.wire.lmtp.LmtpAction.Reply;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** New mail while the disks have no room. Source: RFC 5321 §4.2.2, RFC 3463 §3.4. */
+/** New mail while the disks or a mailbox have no room. Source: RFC 5321 §4.2.2, RFC 3463 §3.4. */
 class NoSpaceTest {
     private Optional<String> noSpace = Optional.of("the disk of node 1 is short of space");
 
-    private final LmtpSession session = new LmtpSession("mail.example", 1000, NoSpaceTest::noSpool, () -> noSpace);
+    private final LmtpSession session = new LmtpSession("mail.example", 1000, true, NoSpaceTest::noSpool, () -> noSpace);
 
     @Test
     void refusesMailBeforeItIsSentAndTakesItLater() {
@@ -23,6 +27,15 @@ class NoSpaceTest {
                 .contains(new Reply("452 4.3.1 the disk of node 1 is short of space\r\n"));
         noSpace = Optional.empty();
         assertThat(session.next(bytes("MAIL FROM:<a@example.org>\r\n"), false)).contains(new Reply("250 2.1.0 OK\r\n"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, OVER_QUOTA, 452 4.2.2", "true, OVER_QUOTA, 552 5.2.2", "true, NO_SPACE, 452 4.3.1"})
+    void refusesForGoodOnlyOverQuotaAndByPolicy(boolean refuses, WriteResult.Reason reason, String code) {
+        LmtpSession asked = new LmtpSession("mail.example", 1000, refuses, NoSpaceTest::noSpool, Optional::empty);
+
+        assertThat(asked.delivered(List.of(new WriteResult.Refused<>(reason, "full"))))
+                .isEqualTo(new Reply(code + " full\r\n"));
     }
 
     private static Spool noSpool() {
