@@ -25,7 +25,8 @@ import java.util.function.Supplier;
 
 /**
  * Deliveries into the replicated store. What is stored for a recipient is the line {@code Return-Path: <sender>}, the line
- * {@code Delivered-To: recipient}, and then the message byte for byte as it came.
+ * {@code Delivered-To: recipient}, the {@link Spool#trace() Received line} if there is one, and then the message byte for byte as it came.
+ * The fingerprint leaves the Received line out, so a repeat on another node is the same delivery.
  */
 public final class ReplicatedDelivery implements DeliveryService {
     /** Recipients that share one operation. */
@@ -128,7 +129,7 @@ public final class ReplicatedDelivery implements DeliveryService {
         boolean isTraced = message.startsWith(RECEIVED);
         List<Command.Deliver.Target> targets = new ArrayList<>();
         for (Recipient recipient : recipients) {
-            String header = "Return-Path: <" + sender + ">\r\nDelivered-To: " + recipient.address() + "\r\n";
+            String header = "Return-Path: <" + sender + ">\r\nDelivered-To: " + recipient.address() + "\r\n" + message.trace();
             byte[] fingerprint =
                     isTraced ? DeliveryFingerprint.of(sender, recipient.address(), message.digest()) : new byte[0];
             targets.add(new Command.Deliver.Target(

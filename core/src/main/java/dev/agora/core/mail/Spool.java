@@ -40,6 +40,7 @@ public final class Spool implements AutoCloseable {
     private int used;
     private long flushed;
     private byte[] head = new byte[0];
+    private String trace = "";
     private @Nullable Path file;
     private @Nullable FileChannel channel;
     private @Nullable String failure;
@@ -93,6 +94,16 @@ public final class Spool implements AutoCloseable {
                 Spool.this.write(ByteBuffer.wrap(bytes, from, count), count);
             }
         };
+    }
+
+    /** Notes how the message came: a {@code Received} line with its CRLF. The line is no part of the bytes or their digest. */
+    public void trace(String line) {
+        trace = line;
+    }
+
+    /** The line that says how the message came; empty when none was noted. */
+    public String trace() {
+        return trace;
     }
 
     /** Number of bytes so far. */

@@ -66,7 +66,8 @@ record Listeners(LmtpServer lmtp, ImapServer imap, HttpServer jmap, Pushers push
                                 .refusingOverQuota(config.lmtp().refuseOverQuota()),
                         services.mail.delivery(),
                         tls,
-                        ticker));
+                        ticker,
+                        clock));
         lmtp.admit(services.blocking::mayDeliver);
         lmtp.probe();
         List<ListenerConfig> imapListeners = List.of(

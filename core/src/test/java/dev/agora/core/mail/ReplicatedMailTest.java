@@ -145,6 +145,21 @@ class ReplicatedMailTest {
     }
 
     @Test
+    void storesARepeatWithAnotherReceivedLineOnce() {
+        String sent = "Received: from mta\r\n\r\ntext";
+        for (String host : List.of("one", "two")) {
+            Spool message = spool(sent.getBytes(StandardCharsets.US_ASCII));
+            message.trace("Received: by " + host + "\r\n");
+            done(delivery.deliver("", List.of(recipient("ann@example.org")), message)
+                    .getFirst());
+        }
+
+        assertThat(rows(ann, node.inbox(ann).id()))
+                .map(row -> new String(bytes(mail.bytes(row)), StandardCharsets.US_ASCII))
+                .containsExactly("Return-Path: <>\r\nDelivered-To: ann@example.org\r\nReceived: by one\r\n" + sent);
+    }
+
+    @Test
     void refusesOnlyNewMailWhileTheDisksHaveNoRoom() {
         var recipient = recipient("ann@example.org");
         done(delivery.deliver("bob@there.net", List.of(recipient), spool(MESSAGE))

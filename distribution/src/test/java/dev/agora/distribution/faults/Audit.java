@@ -24,7 +24,7 @@ import java.util.Set;
 record Audit(Set<String> lost, Set<String> duplicated, Set<String> changed, Set<String> undone, List<String> unread) {
     private static final Duration READ_LIMIT = Duration.ofSeconds(30);
 
-    /** A delivery puts Return-Path and Delivered-To on top (RFC 5321 §4.4); what the sender's MTA sent begins here. */
+    /** A delivery puts Return-Path, Delivered-To and a Received line of its own on top (RFC 5321 §4.4); what the sender's MTA sent begins here. */
     private static final String AS_SENT = "Received: from herald.example";
 
     /** Reads all accounts on all these nodes. */

@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class DirectoryImport {
     private static final Logger log = LoggerFactory.getLogger(DirectoryImport.class);
-    private static final Pattern TRACE = Pattern.compile("Return-Path: <(.*)>\r\nDelivered-To: (.*)\r\n");
+    private static final Pattern TRACE = Pattern.compile("Return-Path: <(.*)>\r\nDelivered-To: (.*)\r\n(?:Received: .*\r\n)?");
 
     private static final int PORTION = 500;
 

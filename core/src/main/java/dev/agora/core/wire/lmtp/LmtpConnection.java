@@ -27,10 +27,12 @@ final class LmtpConnection implements ConnectionHandler {
     private final String hostName;
     private final LmtpSession session;
     private final boolean isTrusted;
+    private final ReceivedLines receivedLines;
 
-    LmtpConnection(Connection connection, LmtpSettings settings, DeliveryService delivery) {
+    LmtpConnection(Connection connection, LmtpSettings settings, DeliveryService delivery, ReceivedLines receivedLines) {
         this.connection = connection;
         this.delivery = delivery;
+        this.receivedLines = receivedLines;
         this.hostName = settings.hostName();
         this.isTrusted = settings.mayDeliver(connection.peer());
         this.session =
@@ -67,9 +69,7 @@ final class LmtpConnection implements ConnectionHandler {
                 case Reply reply -> send(reply.text());
                 case Resolve resolve ->
                     send(session.resolved(delivery.resolve(resolve.address())).text());
-                case Deliver deliver ->
-                    send(session.delivered(delivery.deliver(deliver.sender(), deliver.recipients(), deliver.message()))
-                            .text());
+                case Deliver deliver -> send(deliver(deliver).text());
                 case Close close -> {
                     send(close.text());
                     connection.close();
@@ -81,6 +81,11 @@ final class LmtpConnection implements ConnectionHandler {
                 }
             }
         }
+    }
+
+    private Reply deliver(Deliver mail) {
+        mail.message().trace(receivedLines.line(session.clientName(), connection.peer()));
+        return session.delivered(delivery.deliver(mail.sender(), mail.recipients(), mail.message()));
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.agora.core.wire.lmtp;
 
 import dev.agora.core.mail.DeliveryService;
 import dev.agora.core.runtime.Ticker;
+import dev.agora.core.runtime.WallClock;
 import dev.agora.core.wire.net.NetLimits;
 import dev.agora.core.wire.net.PeerGate;
 import dev.agora.core.wire.net.TcpServer;
@@ -15,14 +16,15 @@ public final class LmtpServer implements AutoCloseable {
     private final TcpServer server;
 
     /** A server that does not listen yet. */
-    public LmtpServer(LmtpSettings settings, DeliveryService delivery, TlsContextSource tls, Ticker ticker) {
+    public LmtpServer(LmtpSettings settings, DeliveryService delivery, TlsContextSource tls, Ticker ticker, WallClock clock) {
         this.settings = settings;
+        ReceivedLines receivedLines = new ReceivedLines(settings.hostName(), clock);
         this.server = new TcpServer(
                 "lmtp",
                 List.of(settings.listener()),
                 NetLimits.standard(settings.idle()),
                 tls,
-                connection -> new LmtpConnection(connection, settings, delivery),
+                connection -> new LmtpConnection(connection, settings, delivery, receivedLines),
                 "421 4.3.2 Too many connections, try again later\r\n",
                 ticker);
     }

@@ -32,7 +32,7 @@ final class LmtpSession {
     private final Supplier<Optional<String>> refusal;
     private final CommandLine line = new CommandLine();
     private final List<Recipient> recipients = new ArrayList<>();
-    private boolean greeted;
+    private String clientName = "";
     private @Nullable String sender;
     private @Nullable MessageBody body;
     private boolean isData;
@@ -52,6 +52,11 @@ final class LmtpSession {
 
     String greeting() {
         return "220 " + hostName + " LMTP Agora\r\n";
+    }
+
+    /** What the client called itself in LHLO, unchecked; empty before that. */
+    String clientName() {
+        return clientName;
     }
 
     /** The next action, or empty when the input was used up without one. Takes no byte beyond what the action needs. */
@@ -102,7 +107,7 @@ final class LmtpSession {
 
     /** Forgets all that was said in clear (RFC 3207 §4.2). */
     void tlsStarted() {
-        greeted = false;
+        clientName = "";
         resetTransaction();
         line.clear();
     }
@@ -152,14 +157,14 @@ final class LmtpSession {
             return new Reply("501 5.5.4 LHLO needs the name of the client\r\n");
         }
         resetTransaction();
-        greeted = true;
+        clientName = name.strip();
         return new Reply("250-" + hostName + "\r\n250-PIPELINING\r\n250-8BITMIME\r\n250-SMTPUTF8\r\n250-CHUNKING\r\n"
                 + (offersTls ? "250-STARTTLS\r\n" : "") + "250-SIZE " + maxMessageBytes
                 + "\r\n250 ENHANCEDSTATUSCODES\r\n");
     }
 
     private LmtpAction mail(String rest) {
-        if (!greeted) {
+        if (clientName.isEmpty()) {
             return new Reply("503 5.5.1 Say LHLO first\r\n");
         }
         if (sender != null) {

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -25,12 +26,15 @@ import org.junit.jupiter.api.Test;
 /** LMTP over a real socket. */
 final class LmtpTranscriptTest {
     private final List<String> messages = new CopyOnWriteArrayList<>();
+    private final List<String> traces = new CopyOnWriteArrayList<>();
+    private volatile Instant now = Instant.parse("2026-06-01T09:00:00Z");
     private final LmtpServer server = new LmtpServer(
             LmtpSettings.standard(
                     new ListenerConfig("lmtp", new HostPort("127.0.0.1", 0), false, "lmtp.port", true), "test", 20_000),
             new Keeping(),
             TlsContextSource.none(),
-            Ticker.system());
+            Ticker.system(),
+            () -> now);
 
     @BeforeEach
     void start() {
@@ -73,6 +77,38 @@ final class LmtpTranscriptTest {
         assertThat(transcript).contains("451 4.3.0 no majority of the voters is in sight\r\n");
     }
 
+    @Test
+    void notesWhoBroughtEachMessageAndWhen() throws IOException {
+        deliverAs("mta.example");
+        now = now.plusSeconds(1);
+        deliverAs("[IPv6:::1]");
+
+        assertThat(traces)
+                .containsExactly(
+                        "Received: from mta.example ([127.0.0.1]) by test with LMTP; Mon, 1 Jun 2026 09:00:00 +0000\r\n",
+                        "Received: from [IPv6:::1] ([127.0.0.1]) by test with LMTP; Mon, 1 Jun 2026 09:00:01 +0000\r\n");
+    }
+
+    @Test
+    void keepsANameThatIsNoDomainOutOfTheHeader() throws IOException {
+        for (String name : List.of("a\nBcc:eve", "a\rb", "a (b); c", "x".repeat(256))) {
+            deliverAs(name);
+        }
+
+        assertThat(traces).hasSize(4).allMatch(line -> line.startsWith("Received: from unknown ([127.0.0.1]) by "));
+    }
+
+    @Test
+    void writesIpv6AddressesAsLiterals() throws IOException {
+        assertThat(new ReceivedLines("fd00::1", () -> now).line("mta", InetAddress.getByName("fe80::2%1")))
+                .startsWith("Received: from mta ([IPv6:fe80:0:0:0:0:0:0:2]) by [IPv6:fd00::1] with LMTP; ");
+    }
+
+    private void deliverAs(String name) throws IOException {
+        assertThat(talk("LHLO " + name + "\r\nMAIL FROM:<>\r\nRCPT TO:<anna@x>\r\nBDAT 1 LAST\r\nxQUIT\r\n"))
+                .contains("250 2.0.0 Delivered");
+    }
+
     private String talk(String text) throws IOException {
         try (Socket socket =
                 new Socket(InetAddress.getLoopbackAddress(), server.boundPort().orElseThrow())) {
@@ -102,6 +138,7 @@ final class LmtpTranscriptTest {
 
         @Override
         public List<WriteResult<Delivered>> deliver(String sender, List<Recipient> recipients, Spool message) {
+            traces.add(message.trace());
             messages.add(new String(message.bytes().orElseThrow(), StandardCharsets.UTF_8));
             return recipients.stream()
                     .<WriteResult<Delivered>>map(

@@ -6,6 +6,7 @@ import dev.agora.core.mail.DeliveryService;
 import dev.agora.core.mail.Spool;
 import dev.agora.core.mail.WriteResult;
 import dev.agora.core.model.HostPort;
+import dev.agora.core.runtime.WallClock;
 import dev.agora.core.wire.net.Connection;
 import dev.agora.core.wire.net.ListenerConfig;
 import java.net.InetAddress;
@@ -43,7 +44,7 @@ final class TrustedAddressesTest {
 
     private static Recorded greeted(String address) {
         Recorded connection = new Recorded(InetAddress.ofLiteral(address));
-        new LmtpConnection(connection, SETTINGS, new Nobody()).opened();
+        new LmtpConnection(connection, SETTINGS, new Nobody(), new ReceivedLines("test", WallClock.system())).opened();
         return connection;
     }
 

@@ -1,0 +1,51 @@
+package dev.agora.core.wire.lmtp;
+
+import dev.agora.core.runtime.WallClock;
+import java.net.InetAddress;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+/** Writes the {@code Received} line of each delivery. Safe for all threads. Source: RFC 5321 §4.4. */
+final class ReceivedLines {
+    private static final DateTimeFormatter DATE =
+            DateTimeFormatter.ofPattern("EEE, d MMM yyyy HH:mm:ss Z", Locale.US).withZone(ZoneOffset.UTC);
+    /** A domain or an address literal, within the length of RFC 5321 §4.5.3.1.2. */
+    private static final Pattern NAME = Pattern.compile("[\\w.-]{1,255}|\\[[\\w.:]{1,253}]");
+    /** An address literal has no place for the zone of an IPv6 address (RFC 5321 §4.1.3). */
+    private static final Pattern ZONE_AND_BRACKETS = Pattern.compile("%.*|[\\[\\]]");
+
+    private final String host;
+    private final WallClock clock;
+    /** Published to all connections, so that a date is formatted about once a second. */
+    private volatile Ending latest = new Ending(Long.MIN_VALUE, "");
+
+    private record Ending(long second, String text) {}
+
+    ReceivedLines(String hostName, WallClock clock) {
+        this.host = hostName.contains(":") ? literal(hostName) : hostName;
+        this.clock = clock;
+    }
+
+    /** The line for a message that comes now, with its CRLF. A name that is no domain becomes {@code unknown}, so no client can shape the header. */
+    String line(String clientName, InetAddress client) {
+        String name = NAME.matcher(clientName).matches() ? clientName : "unknown";
+        return "Received: from " + name + " (" + literal(client.getHostAddress()) + ")" + ending();
+    }
+
+    private String ending() {
+        Instant now = clock.instant();
+        Ending ending = latest;
+        if (ending.second != now.getEpochSecond()) {
+            ending = new Ending(now.getEpochSecond(), " by " + host + " with LMTP; " + DATE.format(now) + "\r\n");
+            latest = ending;
+        }
+        return ending.text;
+    }
+
+    private static String literal(String address) {
+        return address.contains(":") ? "[IPv6:" + ZONE_AND_BRACKETS.matcher(address).replaceAll("") + "]" : "[" + address + "]";
+    }
+}
