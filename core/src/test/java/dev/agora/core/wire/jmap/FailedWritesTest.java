@@ -47,13 +47,15 @@ final class FailedWritesTest {
 
     @Test
     void blamesTheServerForAFullDisk() throws IOException {
-        String calls = "[['Email/set', {'create': {'m': {'mailboxIds': {'m1': true}, 'subject': 'x'}}}, '0']]";
+        String calls = "[['Email/set', {'create': {'m': {'mailboxIds': {'m1': true}, 'subject': 'x'}}}, '0'],"
+                + "['Blob/upload', {'create': {'b': {'data': [{'data:asText': 'x'}]}}}, '1']]";
         try (JmapNode node = new JmapNode(folder)) {
             node.node.noSpace = Optional.of("the disk of node 1 is short of space");
 
             JsonNode answers = node.call(Json.read(calls.replace('\'', '"').getBytes(StandardCharsets.UTF_8)));
 
             assertThat(answers.at("/0/1/type").asText()).isEqualTo("serverUnavailable");
+            assertThat(answers.at("/1/1/type").asText()).isEqualTo("serverUnavailable");
         }
     }
 

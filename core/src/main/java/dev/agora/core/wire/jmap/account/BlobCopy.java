@@ -46,6 +46,9 @@ record BlobCopy(BlobAccess blobs) implements JmapMethod {
             try {
                 copied.put(id, copy(from, id, account, context));
             } catch (MethodError error) {
+                if (error.isOfCall()) {
+                    throw error;
+                }
                 notCopied.set(id, error.json());
             }
         }

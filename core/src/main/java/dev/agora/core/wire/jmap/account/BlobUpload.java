@@ -56,6 +56,9 @@ record BlobUpload(BlobAccess blobs, long mostOctets) implements JmapMethod {
                 created.set(blob.getKey(), made);
                 context.created(blob.getKey(), made.path("id").asText());
             } catch (MethodError error) {
+                if (error.isOfCall()) {
+                    throw error;
+                }
                 notCreated.set(blob.getKey(), error.json());
             }
         }

@@ -44,7 +44,7 @@ public final class MethodError extends RuntimeException {
     }
 
     /** Whether it ends the whole call, not one object's part of it. */
-    boolean isOfCall() {
+    public boolean isOfCall() {
         return OF_CALLS.contains(json.path("type").asText());
     }
 
