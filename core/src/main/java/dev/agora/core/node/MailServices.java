@@ -29,7 +29,6 @@ import dev.agora.core.submission.Smarthost;
 import dev.agora.core.wire.jmap.push.PushMethods;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -97,7 +96,7 @@ record MailServices(
                                 parts.around.membership,
                                 parts.around.authenticator,
                                 config.jmap().pushThrottle(),
-                                (account, changed) -> PushMethods.change(Map.of(account, changed)),
+                                PushMethods.words(objects),
                                 new Sources(parts.clock, parts.around.ticker, parts.random))));
         parts.around.relay.tellOfMail(pushers);
         return pushers;

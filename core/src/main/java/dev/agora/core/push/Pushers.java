@@ -73,8 +73,8 @@ public final class Pushers implements ChangeListener, AutoCloseable {
     /** Writes a change as clients read it. */
     @FunctionalInterface
     public interface Words {
-        /** The message for positions by type. */
-        JsonNode of(AccountId account, Map<ChangeType, Position> changed);
+        /** The message for positions by type, to a client that subscribed to {@code types}. */
+        JsonNode of(AccountId account, Map<ChangeType, Position> changed, Set<ChangeType> types);
     }
 
     private record Change(AccountId account, Map<ChangeType, Position> types, long at) {}
@@ -210,7 +210,7 @@ public final class Pushers implements ChangeListener, AutoCloseable {
                         target.account,
                         view -> changed.keySet().stream().collect(Collectors.toMap(type -> type, view::state)))
                 .ifPresent(states -> states.forEach((type, position) -> latest.merge(type, position, Pushers::later)));
-        return send(target, parts.words.of(target.account, latest));
+        return send(target, subscription -> parts.words.of(target.account, latest, subscription.types()));
     }
 
     private enum Outcome {
@@ -221,7 +221,7 @@ public final class Pushers implements ChangeListener, AutoCloseable {
         OVER
     }
 
-    private Outcome send(Target target, JsonNode message) {
+    private Outcome send(Target target, Function<Subscription, JsonNode> message) {
         Optional<Subscription> subscription = mail.read(
                         target.account, view -> view.object(ObjectKind.PUSH_SUBSCRIPTION, target.subscription))
                 .flatMap(Function.identity())
@@ -237,7 +237,7 @@ public final class Pushers implements ChangeListener, AutoCloseable {
             end(target, "it expired, or the password that made it is no longer the account's");
             return Outcome.OVER;
         }
-        int status = status(target.account, subscription.get(), message);
+        int status = status(target.account, subscription.get(), message.apply(subscription.get()));
         if (status == NOT_FOUND || status == GONE) {
             end(target, "the push service says " + status);
             return Outcome.OVER;
@@ -298,7 +298,7 @@ public final class Pushers implements ChangeListener, AutoCloseable {
     }
 
     private void greet(Target target, JsonNode message, int failures) {
-        if (send(target, message) == Outcome.FAILED && failures < 6) {
+        if (send(target, _ -> message) == Outcome.FAILED && failures < 6) {
             var _ = lane.after(
                     Duration.ofSeconds(1L << (2 * failures)),
                     () -> Thread.ofVirtual().name("push-greeting").start(() -> greet(target, message, failures + 1)));

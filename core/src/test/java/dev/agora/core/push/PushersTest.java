@@ -100,11 +100,11 @@ class PushersTest {
                             }
                         },
                         Duration.ofMillis(20),
-                        PushersTest::words,
+                        (_, changed, _) -> words(changed),
                         Sources.system()));
     }
 
-    private static JsonNode words(AccountId account, Map<ChangeType, Position> changed) {
+    private static JsonNode words(Map<ChangeType, Position> changed) {
         return JsonNodeFactory.instance.objectNode().put("changed", changed.toString());
     }
 

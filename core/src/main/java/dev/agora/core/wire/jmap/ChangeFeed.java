@@ -11,6 +11,7 @@ import dev.agora.core.runtime.Ticker;
 import dev.agora.core.security.Authenticator;
 import dev.agora.core.session.Sessions;
 import dev.agora.core.wire.http.HttpExchange;
+import dev.agora.core.wire.jmap.call.ChangeTypes.Wanted;
 import dev.agora.core.wire.jmap.call.User;
 import dev.agora.core.wire.jmap.push.PushMethods;
 import java.time.Duration;
@@ -19,7 +20,6 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class ChangeFeed implements AutoCloseable {
     private final HttpExchange exchange;
     private final Parts parts;
-    private final Set<ChangeType> types;
+    private final Wanted wanted;
     private final Taker taker;
     private final List<Followed> accounts;
     private @Nullable Runnable waiting;
@@ -63,19 +63,19 @@ final class ChangeFeed implements AutoCloseable {
             HttpExchange exchange,
             User user,
             Sessions.Session session,
-            Set<ChangeType> types,
+            Wanted wanted,
             String mark,
             Parts parts,
             Taker taker) {
         this.exchange = exchange;
         this.parts = parts;
-        this.types = types;
+        this.wanted = wanted;
         this.taker = taker;
         this.lastSent = parts.ticker.nanos() - parts.throttle.toNanos();
         this.accounts = parts.mail.accounts(user.account()).stream()
                 .map(AccountAccess::account)
                 .map(account ->
-                        new Followed(account, session.watch(account, types, this::hear), position(account, mark)))
+                        new Followed(account, session.watch(account, wanted.types(), this::hear), position(account, mark)))
                 .toList();
     }
 
@@ -123,7 +123,7 @@ final class ChangeFeed implements AutoCloseable {
             return parts.mail
                     .read(account, view -> {
                         Map<ChangeType, Position> states = new EnumMap<>(ChangeType.class);
-                        types.forEach(type -> states.put(type, view.state(type)));
+                        wanted.types().forEach(type -> states.put(type, view.state(type)));
                         return states;
                     })
                     .orElse(Map.of());
@@ -164,7 +164,7 @@ final class ChangeFeed implements AutoCloseable {
             String mark = accounts.stream()
                     .map(followed -> Ids.of(followed.account) + "." + followed.reached)
                     .collect(Collectors.joining(","));
-            taker.changed(PushMethods.change(changed), mark);
+            taker.changed(PushMethods.change(parts.mail, changed, wanted), mark);
         }
     }
 

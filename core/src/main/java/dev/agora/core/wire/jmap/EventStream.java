@@ -10,6 +10,7 @@ import dev.agora.core.wire.jmap.call.User;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.OptionalLong;
 
@@ -31,11 +32,12 @@ final class EventStream {
         String wish = request.parameter("ping");
         this.ping = wish.matches("[0-9]{1,9}") ? Math.min(LONGEST_PING, Long.parseLong(wish)) : 0;
         this.session = parts.open(exchange, user, this::end);
+        String types = request.parameter("types");
         this.feed = new ChangeFeed(
                 exchange,
                 user,
                 session,
-                ChangeTypes.of(request.parameter("types")),
+                ChangeTypes.Wanted.of(ChangeTypes.of(types), Arrays.stream(types.split(",", -1))),
                 request.field("Last-Event-ID").orElse(""),
                 parts,
                 this::tell);

@@ -79,14 +79,15 @@ final class JmapSocket implements WebSocket.Taker {
     }
 
     private void enable(JsonNode message) throws RequestError {
-        Set<ChangeType> types = ChangeTypes.of(message.path("dataTypes"))
+        JsonNode names = message.path("dataTypes");
+        Set<ChangeType> types = ChangeTypes.of(names)
                 .orElseThrow(() -> RequestError.of("notRequest", "'dataTypes' must be a list, or null for all"));
         disable();
         ChangeFeed begun = new ChangeFeed(
                 exchange,
                 user,
                 session,
-                types,
+                ChangeTypes.Wanted.of(types, names.valueStream().map(JsonNode::asText)),
                 message.path("pushState").asText(),
                 changes,
                 (change, mark) -> socket.send(Json.write(change.put("pushState", mark))));

@@ -45,7 +45,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -147,7 +146,7 @@ final class JmapNode implements AutoCloseable {
                             new TestMembers(1),
                             (name, password) -> new LoginOutcome.Denied(),
                             Duration.ofMillis(50),
-                            (changed, types) -> PushMethods.change(Map.of(changed, types)),
+                            PushMethods.words(node.objects),
                             Sources.system()));
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);

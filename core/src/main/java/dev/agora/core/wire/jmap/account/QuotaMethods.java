@@ -5,12 +5,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.mail.objects.AccountView;
 import dev.agora.core.mail.query.Collation;
 import dev.agora.core.model.AccountId;
-import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.Ids;
 import dev.agora.core.wire.jmap.call.Arguments;
 import dev.agora.core.wire.jmap.call.CallContext;
 import dev.agora.core.wire.jmap.call.Capability;
-import dev.agora.core.wire.jmap.call.ChangesMethod;
 import dev.agora.core.wire.jmap.call.FilterTree;
 import dev.agora.core.wire.jmap.call.GetMethod;
 import dev.agora.core.wire.jmap.call.JmapMethod;
@@ -18,6 +16,7 @@ import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.MethodError;
 import dev.agora.core.wire.jmap.call.QueryDifference;
 import dev.agora.core.wire.jmap.call.QueryWindow;
+import dev.agora.core.wire.jmap.call.QuotaState;
 import dev.agora.core.wire.jmap.call.ReadMethod;
 import dev.agora.core.wire.jmap.call.SortRule;
 import java.util.List;
@@ -58,7 +57,7 @@ final class QuotaMethods {
     }
 
     private static String state(AccountView view) {
-        return ChangesMethod.State.of(view, ChangeType.EMAIL);
+        return QuotaState.of(view).text();
     }
 
     private static Optional<ObjectNode> quota(AccountView view) {
@@ -95,20 +94,24 @@ final class QuotaMethods {
         arguments.number("maxChanges", 1);
         String since = arguments.text("sinceState").orElseThrow(() -> MethodError.invalid("sinceState is missing"));
         return context.read(account, view -> {
-            var position = ChangesMethod.State.since(since, view, ChangeType.EMAIL);
-            boolean isChanged =
-                    quota(view).isPresent() && view.state(ChangeType.EMAIL).isAfter(position);
+            QuotaState before = QuotaState.parse(since);
+            QuotaState now = QuotaState.of(view);
+            boolean isChanged = before.exists() && now.exists() && !before.equals(now);
             ObjectNode response = Json.object()
                     .put("accountId", Ids.of(account))
                     .put("oldState", since)
                     .put("newState", state(view))
                     .put("hasMoreChanges", false);
-            response.set("created", Json.array());
-            response.set("updated", isChanged ? Json.array().add(ID) : Json.array());
-            response.set("destroyed", Json.array());
-            response.set("updatedProperties", isChanged ? Json.array().add("used") : null);
+            response.set("created", Json.array(idIf(now.exists() && !before.exists()), id -> id));
+            response.set("updated", Json.array(idIf(isChanged), id -> id));
+            response.set("destroyed", Json.array(idIf(before.exists() && !now.exists()), id -> id));
+            response.set("updatedProperties", isChanged && before.limit() == now.limit() ? Json.array().add("used") : null);
             return response;
         });
+    }
+
+    private static Set<String> idIf(boolean applies) {
+        return applies ? Set.of(ID) : Set.of();
     }
 
     private static List<String> selected(AccountView view, Arguments arguments) {
@@ -151,8 +154,8 @@ final class QuotaMethods {
         String since =
                 arguments.text("sinceQueryState").orElseThrow(() -> MethodError.invalid("sinceQueryState is missing"));
         return context.read(account, view -> {
-            var _ = ChangesMethod.State.since(since, view, ChangeType.EMAIL);
-            return new QueryDifference(List.of(), Set.of(), true)
+            boolean existed = QuotaState.parse(since).exists();
+            return new QueryDifference(idIf(existed && quota(view).isEmpty()), idIf(!existed), true)
                     .answer(account, arguments, since, state(view), selected(view, arguments));
         });
     }

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Names of types whose changes clients are told of (RFC 8620 §7.1). Pure. */
 public final class ChangeTypes {
@@ -22,6 +23,19 @@ public final class ChangeTypes {
             case EMAIL_SUBMISSION -> "EmailSubmission";
             case VACATION_RESPONSE -> "VacationResponse";
         };
+    }
+
+    /** The types of which a client wants to hear. Quota is apart, because the log does not count its changes. */
+    public record Wanted(Set<ChangeType> types, boolean hasQuota) {
+        /** These types, and Quota when they are all. */
+        public static Wanted of(Set<ChangeType> types) {
+            return new Wanted(types, types.size() == ChangeType.values().length);
+        }
+
+        /** These types, and Quota when they are all or {@code names} has it. */
+        public static Wanted of(Set<ChangeType> types, Stream<String> names) {
+            return new Wanted(types, of(types).hasQuota || names.anyMatch(QuotaState.TYPE::equals));
+        }
     }
 
     /** The types in an array of names, all when there is none; empty when it is no array. */

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.crypto.WebPushCipher;
 import dev.agora.core.mail.objects.AccountView;
+import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.Ids;
@@ -17,11 +18,13 @@ import dev.agora.core.wire.jmap.call.Arguments;
 import dev.agora.core.wire.jmap.call.CallContext;
 import dev.agora.core.wire.jmap.call.Capability;
 import dev.agora.core.wire.jmap.call.ChangeTypes;
+import dev.agora.core.wire.jmap.call.ChangeTypes.Wanted;
 import dev.agora.core.wire.jmap.call.ChangesMethod;
 import dev.agora.core.wire.jmap.call.GetMethod;
 import dev.agora.core.wire.jmap.call.JmapMethod;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.MethodError;
+import dev.agora.core.wire.jmap.call.QuotaState;
 import dev.agora.core.wire.jmap.call.SetCall;
 import dev.agora.core.wire.jmap.call.SetMethod;
 import dev.agora.core.wire.jmap.call.SmallObjects;
@@ -68,13 +71,23 @@ public final class PushMethods {
                 new OfUser(new SetMethod("PushSubscription/set", Capability.CORE, ChangeType.EMAIL, methods::set)));
     }
 
-    /** What a client hears of changes of its accounts (RFC 8620 §7.1). */
-    public static ObjectNode change(Map<AccountId, Map<ChangeType, Position>> accounts) {
+    /** What is posted to subscriptions. */
+    public static Pushers.Words words(MailObjects mail) {
+        return (account, changed, types) -> change(mail, Map.of(account, changed), Wanted.of(types));
+    }
+
+    /** What a client hears of changes of its accounts (RFC 8620 §7.1). A quota is named beside Email, whose changes move it. */
+    public static ObjectNode change(MailObjects mail, Map<AccountId, Map<ChangeType, Position>> accounts, Wanted wanted) {
         ObjectNode change = Json.object().put("@type", "StateChange");
         ObjectNode changed = change.putObject("changed");
         accounts.forEach((account, types) -> {
             ObjectNode states = changed.putObject(Ids.of(account));
             types.forEach((type, position) -> states.put(ChangeTypes.name(type), ChangesMethod.State.of(position)));
+            if (wanted.hasQuota() && types.containsKey(ChangeType.EMAIL)) {
+                mail.read(account, QuotaState::of)
+                        .filter(QuotaState::exists)
+                        .ifPresent(quota -> states.put(QuotaState.TYPE, quota.text()));
+            }
         });
         return change;
     }
