@@ -63,7 +63,7 @@ final class ClientKeys {
                         "push.trust",
                         KeyType.PATH,
                         "",
-                        "Certificates of the authorities that vouch for push services, PEM; those of the JDK when absent."));
+                        "Certificates of authorities that vouch for push services beside those of the JDK, PEM."));
     }
 
     private static ConfigKey.Row throttle(String channel) {
@@ -98,6 +98,12 @@ final class ClientKeys {
                 row("lmtp.max-size", KeyType.SIZE, "50MiB", "Largest message taken.")
                         .between(65_536, 1_073_741_824)
                         .effects("attachments are refused", "a few messages may fill the disk while they come in"),
+                row(
+                                "lmtp.over-quota",
+                                KeyType.CHOICE,
+                                "defer",
+                                "What an MTA hears of a mailbox that is over its quota: try again later (452), or return the mail to its sender (552).")
+                        .choices("defer", "refuse"),
                 row(
                         "smtp.smarthost",
                         KeyType.HOST_PORTS,

@@ -62,10 +62,12 @@ record Listeners(LmtpServer lmtp, ImapServer imap, HttpServer jmap, Pushers push
                                                 "lmtp.port"),
                                         host,
                                         maxBytes)
-                                .trusting(trusted),
+                                .trusting(trusted)
+                                .refusingOverQuota(config.lmtp().refuseOverQuota()),
                         services.mail.delivery(),
                         tls,
-                        ticker));
+                        ticker,
+                        clock));
         lmtp.admit(services.blocking::mayDeliver);
         lmtp.probe();
         List<ListenerConfig> imapListeners = List.of(

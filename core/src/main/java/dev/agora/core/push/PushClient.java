@@ -2,6 +2,7 @@ package dev.agora.core.push;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.crypto.WebPushCipher;
 import dev.agora.core.crypto.WebPushKey;
 import dev.agora.core.runtime.RandomSource;
@@ -18,12 +19,16 @@ import java.security.KeyStore;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateFactory;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
 import org.apache.hc.client5.http.classic.methods.HttpPost;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.config.RequestConfig;
@@ -36,6 +41,7 @@ import org.apache.hc.core5.http.HttpHeaders;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.io.CloseMode;
 import org.apache.hc.core5.util.Timeout;
+import org.jspecify.annotations.Nullable;
 
 /** Posts one message to a push service (RFC 8030), encrypted when the client gave keys, and signed by the cluster (RFC 8292). Safe for all threads; blocks. */
 public final class PushClient implements AutoCloseable {
@@ -56,7 +62,7 @@ public final class PushClient implements AutoCloseable {
      *
      * @param allowed private addresses that may be posted to
      * @param members gives the addresses of the cluster, to which nothing is posted
-     * @param trust file with the authorities' certificates, PEM; the JDK's when there is none
+     * @param trust file with certificates of authorities that are trusted beside the JDK's, PEM
      */
     public record Reach(AddressRanges allowed, Supplier<Set<String>> members, Optional<Path> trust) {}
 
@@ -87,24 +93,38 @@ public final class PushClient implements AutoCloseable {
     }
 
     private static SSLContext trusting(Path file) throws IOException {
-        try (InputStream pem = Files.newInputStream(file)) {
-            KeyStore authorities = KeyStore.getInstance(KeyStore.getDefaultType());
-            authorities.load(null, null);
-            for (Certificate one : CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
-                authorities.setCertificateEntry("authority " + authorities.size(), one);
-            }
-            TrustManagerFactory managers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            managers.init(authorities);
+        try {
             SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, managers.getTrustManagers(), null);
+            context.init(null, new TrustManager[] {trustWith(file)}, null);
             return context;
         } catch (IOException | GeneralSecurityException unreadable) {
             throw new IOException("push.trust = " + file + " cannot be used: " + unreadable, unreadable);
         }
     }
 
-    /** Posts; returns the status of the answer. @throws IOException when there was none */
-    int post(Subscription subscription, JsonNode message) throws IOException {
+    /** Trusts the authorities of the JDK and those in a PEM file. */
+    static X509TrustManager trustWith(Path file) throws IOException, GeneralSecurityException {
+        List<Certificate> all = new ArrayList<>(List.of(trustOf(null).getAcceptedIssuers()));
+        try (InputStream pem = Files.newInputStream(file)) {
+            all.addAll(CertificateFactory.getInstance("X.509").generateCertificates(pem));
+        }
+        KeyStore authorities = KeyStore.getInstance(KeyStore.getDefaultType());
+        authorities.load(null, null);
+        for (Certificate one : all) {
+            authorities.setCertificateEntry("authority " + authorities.size(), one);
+        }
+        return trustOf(authorities);
+    }
+
+    /** Null stands for the authorities of the JDK. */
+    private static X509TrustManager trustOf(@Nullable KeyStore authorities) throws GeneralSecurityException {
+        TrustManagerFactory managers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        managers.init(authorities);
+        return (X509TrustManager) managers.getTrustManagers()[0];
+    }
+
+    /** Posts for the account with this address; returns the status of the answer. @throws IOException when there was none */
+    int post(String address, Subscription subscription, JsonNode message) throws IOException {
         HttpPost post = new HttpPost(subscription.url());
         byte[] clear = message.toString().getBytes(StandardCharsets.UTF_8);
         ContentType type = ContentType.APPLICATION_JSON;
@@ -122,19 +142,23 @@ public final class PushClient implements AutoCloseable {
         post.setEntity(new ByteArrayEntity(body, type));
         post.setHeader("TTL", "86400");
         post.setHeader("Urgency", "normal");
-        post.setHeader(HttpHeaders.AUTHORIZATION, "vapid t=" + token(subscription.url()) + ", k=" + key.publicKey());
+        post.setHeader(HttpHeaders.AUTHORIZATION, "vapid t=" + token(subscription.url(), address) + ", k=" + key.publicKey());
         return client.execute(post, answer -> answer.getCode());
     }
 
     /** Says to one push service who posts (RFC 8292 §2). */
-    private String token(String url) {
+    private String token(String url, String address) {
         URI place = URI.create(url);
-        String claims = JsonNodeFactory.instance
+        ObjectNode claims = JsonNodeFactory.instance
                 .objectNode()
                 .put("aud", place.getScheme() + "://" + place.getRawAuthority())
-                .put("exp", clock.instant().plus(SIGNED_FOR).getEpochSecond())
-                .toString();
-        String signed = base64("{\"typ\":\"JWT\",\"alg\":\"ES256\"}") + "." + base64(claims);
+                .put("exp", clock.instant().plus(SIGNED_FOR).getEpochSecond());
+        int at = address.lastIndexOf('@');
+        if (at >= 0) {
+            // Apple's service insists on a contact. Each mail domain has this one (RFC 5321 §4.5.1).
+            claims.put("sub", "mailto:postmaster" + address.substring(at));
+        }
+        String signed = base64("{\"typ\":\"JWT\",\"alg\":\"ES256\"}") + "." + base64(claims.toString());
         return signed + "." + BASE64.encodeToString(key.sign(signed.getBytes(StandardCharsets.US_ASCII)));
     }
 

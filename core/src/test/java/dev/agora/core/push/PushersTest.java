@@ -3,6 +3,10 @@ package dev.agora.core.push;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.agora.core.crypto.ClusterKey;
@@ -26,6 +30,8 @@ import dev.agora.core.store.OperationResult;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
@@ -34,11 +40,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
+import javax.net.ssl.TrustManagerFactory;
+import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 /** Who is posted to, how often, and what becomes of posts that fail. */
 class PushersTest {
@@ -90,11 +100,11 @@ class PushersTest {
                             }
                         },
                         Duration.ofMillis(20),
-                        PushersTest::words,
+                        (_, changed, _) -> words(changed),
                         Sources.system()));
     }
 
-    private static JsonNode words(AccountId account, Map<ChangeType, Position> changed) {
+    private static JsonNode words(Map<ChangeType, Position> changed) {
         return JsonNodeFactory.instance.objectNode().put("changed", changed.toString());
     }
 
@@ -135,6 +145,10 @@ class PushersTest {
         assertThat(post.headers().getFirst("TTL")).isNotBlank();
         assertThat(post.headers().getFirst("Authorization"))
                 .matches("vapid t=[\\w-]+\\.[\\w-]+\\.[\\w-]{86}, k=[\\w-]{87}");
+        String claims = String.valueOf(post.headers().getFirst("Authorization")).split("\\.", -1)[1];
+        assertThat(Base64.getUrlDecoder().decode(claims))
+                .asString(StandardCharsets.UTF_8)
+                .contains("\"sub\":\"mailto:postmaster@example.org\"");
     }
 
     @Test
@@ -202,5 +216,37 @@ class PushersTest {
 
             assertThat(receiver.await(0).json().path("changed").asText()).isEqualTo("{EMAIL=6}");
         }
+    }
+
+    @Test
+    void logsOnlyTheHostOfAServiceThatFails() {
+        Logger logger = (Logger) LoggerFactory.getLogger(Pushers.class);
+        ListAppender<ILoggingEvent> log = new ListAppender<>();
+        log.list = new CopyOnWriteArrayList<>();
+        log.start();
+        logger.addAppender(log);
+        logger.setLevel(Level.INFO);
+        subscribe(EnumSet.allOf(ChangeType.class), Optional.empty());
+        receiver.close();
+
+        change(ChangeType.EMAIL, 6);
+        await().atMost(LONG).until(() -> !log.list.isEmpty());
+        logger.detachAppender(log);
+        logger.setLevel(null);
+
+        assertThat(log.list.getFirst().getFormattedMessage())
+                .startsWith("a push to localhost failed")
+                .doesNotContain("/post");
+    }
+
+    @Test
+    void trustsTheAuthoritiesOfTheJdkBesideTheGivenOne() throws IOException, GeneralSecurityException {
+        TrustManagerFactory jdk = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
+        jdk.init((KeyStore) null);
+        var usual = ((X509TrustManager) jdk.getTrustManagers()[0]).getAcceptedIssuers();
+
+        assertThat(PushClient.trustWith(receiver.authority()).getAcceptedIssuers())
+                .contains(usual)
+                .hasSize(usual.length + 1);
     }
 }

@@ -27,11 +27,12 @@ final class LmtpSession {
 
     private final String hostName;
     private final int maxMessageBytes;
+    private final boolean refusesOverQuota;
     private final Supplier<Spool> spools;
     private final Supplier<Optional<String>> refusal;
     private final CommandLine line = new CommandLine();
     private final List<Recipient> recipients = new ArrayList<>();
-    private boolean greeted;
+    private String clientName = "";
     private @Nullable String sender;
     private @Nullable MessageBody body;
     private boolean isData;
@@ -41,15 +42,21 @@ final class LmtpSession {
     private int badCommands;
 
     /** {@code refusal} says why there is no space for new mail, if so. */
-    LmtpSession(String hostName, int maxMessageBytes, Supplier<Spool> spools, Supplier<Optional<String>> refusal) {
+    LmtpSession(String hostName, int maxMessageBytes, boolean refusesOverQuota, Supplier<Spool> spools, Supplier<Optional<String>> refusal) {
         this.hostName = hostName;
         this.maxMessageBytes = maxMessageBytes;
+        this.refusesOverQuota = refusesOverQuota;
         this.spools = spools;
         this.refusal = refusal;
     }
 
     String greeting() {
         return "220 " + hostName + " LMTP Agora\r\n";
+    }
+
+    /** What the client called itself in LHLO, unchecked; empty before that. */
+    String clientName() {
+        return clientName;
     }
 
     /** The next action, or empty when the input was used up without one. Takes no byte beyond what the action needs. */
@@ -100,7 +107,7 @@ final class LmtpSession {
 
     /** Forgets all that was said in clear (RFC 3207 §4.2). */
     void tlsStarted() {
-        greeted = false;
+        clientName = "";
         resetTransaction();
         line.clear();
     }
@@ -150,14 +157,14 @@ final class LmtpSession {
             return new Reply("501 5.5.4 LHLO needs the name of the client\r\n");
         }
         resetTransaction();
-        greeted = true;
+        clientName = name.strip();
         return new Reply("250-" + hostName + "\r\n250-PIPELINING\r\n250-8BITMIME\r\n250-SMTPUTF8\r\n250-CHUNKING\r\n"
                 + (offersTls ? "250-STARTTLS\r\n" : "") + "250-SIZE " + maxMessageBytes
                 + "\r\n250 ENHANCEDSTATUSCODES\r\n");
     }
 
     private LmtpAction mail(String rest) {
-        if (!greeted) {
+        if (clientName.isEmpty()) {
             return new Reply("503 5.5.1 Say LHLO first\r\n");
         }
         if (sender != null) {
@@ -295,13 +302,13 @@ final class LmtpSession {
                 : null;
     }
 
-    private static String replyTo(WriteResult<Delivered> result) {
+    private String replyTo(WriteResult<Delivered> result) {
         return switch (result) {
             case WriteResult.Done<Delivered> done -> "250 2.0.0 Delivered\r\n";
             case WriteResult.Refused<Delivered> refused ->
                 switch (refused.reason()) {
                             case NOT_FOUND -> "550 5.1.1 ";
-                            case OVER_QUOTA -> "452 4.2.2 ";
+                            case OVER_QUOTA -> refusesOverQuota ? "552 5.2.2 " : "452 4.2.2 ";
                             case NO_SPACE -> "452 4.3.1 ";
                             case TOO_LARGE -> "552 5.3.4 ";
                             case EXISTS, INVALID, FORBIDDEN, OTHER_STATE, HAS_CHILDREN, HAS_EMAILS -> "550 5.7.1 ";
