@@ -95,14 +95,14 @@ public enum AdminMethod {
     ACCOUNT_ADD(
             "x:Account/add",
             Access.CHANGE,
-            "Adds an account.",
+            "Adds an account. A password of fewer than 8 characters needs force: true.",
             "{\"address\":\"ada@example.org\",\"password\":\"long and secret\"}",
             "added the account {address}"),
     /** A password. */
     ACCOUNT_SET_PASSWORD(
             "x:Account/setPassword",
             Access.CHANGE,
-            "Sets a password; the account's sessions end on all nodes.",
+            "Sets a password; the account's sessions end on all nodes. One of fewer than 8 characters needs force: true.",
             "{\"address\":\"ada@example.org\",\"password\":\"longer and secret\"}",
             "set the password of {address}"),
     /** No login. */

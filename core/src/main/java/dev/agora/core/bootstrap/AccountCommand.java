@@ -39,10 +39,11 @@ final class AccountCommand implements Runnable {
                 ExitCode.USAGE);
     }
 
-    private static ObjectNode withPassword(String address, boolean fromStdin, Environment environment) {
+    private static ObjectNode withPassword(String address, boolean fromStdin, boolean force, Environment environment) {
         return NodeOptions.noArguments()
                 .put("address", address)
-                .put("password", PasswordInput.read(fromStdin, environment));
+                .put("password", PasswordInput.read(fromStdin, environment))
+                .put("force", force);
     }
 
     /** {@code account add}. */
@@ -53,6 +54,9 @@ final class AccountCommand implements Runnable {
 
         @Option(names = "--password-stdin", description = "Read the password from standard input instead of asking.")
         private boolean passwordStdin;
+
+        @Option(names = "--force", description = "Accept a password of fewer than 8 characters.")
+        private boolean force;
 
         @Option(names = "--admin", description = "Let the account administer the cluster.")
         private boolean admin;
@@ -66,7 +70,7 @@ final class AccountCommand implements Runnable {
             node.call(
                     environment,
                     "x:Account/add",
-                    withPassword(address, passwordStdin, environment),
+                    withPassword(address, passwordStdin, force, environment),
                     result -> "added " + address + "\n");
             if (admin) {
                 node.call(environment, SET_ROLE, role(address, "admin"), result -> Role.words(address, "admin"));
@@ -83,6 +87,9 @@ final class AccountCommand implements Runnable {
         @Option(names = "--password-stdin", description = "Read the password from standard input instead of asking.")
         private boolean passwordStdin;
 
+        @Option(names = "--force", description = "Accept a password of fewer than 8 characters.")
+        private boolean force;
+
         Password(Environment environment) {
             super(environment);
         }
@@ -92,7 +99,7 @@ final class AccountCommand implements Runnable {
             node.call(
                     environment,
                     "x:Account/setPassword",
-                    withPassword(address, passwordStdin, environment),
+                    withPassword(address, passwordStdin, force, environment),
                     result -> "changed the password of " + address + "\n");
         }
     }

@@ -28,6 +28,7 @@ final class AdminCommands {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
     private static final Duration LONGEST_TOKEN = Duration.ofDays(3650);
+    private static final int SHORTEST_PASSWORD = 8;
 
     private final AccountService accounts;
     private final AccessTokens tokens;
@@ -56,12 +57,10 @@ final class AdminCommands {
         return Map.of(
                 "x:Account/add",
                         arguments -> account(accounts.add(
-                                AdminHandler.required(arguments, "address"),
-                                AdminHandler.required(arguments, "password"))),
+                                AdminHandler.required(arguments, "address"), password(arguments))),
                 "x:Account/setPassword",
                         arguments -> account(accounts.setPassword(
-                                AdminHandler.required(arguments, "address"),
-                                AdminHandler.required(arguments, "password"))),
+                                AdminHandler.required(arguments, "address"), password(arguments))),
                 "x:Account/get", arguments -> list(),
                 "x:Cluster/leave", departure::leave,
                 "x:Cluster/remove", departure::remove,
@@ -90,6 +89,17 @@ final class AdminCommands {
     AdminServer.Commands all(Map<String, AdminHandler> all, Map<String, AdminTransfer> transfers) {
         Map<String, AdminStream> streams = Map.of("x:Coordinator/set", coordinator::set, "x:Event/tail", tail::stream);
         return new AdminServer.Commands(all, streams, transfers);
+    }
+
+    /** The new password of an account. @throws AdminException when it is short and {@code force} is not true */
+    static String password(JsonNode arguments) throws AdminException {
+        String password = AdminHandler.required(arguments, "password");
+        if (password.codePointCount(0, password.length()) < SHORTEST_PASSWORD
+                && !arguments.path("force").asBoolean()) {
+            throw new AdminException("the password has fewer than " + SHORTEST_PASSWORD
+                    + " characters: give a longer one, or insist with --force on the command line");
+        }
+        return password;
     }
 
     private JsonNode enable(JsonNode arguments, boolean isEnabled) throws AdminException {

@@ -183,7 +183,7 @@ class MainTest {
         try (AdminServer first = AdminServer.start(one, handlers)) {
             assertThat(first.socket()).exists();
             assertThat(run("cluster", "status")).isEqualTo(ExitCode.OK);
-            assertThat(run("account", "add", "a@b.example", "--password-stdin", "--json"))
+            assertThat(run("account", "add", "a@b.example", "--password-stdin", "--force", "--json"))
                     .isEqualTo(ExitCode.OK);
             try (AdminServer second = AdminServer.start(two, handlers)) {
                 assertThat(second.socket()).exists();
@@ -193,7 +193,8 @@ class MainTest {
             }
         }
         assertThat(out.toString(StandardCharsets.UTF_8))
-                .contains("term 3", "127.0.0.1:7911", "2 first by notification", "pa55 word", "\"voters\"");
+                .contains("term 3", "127.0.0.1:7911", "2 first by notification", "pa55 word", "\"voters\"")
+                .contains("\"force\" : true");
         assertThat(err.toString(StandardCharsets.UTF_8)).contains("--data.path=data/one", "--data.path=data/two");
     }
 
