@@ -10,6 +10,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.SocketException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -30,10 +31,16 @@ class BlockIT {
     void anAddressBlockedOnOneNodeIsRefusedOnAllAndItsConnectionsAreClosed(@TempDir Path folder) throws Exception {
         try (ProcessCluster cluster = ProcessCluster.start(folder, "");
                 LineConnection open = from(CLIENT, cluster.node(3).ports().imap());
+                LineConnection admin = from(CLIENT, adminPort(cluster.node(3)));
                 LineConnection other =
                         new LineConnection(cluster.node(3).ports().imap(), LIMIT)) {
             assertThat(open.read()).startsWith("* OK");
             assertThat(other.read()).startsWith("* OK");
+            admin.write("HEAD /healthz/live HTTP/1.1\r\nHost: localhost\r\n");
+            assertThat(admin.read()).startsWith("HTTP/1.1 200");
+            while (!admin.read().isEmpty()) {
+                // The fields of the answer do not matter.
+            }
 
             JsonNode blocked = cluster.node(1)
                     .ask(
@@ -45,6 +52,7 @@ class BlockIT {
                     .isTrue();
             assertThat(blocked.path("warnings").toString()).contains("loopback");
             assertClosed(open);
+            assertClosed(admin);
             for (NodeProcess node : cluster.nodes()) {
                 for (ToIntFunction<NodePorts> port :
                         List.<ToIntFunction<NodePorts>>of(NodePorts::imap, NodePorts::lmtp)) {
@@ -118,6 +126,11 @@ class BlockIT {
         node.kill();
         node.start();
         cluster.awaitCaughtUp(node);
+    }
+
+    private static int adminPort(NodeProcess node) throws Exception {
+        JsonNode status = node.ask("x:Cluster/get", JsonNodeFactory.instance.objectNode());
+        return URI.create(status.path("webUrl").asText()).getPort();
     }
 
     private static JsonNode list(NodeProcess node) throws Exception {

@@ -35,6 +35,7 @@ record AdminListener(HttpServer server, String scheme, String host) {
                         ProtocolWatch.none(),
                         sources));
         server.admit(security.blocking()::mayConnect);
+        security.blocking().onBlocked(server::expel);
         server.start();
         return new AdminListener(server, isEncrypted ? "https" : "http", admin.bindAddr());
     }

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -63,8 +64,7 @@ public final class AddressBlocking implements BusListener, AutoCloseable {
 
     private final AtomicBoolean sweepPlanned = new AtomicBoolean();
 
-    /** Published to the lane. */
-    private volatile Runnable sweep = () -> {};
+    private final List<Runnable> sweeps = new CopyOnWriteArrayList<>();
 
     /**
      * Blocks nobody until {@link #load}.
@@ -97,9 +97,9 @@ public final class AddressBlocking implements BusListener, AutoCloseable {
         peers.serve(after -> WordPages.page(after, writer.waiting(), failures));
     }
 
-    /** Calls {@code closeBlocked} on a thread of its own after addresses were blocked. */
+    /** Calls {@code closeBlocked}, beside those given before, on a thread of its own after addresses were blocked. */
     public void onBlocked(Runnable closeBlocked) {
-        sweep = closeBlocked;
+        sweeps.add(closeBlocked);
     }
 
     /** Takes the blocks that are stored; to be called once {@link #logged} is told of new ones, and before clients may connect. */
@@ -342,7 +342,7 @@ public final class AddressBlocking implements BusListener, AutoCloseable {
         if (isNews && sweepPlanned.compareAndSet(false, true)) {
             lane.execute(() -> {
                 sweepPlanned.set(false);
-                sweep.run();
+                sweeps.forEach(Runnable::run);
             });
         }
     }

@@ -62,8 +62,8 @@ public final class AdminSite implements HttpService {
             }
             case "/events" -> {
                 require(exchange, "GET");
-                var _ = signIn.require(exchange);
-                EventFeed.begin(exchange, events);
+                Administrator who = signIn.require(exchange);
+                EventFeed.begin(exchange, events, () -> signIn.isCurrent(who));
             }
             default -> {
                 require(exchange, "GET");

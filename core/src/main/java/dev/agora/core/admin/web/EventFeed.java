@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,19 +21,22 @@ import org.slf4j.LoggerFactory;
 final class EventFeed implements AdminSink {
     private static final Logger log = LoggerFactory.getLogger(EventFeed.class);
     private static final int MOST_WAITING = 1000;
-    private static final Duration SIGN_OF_LIFE = Duration.ofSeconds(20);
+    /** The reader's rights are checked as often. */
+    private static final Duration SIGN_OF_LIFE = Duration.ofSeconds(1);
 
     private final HttpExchange exchange;
+    private final BooleanSupplier mayRead;
     private final AtomicInteger waiting = new AtomicInteger();
     private final CountDownLatch closed = new CountDownLatch(1);
 
-    private EventFeed(HttpExchange exchange) {
+    private EventFeed(HttpExchange exchange, BooleanSupplier mayRead) {
         this.exchange = exchange;
+        this.mayRead = mayRead;
     }
 
-    /** Answers a request with a stream that ends when the browser goes. */
-    static void begin(HttpExchange exchange, AdminStream tail) {
-        EventFeed feed = new EventFeed(exchange);
+    /** Answers a request with a stream that ends when the browser goes, or may read no more. */
+    static void begin(HttpExchange exchange, AdminStream tail, BooleanSupplier mayRead) {
+        EventFeed feed = new EventFeed(exchange, mayRead);
         exchange.onClosed(feed.closed::countDown);
         exchange.begin(200, AdminReplies.fields(Map.of("Content-Type", "text/event-stream")), OptionalLong.empty());
         feed.signOfLife();
@@ -51,10 +55,12 @@ final class EventFeed implements AdminSink {
     }
 
     private void signOfLife() {
-        if (!exchange.isEnded()) {
-            write(":\n\n");
-            var _ = exchange.after(SIGN_OF_LIFE, this::signOfLife);
+        if (exchange.isEnded() || !mayRead.getAsBoolean()) {
+            closed.countDown();
+            return;
         }
+        write(":\n\n");
+        var _ = exchange.after(SIGN_OF_LIFE, this::signOfLife);
     }
 
     @Override

@@ -4,10 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.agora.core.model.AccountId;
+import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.security.AccessTokens;
 import dev.agora.core.security.AccessTokens.Use;
 import dev.agora.core.security.AdminRole;
 import dev.agora.core.security.Authenticator;
+import dev.agora.core.security.Authenticator.LoginOutcome;
 import dev.agora.core.wire.http.HttpExchange;
 import dev.agora.core.wire.jmap.Login;
 import dev.agora.core.wire.jmap.call.Json;
@@ -68,6 +70,17 @@ public final class SignIn {
         }
         return administrator(
                 Login.user(tokens.verify(session.get(), Use.SESSION), "the session is over: sign in again"));
+    }
+
+    /** Whether somebody who signed in still has that password, an enabled account and a role; false when this node cannot tell. */
+    boolean isCurrent(Administrator who) {
+        User user = who.user();
+        try {
+            return authenticator.recognize(user.account(), user.credential()) instanceof LoginOutcome.Accepted
+                    && roles.apply(user.account()) != AdminRole.NONE;
+        } catch (UnavailableException unknown) {
+            return false;
+        }
     }
 
     /** Signs in by {@code name} and {@code password}, or by the {@code link} of the command line. */

@@ -33,15 +33,19 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The administration over real sockets, with the accounts of a real store and commands that answer with their names. */
 final class AdminSiteTest {
@@ -56,6 +60,7 @@ final class AdminSiteTest {
     private AccessTokens tokens;
     private HttpServer server;
     private String site;
+    private volatile boolean isTailEndless;
 
     @BeforeEach
     void start(@TempDir Path folder) {
@@ -83,6 +88,9 @@ final class AdminSiteTest {
                                 + refusal.map(" refused: "::concat).orElse(""))),
                 (_, events) -> {
                     events.send(JsonNodeFactory.instance.objectNode().put("kind", "StateChanged"));
+                    if (isTailEndless) {
+                        events.awaitClosed();
+                    }
                     return JsonNodeFactory.instance.nullNode();
                 });
         server = new HttpServer(
@@ -220,6 +228,25 @@ final class AdminSiteTest {
 
         assertThat(answer.headers().firstValue("Content-Type")).hasValue("text/event-stream");
         assertThat(answer.body()).contains("data: {\"kind\":\"StateChanged\"}");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"password", "account", "role"})
+    void endsTheEventsOfWhoLostTheRightToThem(String lost) throws Exception {
+        isTailEndless = true;
+        HttpRequest request = HttpRequest.newBuilder(URI.create(site + "/events"))
+                .header("Cookie", signIn(VIEWER))
+                .build();
+        try (Stream<String> lines =
+                client.send(request, HttpResponse.BodyHandlers.ofLines()).body()) {
+            var _ = switch (lost) {
+                case "password" -> node.accounts.setPassword(VIEWER, "another password");
+                case "account" -> node.accounts.setEnabled(VIEWER, false);
+                default -> node.accounts.setRole(VIEWER, AdminRole.NONE);
+            };
+
+            assertThat(CompletableFuture.supplyAsync(lines::toList)).succeedsWithin(Duration.ofSeconds(30));
+        }
     }
 
     @Test
