@@ -9,6 +9,7 @@ import dev.agora.core.membership.MembershipEvent;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.SoleTask;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -61,6 +62,11 @@ final class BusWatch implements AutoCloseable {
     /** How each other node was heard at the last look. */
     List<PeerHealth> peers() {
         return peers.latest();
+    }
+
+    /** The lasting fault with other nodes at the last look. */
+    Optional<String> peerFault() {
+        return peers.fault();
     }
 
     /** Tells the others and the log soon how the coordinator is. */

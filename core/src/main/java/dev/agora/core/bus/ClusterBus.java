@@ -10,6 +10,7 @@ import dev.agora.spi.Coordinator;
 import dev.agora.spi.CoordinatorHealth;
 import dev.agora.spi.EventReporter;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -145,6 +146,11 @@ public final class ClusterBus implements AutoCloseable {
     /** How each other node is heard, in ascending order of node id; at most half a heartbeat old. */
     public List<PeerHealth> peers() {
         return watch.peers();
+    }
+
+    /** What has kept this node from hearing live nodes well for some time, with the remedy; empty when nothing has. */
+    public Optional<String> peerFault() {
+        return watch.peerFault();
     }
 
     /** A snapshot of the counters. */

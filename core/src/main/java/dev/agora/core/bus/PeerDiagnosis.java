@@ -80,8 +80,7 @@ record PeerDiagnosis(State state, String reason) {
             return Optional.of(
                     "the coordinator of that node is not up: " + around.there().words());
         }
-        boolean isLossy = view.lastLossNanos().isPresent()
-                && around.nowNanos() - view.lastLossNanos().getAsLong() < LOSS_HEARTBEATS * around.heartbeatNanos();
+        boolean isLossy = isLossy(view, around);
         Optional<String> differing = differing(around, isLossy);
         if (differing.isPresent() || !isLossy) {
             return differing;
@@ -90,11 +89,17 @@ record PeerDiagnosis(State state, String reason) {
                 "both coordinators say they are up, yet frames were lost on the way and fetched by node RPC");
     }
 
+    /** Whether frames of the peer were lost lately. */
+    static boolean isLossy(PeerView view, Surroundings around) {
+        return view.lastLossNanos().isPresent()
+                && around.nowNanos() - view.lastLossNanos().getAsLong() < LOSS_HEARTBEATS * around.heartbeatNanos();
+    }
+
     /**
      * Whether the two nodes use coordinators that do not reach each other, and the remedy. While the cluster switches they differ for a moment
      * and nothing is lost, so that only an override or a loss makes it a fault.
      */
-    private static Optional<String> differing(Surroundings around, boolean isLossy) {
+    static Optional<String> differing(Surroundings around, boolean isLossy) {
         Optional<CoordinatorWords> here = CoordinatorWords.parse(around.here().words());
         Optional<CoordinatorWords> there = CoordinatorWords.parse(around.there().words());
         boolean isOverride = around.here().isOverride() || around.there().isOverride();

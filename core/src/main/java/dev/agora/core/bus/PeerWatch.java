@@ -17,14 +17,17 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps how each other node is heard, and logs each change once. Confined to the watch lane; the list is for all threads. */
+/** Keeps how each other node is heard, and logs each change once. Confined to the watch lane; the list and the fault are for all threads. */
 final class PeerWatch {
     private static final Logger log = LoggerFactory.getLogger(PeerWatch.class);
 
     private final BusParts parts;
     private final Map<NodeId, PeerHealth> known = new HashMap<>();
+    private final LastingFaults faults = new LastingFaults();
     /** Published to all threads. */
     private volatile List<PeerHealth> latest = List.of();
+    /** Published to all threads. */
+    private volatile Optional<String> fault = Optional.empty();
 
     PeerWatch(BusParts parts) {
         this.parts = parts;
@@ -32,6 +35,10 @@ final class PeerWatch {
 
     List<PeerHealth> latest() {
         return latest;
+    }
+
+    Optional<String> fault() {
+        return fault;
     }
 
     /** Looks at the engine's views. */
@@ -44,15 +51,17 @@ final class PeerWatch {
             End there = members.member(view.node())
                     .map(member -> End.of(member.metadata()))
                     .orElse(End.UNKNOWN);
-            PeerDiagnosis diagnosis = PeerDiagnosis.of(
-                    view,
-                    new PeerDiagnosis.Surroundings(
-                            here, there, parts.settings().heartbeat().toNanos(), now));
-            PeerHealth health = health(view, diagnosis, now);
+            PeerDiagnosis.Surroundings around = new PeerDiagnosis.Surroundings(
+                    here, there, parts.settings().heartbeat().toNanos(), now);
+            faults.see(view, around);
+            PeerHealth health = health(view, PeerDiagnosis.of(view, around), now);
             fresh.add(health);
             sayChange(known.put(view.node(), health), health);
         }
-        known.keySet().retainAll(fresh.stream().map(PeerHealth::node).toList());
+        List<NodeId> present = fresh.stream().map(PeerHealth::node).toList();
+        known.keySet().retainAll(present);
+        faults.retain(present);
+        fault = faults.words();
         latest = List.copyOf(fresh);
     }
 

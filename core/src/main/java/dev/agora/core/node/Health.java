@@ -29,6 +29,7 @@ record Health(Signs signs, WallClock clock) implements Supplier<List<HealthCheck
      * @param offClock what is wrong with this node's clock
      * @param certificateEnds when the certificate of the client listeners expires
      * @param certificates what an operator should mend about certificates
+     * @param peerFault a lasting fault between this node and others
      * @param otherCluster another cluster in sight, in words; empty when there is none
      * @param otherKeys where nodes with another cluster key were heard lately
      */
@@ -42,6 +43,7 @@ record Health(Signs signs, WallClock clock) implements Supplier<List<HealthCheck
             Supplier<Optional<Instant>> certificateEnds,
             Supplier<List<String>> certificates,
             Supplier<BusHealth> bus,
+            Supplier<Optional<String>> peerFault,
             Supplier<String> otherCluster,
             Supplier<List<String>> otherKeys) {}
 
@@ -58,6 +60,7 @@ record Health(Signs signs, WallClock clock) implements Supplier<List<HealthCheck
                 security::certificateEnds,
                 security::warnings,
                 bus::health,
+                bus::peerFault,
                 raft::otherCluster,
                 replication.membership()::otherKeys);
         return new Health(signs, clock);
@@ -78,6 +81,7 @@ record Health(Signs signs, WallClock clock) implements Supplier<List<HealthCheck
                 new HealthCheck("replica", false, stopped()),
                 new HealthCheck("clock", false, signs.offClock.get()),
                 new HealthCheck("coordinator", false, coordinator()),
+                new HealthCheck(Trouble.PEERS, false, peers(now)),
                 new HealthCheck("key", false, otherKey()),
                 new HealthCheck(
                         "namesake", false, Optional.of(signs.otherCluster.get()).filter(words -> !words.isEmpty())));
@@ -148,6 +152,14 @@ record Health(Signs signs, WallClock clock) implements Supplier<List<HealthCheck
                 : Optional.of(
                         health.sentence()
                                 + "; notifications go from node to node meanwhile. 'agora coordinator set' changes to another one");
+    }
+
+    /** A node that is cut off or still joins says so already, and that is why it does not hear the others. */
+    private Optional<String> peers(Readiness now) {
+        boolean isApart = now.hindrances().stream()
+                .map(Hindrance::kind)
+                .anyMatch(kind -> kind == Hindrance.Kind.NO_MAJORITY || kind == Hindrance.Kind.JOINING);
+        return isApart ? Optional.empty() : signs.peerFault.get();
     }
 
     private Optional<String> otherKey() {

@@ -16,9 +16,11 @@ import dev.agora.core.raft.LogStatus;
 import dev.agora.core.raft.RaftNode;
 import dev.agora.core.session.Sessions;
 import dev.agora.spi.CoordinatorHealth;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
@@ -72,11 +74,13 @@ record NodeStatus(
         ArrayNode all = status.putArray("troubles");
         ArrayNode warnings = status.putArray("warnings");
         NodeId self = membership.view().self().id();
+        Set<Trouble> said = new HashSet<>();
         for (Member member : membership.view().members()) {
             boolean isOwn = member.id().equals(self);
             for (Trouble trouble : isOwn ? vitals.troubles() : troubles(member)) {
                 all.add(trouble.json().put("node", member.id().value()));
-                if (!trouble.isToldElsewhere(isOwn)) {
+                boolean isRepeated = trouble.kind().equals(Trouble.PEERS) && !said.add(trouble);
+                if (!isRepeated && !trouble.isToldElsewhere(isOwn)) {
                     warnings.add((isOwn ? "" : "node " + member.id() + ": ") + trouble.reason());
                 }
             }

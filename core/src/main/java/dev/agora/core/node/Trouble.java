@@ -18,6 +18,9 @@ record Trouble(String kind, boolean stopsMail, String reason) {
     /** A node that does not answer. */
     static final String SILENT = "node";
 
+    /** A fault between nodes, which several of them tell in the same words. */
+    static final String PEERS = "peers";
+
     static Stream<Trouble> of(HealthCheck check) {
         return check.trouble().stream().map(reason -> new Trouble(check.name(), check.isNeeded(), reason));
     }

@@ -31,6 +31,7 @@ final class HealthTest {
     private Instant certificateEnds = NOW.plusSeconds(60);
     private List<String> certificates = List.of();
     private CoordinatorHealth coordinator = new CoordinatorHealth.Up(NOW);
+    private Optional<String> peerFault = Optional.empty();
     private String otherCluster = "";
     private List<String> otherKeys = List.of();
 
@@ -45,6 +46,7 @@ final class HealthTest {
                     () -> Optional.of(certificateEnds),
                     () -> certificates,
                     () -> new BusHealth("Nats", coordinator),
+                    () -> peerFault,
                     () -> otherCluster,
                     () -> otherKeys),
             () -> NOW);
@@ -74,6 +76,11 @@ final class HealthTest {
                         false,
                         "the coordinator Nats is down: no server answers; notifications go from node to node",
                         node -> node.coordinator = new CoordinatorHealth.Down("no server answers", NOW)),
+                fault("peers", false, "RPC fails", node -> node.peerFault = Optional.of("node RPC fails")),
+                fault("majority", true, "why", node -> {
+                    node.hindrances = List.of(new Hindrance(Hindrance.Kind.NO_MAJORITY, "why", Duration.ZERO));
+                    node.peerFault = Optional.of("node RPC fails");
+                }),
                 fault("key", false, "at 192.0.2.9:7911", node -> node.otherKeys = List.of("192.0.2.9:7911")),
                 fault("namesake", false, "agora import", node -> node.otherCluster = "another one; agora import"));
     }

@@ -180,6 +180,7 @@ final class VersionedNodes implements AutoCloseable {
                 Optional::empty,
                 List::of,
                 () -> new BusHealth("Default", new CoordinatorHealth.Up(Instant.EPOCH)),
+                Optional::empty,
                 () -> "",
                 List::of);
         return new Health(signs, WallClock.system())
