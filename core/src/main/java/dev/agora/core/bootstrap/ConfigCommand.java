@@ -38,7 +38,7 @@ final class ConfigCommand implements Runnable {
     @Command(
             name = "check",
             mixinStandardHelpOptions = true,
-            description = "Checks the settings that serve would take from the same options.")
+            description = "Checks the settings that serve would take from the same options, and their certificates, keys and data directory.")
     static final class Check implements Callable<Integer> {
         private final Environment environment;
 
@@ -54,12 +54,13 @@ final class ConfigCommand implements Runnable {
 
         @Override
         public Integer call() {
+            LoadResult result = Settings.check(settings, environment);
             if (!json) {
-                Settings.load(settings, environment);
+                Settings.require(result, environment);
                 environment.out().println("the settings are valid");
                 return ExitCode.OK;
             }
-            return switch (Settings.read(settings, environment)) {
+            return switch (result) {
                 case LoadResult.Loaded loaded -> print(List.of(), loaded.warnings());
                 case LoadResult.Problems wrong -> print(wrong.problems(), wrong.warnings());
             };

@@ -2,9 +2,11 @@ package dev.agora.core.bootstrap;
 
 import dev.agora.core.config.AgoraConfig;
 import dev.agora.core.config.ConfigLoader;
+import dev.agora.core.config.ConfigProblem;
 import dev.agora.core.config.CoordinatorRules;
 import dev.agora.core.config.LoadResult;
 import dev.agora.core.node.CoordinatorCheck;
+import dev.agora.core.node.StartChecks;
 import java.util.List;
 
 /** Loads the settings for a command and tells the operator what is wrong with them. */
@@ -18,7 +20,12 @@ final class Settings {
 
     /** The same with other rules for the coordinator. @throws CommandFailure with all problems */
     static AgoraConfig load(List<String> arguments, Environment environment, CoordinatorRules coordinatorRules) {
-        return switch (read(arguments, environment, coordinatorRules)) {
+        return require(read(arguments, environment, coordinatorRules), environment);
+    }
+
+    /** The settings of a result; prints warnings. @throws CommandFailure with all problems */
+    static AgoraConfig require(LoadResult result, Environment environment) {
+        return switch (result) {
             case LoadResult.Loaded loaded -> {
                 loaded.warnings().forEach(warning -> environment.err().println("agora: warning: " + warning));
                 yield loaded.config();
@@ -38,6 +45,17 @@ final class Settings {
     /** What a node would find in these arguments; prints nothing. */
     static LoadResult read(List<String> arguments, Environment environment) {
         return read(arguments, environment, CoordinatorCheck.ofPlugins());
+    }
+
+    /** The same, and what a start would find in the files and directories that valid settings name. */
+    static LoadResult check(List<String> arguments, Environment environment) {
+        LoadResult result = read(arguments, environment);
+        if (!(result instanceof LoadResult.Loaded(AgoraConfig config, List<ConfigProblem> warnings))) {
+            return result;
+        }
+        List<ConfigProblem> problems =
+                StartChecks.problems(config).stream().map(ConfigProblem::general).toList();
+        return problems.isEmpty() ? result : new LoadResult.Problems(problems, warnings);
     }
 
     private static LoadResult read(List<String> arguments, Environment environment, CoordinatorRules coordinatorRules) {

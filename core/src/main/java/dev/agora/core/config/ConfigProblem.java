@@ -17,7 +17,8 @@ public record ConfigProblem(String where, String key, String value, String messa
         return new ConfigProblem(given.origin().toString(), given.name(), shown, message);
     }
 
-    static ConfigProblem general(String message) {
+    /** A problem of no single setting. */
+    public static ConfigProblem general(String message) {
         return new ConfigProblem("", "", "", message);
     }
 

@@ -87,10 +87,7 @@ final class ClientCertificates implements BusListener, AutoCloseable {
             certificates.lookAtFiles();
         } catch (IOException | IllegalArgumentException unusable) {
             certificates.close();
-            throw new IOException(
-                    "the certificate in " + files.certificate() + " with the key in " + files.key()
-                            + " cannot be used: " + unusable.getMessage(),
-                    unusable);
+            throw new IOException(refusal(files, unusable), unusable);
         }
         certificates.lookAtStored(); // Shows the files where nothing is stored.
         if (certificates.shown.isEmpty()) {
@@ -99,6 +96,21 @@ final class ClientCertificates implements BusListener, AutoCloseable {
         }
         var _ = certificates.lane.every(LOOK, certificates::look);
         return certificates;
+    }
+
+    /** Reads the files as a start does, and keeps nothing. @throws IOException when they cannot be used; the message says what to mend */
+    static void require(TlsFiles files) throws IOException {
+        try {
+            Optional<KeyedChain> chain = new WatchedFiles(files.certificate(), files.key()).changed();
+            new PemTlsContext(_ -> Optional.empty()).load(chain.stream().toList());
+        } catch (IOException | IllegalArgumentException unusable) {
+            throw new IOException(refusal(files, unusable), unusable);
+        }
+    }
+
+    private static String refusal(TlsFiles files, Exception cause) {
+        return "the certificate in " + files.certificate() + " with the key in " + files.key() + " cannot be used: "
+                + cause.getMessage();
     }
 
     /** What listeners take their certificate from. */

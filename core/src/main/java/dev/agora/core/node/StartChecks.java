@@ -2,25 +2,34 @@ package dev.agora.core.node;
 
 import dev.agora.core.config.AgoraConfig;
 import dev.agora.core.config.Origin;
+import dev.agora.core.config.Secret;
+import dev.agora.core.crypto.ClusterKey;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.raft.DirectoryCheck;
+import dev.agora.core.raft.KeyRingFile;
 import dev.agora.core.raft.RpcPortCheck;
 import dev.agora.core.raft.StrayData;
 import dev.agora.core.runtime.OpenFiles;
+import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.store.rocks.RocksStore;
+import dev.agora.core.store.rocks.StoreException;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** What can be refused before a starting node has opened anything. */
-final class StartChecks {
+public final class StartChecks {
     private static final Logger log = LoggerFactory.getLogger(StartChecks.class);
     private static final int FEW_FILES = 8192;
 
     private StartChecks() {}
 
     /**
-     * Throws when the data directory is not this process's to use or of a later version, data lies under another address, or the RPC port is taken.
+     * Throws when the data directory is not this process's to use or of a later version, data lies under another address, a key or certificate cannot be used, or the RPC port is taken.
      *
      * @throws IOException with the reason and the remedy
      */
@@ -32,6 +41,35 @@ final class StartChecks {
                     OpenFiles.mostForClients(),
                     FEW_FILES);
         }
+        for (Check check : checks(config)) {
+            check.run();
+        }
+        RpcPortCheck.requireFree(new HostPort(
+                config.cluster().bindAddr(), config.cluster().rpcPort().number()));
+    }
+
+    /** Why a start would refuse the data directory, keys and certificates. Changes nothing and tries no port, so a node may run meanwhile. */
+    public static List<String> problems(AgoraConfig config) {
+        List<String> problems = new ArrayList<>();
+        for (Check check : checks(config)) {
+            try {
+                check.run();
+            } catch (IOException | StoreException refused) {
+                problems.add(String.valueOf(refused.getMessage()));
+            }
+        }
+        return problems;
+    }
+
+    private static List<Check> checks(AgoraConfig config) {
+        Stream<Check> certificates = Stream.of(config.clientTls(), config.jmap().tls())
+                .flatMap(Optional::stream)
+                .distinct()
+                .map(files -> () -> ClientCertificates.require(files));
+        return Stream.concat(Stream.of(() -> requireData(config)), certificates).toList();
+    }
+
+    private static void requireData(AgoraConfig config) throws IOException {
         DirectoryCheck.require(config.dataPath());
         RocksStore.requireReadable(config.dataPath().resolve(NodeAssembly.STORE));
         boolean pathWasMade = config.effective().stream()
@@ -40,7 +78,14 @@ final class StartChecks {
         if (pathWasMade) {
             StrayData.refuse(config.dataPath());
         }
-        RpcPortCheck.requireFree(new HostPort(
-                config.cluster().bindAddr(), config.cluster().rpcPort().number()));
+        Optional<ClusterKey> key = config.cluster().key().map(Secret::reveal).map(ClusterKey::ofSecret);
+        if (key.isPresent()) {
+            var _ = new KeyRingFile(config.dataPath(), RandomSource.secure()).read(key.get());
+        }
+    }
+
+    /** Looks at files, and throws with the reason and the remedy. */
+    private interface Check {
+        void run() throws IOException;
     }
 }
