@@ -111,6 +111,7 @@ record CertificateAdmin(
                 list.add(row(row.chain().get(), "stored", outlook).put("shownHere", false));
             }
         }
+        certificates.fileProblem().ifPresent(words -> list.add(problem("files", words)));
         outlook.problem().ifPresent(words -> list.add(problem("acme", words)));
         return list;
     }

@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +36,7 @@ final class ClientCertificates implements BusListener, AutoCloseable {
     private static final Duration LOOK = Duration.ofSeconds(5);
 
     private final StoredCertificates stored;
+    private final TlsFiles paths;
     private final WatchedFiles files;
     private final boolean isOperatorsFiles;
     private final WallClock clock;
@@ -51,6 +53,9 @@ final class ClientCertificates implements BusListener, AutoCloseable {
     /** Published to those who list. */
     private volatile List<Shown> shown = List.of();
 
+    /** Why the files could not be used at the last look. Published to those who ask what is wrong. */
+    private volatile Optional<String> fileProblem = Optional.empty();
+
     /** What was said last of a failure, so that it is said once; confined to the lane, or to the start before it. */
     private String lastProblem = "";
 
@@ -59,6 +64,7 @@ final class ClientCertificates implements BusListener, AutoCloseable {
         this.clock = sources.clock;
         this.publish = sources.publish;
         this.context = new PemTlsContext(sources.proofs);
+        this.paths = files;
         this.files = new WatchedFiles(files.certificate(), files.key());
         this.isOperatorsFiles = isOperatorsFiles;
     }
@@ -133,6 +139,15 @@ final class ClientCertificates implements BusListener, AutoCloseable {
 
     /** What an operator should mend before clients complain. */
     List<String> warnings() {
+        return Stream.concat(fileProblem().stream(), expiries().stream()).toList();
+    }
+
+    /** Why the operator's files, which were replaced, are not shown; empty when they are. */
+    Optional<String> fileProblem() {
+        return fileProblem.filter(_ -> isOperatorsFiles);
+    }
+
+    private List<String> expiries() {
         Instant now = clock.instant();
         return (isOperatorsFiles ? shown.stream().map(Shown::chain) : known.stream())
                 .filter(chain -> chain.endsSoon(now))
@@ -206,9 +221,11 @@ final class ClientCertificates implements BusListener, AutoCloseable {
     private void look() {
         try {
             lookAtFiles();
+            fileProblem = Optional.empty();
         } catch (IOException | IllegalArgumentException unusable) {
-            say("the certificate's files changed and cannot be used, the certificate before stays: "
-                    + unusable.getMessage());
+            String problem = refusal(paths, unusable) + "; the certificate before stays until these files are mended";
+            fileProblem = Optional.of(problem);
+            say(problem);
         }
         arrange(); // One of the stored ones may have expired.
     }

@@ -64,7 +64,7 @@ final class NodeSecurity implements ChangeListener {
     private final AddressAdmin addresses;
     private final ClientCertificates certificates;
     private final CertificateAdmin certificateAdmin;
-    private final TlsContextSource jmapTls;
+    private final ClientCertificates jmapCertificates;
     private final ChallengeAnswers answers;
 
     private NodeSecurity(
@@ -72,7 +72,7 @@ final class NodeSecurity implements ChangeListener {
             Revocations revocations,
             AddressAdmin addresses,
             CertificateAdmin certificateAdmin,
-            TlsContextSource jmapTls,
+            ClientCertificates jmapCertificates,
             ChallengeAnswers answers,
             Ways ways) {
         this.blocking = blocking;
@@ -81,7 +81,7 @@ final class NodeSecurity implements ChangeListener {
         this.addresses = addresses;
         this.certificates = certificateAdmin.certificates();
         this.certificateAdmin = certificateAdmin;
-        this.jmapTls = jmapTls;
+        this.jmapCertificates = jmapCertificates;
         this.answers = answers;
         this.tokens = ways.tokens;
     }
@@ -147,7 +147,7 @@ final class NodeSecurity implements ChangeListener {
                 revocations,
                 new AddressAdmin(blocking, members),
                 certificateAdmin,
-                jmapTls(config, closing, shown, certificates),
+                jmapCertificates(config, closing, shown, certificates),
                 answers,
                 Ways.of(config, parts, sources.clock()));
         relay.alsoTell(security);
@@ -158,15 +158,14 @@ final class NodeSecurity implements ChangeListener {
     }
 
     /** JMAP shows what the other listeners show, unless it was given files of its own. */
-    private static TlsContextSource jmapTls(
+    private static ClientCertificates jmapCertificates(
             AgoraConfig config, Closing closing, ClientCertificates.Sources sources, ClientCertificates shared)
             throws IOException {
         Optional<TlsFiles> own = config.jmap().tls();
         if (own.isEmpty() || own.equals(config.clientTls())) {
-            return shared.context();
+            return shared;
         }
-        return closing.add("certificate of JMAP", ClientCertificates.start(sources, own.get(), true))
-                .context();
+        return closing.add("certificate of JMAP", ClientCertificates.start(sources, own.get(), true));
     }
 
     /** Who may log in; failures are held against the address. */
@@ -243,12 +242,14 @@ final class NodeSecurity implements ChangeListener {
 
     /** What an operator should mend about certificates. */
     List<String> warnings() {
+        List<String> shown = Stream.concat(certificates.warnings().stream(), jmapCertificates.warnings().stream())
+                .distinct()
+                .toList();
         try {
-            return Stream.concat(
-                            certificates.warnings().stream(), certificateAdmin.renewal().outlook().problem().stream())
+            return Stream.concat(shown.stream(), certificateAdmin.renewal().outlook().problem().stream())
                     .toList();
         } catch (StoreUnreachableException cutOff) {
-            return certificates.warnings();
+            return shown;
         }
     }
 
@@ -271,7 +272,7 @@ final class NodeSecurity implements ChangeListener {
 
     /** The same for JMAP. */
     TlsContextSource jmapTls() {
-        return jmapTls;
+        return jmapCertificates.context();
     }
 
     Map<String, AdminHandler> handlers() {

@@ -151,6 +151,22 @@ class ClientCertificatesTest {
     }
 
     @Test
+    void warnsOfBrokenFilesUntilTheyAreMended() throws IOException {
+        try (ClientCertificates here = start(true, "secret")) {
+            List<ClientCertificates.Shown> before = here.shown();
+            Files.writeString(files.key(), "nothing");
+
+            Awaitility.await().atMost(LIMIT).until(() -> here.fileProblem().isPresent());
+            assertThat(here.warnings()).singleElement().asString().contains(files.key() + " cannot be used");
+            assertThat(here.shown()).isEqualTo(before);
+
+            write(UPLOADED);
+            awaitShown(here, UPLOADED);
+            assertThat(here.warnings()).isEmpty();
+        }
+    }
+
+    @Test
     void filesThatCannotBeUsedFailTheStartAndAreNamed() throws IOException {
         Files.writeString(files.key(), "nothing");
 
