@@ -16,7 +16,7 @@ class WebIT {
             "Blocked addresses", "No address is blocked",
             "Certificates", "self-signed certificate",
             "Accounts", ProcessCluster.ADDRESS,
-            "Tasks", "What the cluster does by itself",
+            "Tasks", "Took",
             "Audit", "gave " + ProcessCluster.ADDRESS + " the role admin",
             "Settings", "cluster.key",
             "Cluster › Coordinator", "stwt.agora");

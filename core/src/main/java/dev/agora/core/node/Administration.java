@@ -142,7 +142,7 @@ final class Administration {
         if (arguments.path("fresh").asBoolean()) {
             parts.status.vitals().refresh();
         }
-        ObjectNode status = parts.status.json();
+        ObjectNode status = parts.status.json(parts.roles.warnings());
         url().ifPresent(url -> status.put("webUrl", url));
         return status;
     }

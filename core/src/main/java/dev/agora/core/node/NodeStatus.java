@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The state of the cluster as this node sees it, for {@code cluster status}. Safe for all threads. */
 record NodeStatus(
@@ -35,7 +36,8 @@ record NodeStatus(
         Vitals vitals,
         Happenings happenings,
         Supplier<Map<String, Integer>> ports) {
-    ObjectNode json() {
+    /** The status, with these warnings about tasks. */
+    ObjectNode json(List<String> tasks) {
         LogStatus log = raft.status();
         ObjectNode status = JsonNodeFactory.instance.objectNode();
         service.write(status, raft.readiness().now(), log.voters(), membership.view());
@@ -54,7 +56,7 @@ record NodeStatus(
         log.listeners().forEach(listener -> listeners.add(listener.value()));
         ArrayNode members = status.putArray("members");
         membership.view().members().forEach(member -> members.add(member(member)));
-        troubles(status);
+        troubles(status, tasks);
         status.set("coordinator", coordinator());
         status.set("feeds", feeds());
         ObjectNode events = status.putObject("bus");
@@ -70,14 +72,14 @@ record NodeStatus(
     }
 
     /** What is wrong on any node, and of that what the status does not say elsewhere, as sentences. */
-    private void troubles(ObjectNode status) {
+    private void troubles(ObjectNode status, List<String> tasks) {
         ArrayNode all = status.putArray("troubles");
         ArrayNode warnings = status.putArray("warnings");
         NodeId self = membership.view().self().id();
         Set<Trouble> said = new HashSet<>();
         for (Member member : membership.view().members()) {
             boolean isOwn = member.id().equals(self);
-            for (Trouble trouble : isOwn ? vitals.troubles() : troubles(member)) {
+            for (Trouble trouble : isOwn ? ownTroubles(tasks) : troubles(member)) {
                 all.add(trouble.json().put("node", member.id().value()));
                 boolean isRepeated = trouble.kind().equals(Trouble.PEERS) && !said.add(trouble);
                 if (!isRepeated && !trouble.isToldElsewhere(isOwn)) {
@@ -85,6 +87,12 @@ record NodeStatus(
                 }
             }
         }
+    }
+
+    /** All nodes see the same about tasks, so only the one that is asked tells of them. */
+    private List<Trouble> ownTroubles(List<String> tasks) {
+        return Stream.concat(vitals.troubles().stream(), tasks.stream().map(words -> new Trouble("task", false, words)))
+                .toList();
     }
 
     /** What is wrong with another node: it is silent, or it said so. */

@@ -92,6 +92,15 @@ public final class Roles implements AutoCloseable {
                 .toList();
     }
 
+    /** A sentence for each task whose listed nodes are all away. Without I/O. */
+    public List<String> warnings() {
+        return duties.stream()
+                .filter(duty -> !listed.getOrDefault(duty.name, List.of()).isEmpty())
+                .filter(duty -> candidates(duty.task).isEmpty())
+                .map(Duty::orphanWords)
+                .toList();
+    }
+
     private List<Member> candidates(Task task) {
         List<NodeId> named = listed.getOrDefault(task.name().toString(), List.of());
         return parts.membership.view().live().stream()
@@ -136,7 +145,7 @@ public final class Roles implements AutoCloseable {
         threads.shutdownNow();
     }
 
-    /** One task on this node. Confined to the lane but for {@link #row}, and {@link #run} and {@link #claim}, which block. */
+    /** One task on this node. Confined to the lane but for {@link #row} and {@link #orphanWords}, and {@link #run} and {@link #claim}, which block. */
     private final class Duty {
         private final Task task;
         private final String name;
@@ -160,12 +169,14 @@ public final class Roles implements AutoCloseable {
             return present == null ? parts.store.read(reads -> reads.task(name)) : Optional.of(present);
         }
 
+        String orphanWords() {
+            return "nobody runs task " + name
+                    + ": none of the nodes that may do so is alive; start one, or name others in cluster.roles." + name;
+        }
+
         void tellWhenNobodyMay(boolean isNow) {
             if (isNow && !isOrphaned) {
-                log.warn(
-                        "nobody runs task {}: none of the nodes that may do so is alive; start one, or name others in cluster.roles.{}",
-                        name,
-                        name);
+                log.warn("{}", orphanWords());
             } else if (isOrphaned && !isNow) {
                 log.info("a node that may run task {} is alive again", name);
             }

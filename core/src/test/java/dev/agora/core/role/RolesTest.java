@@ -112,6 +112,14 @@ class RolesTest {
         assertThat(status(TaskName.METRICS_PUSH).candidates()).isEmpty();
     }
 
+    @Test
+    void warnsOfATaskWhoseNodesAreAllAway() {
+        roles.add(new Task(TaskName.PURGE_ACCOUNTS, PERIOD, Task.Runners.ONE_REPLICA, _ -> "not here"));
+        roles.add(new Task(TaskName.METRICS_PUSH, PERIOD, Task.Runners.ONE_NODE, _ -> "nowhere"));
+
+        assertThat(roles.warnings()).singleElement().asString().contains("nobody runs task metrics.push");
+    }
+
     private Optional<byte[]> colour() {
         return node.store.read(reads -> reads.setting("colour"));
     }

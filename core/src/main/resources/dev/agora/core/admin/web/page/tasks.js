@@ -1,7 +1,7 @@
 // What the cluster does by itself, and who does it.
 import { html } from './lit-html.js';
 import { callAll } from './api.js';
-import { moment, nodeNames } from './words.js';
+import { moment, nodeNames, number, span } from './words.js';
 
 const ABOUT = {
   'purge.stores': 'removes small objects whose time is over',
@@ -10,6 +10,8 @@ const ABOUT = {
   'metrics.calculate': 'measures the cluster',
   'metrics.push': 'sends metrics to a collector',
 };
+
+const took = millis => (millis === undefined ? '–' : millis < 10_000 ? `${number(millis)} ms` : span(0, millis));
 
 export default {
   name: 'Tasks',
@@ -24,10 +26,10 @@ export default {
     return html`<h1>Tasks</h1>
       <p class="lead">What the cluster does by itself. One node at a time holds each task; another takes over when it goes.</p>
       <div class="wide"><table>
-        <thead><tr><th>Task</th><th>Held by</th><th>Since</th><th>Last run</th><th>How it ended</th></tr></thead>
+        <thead><tr><th>Task</th><th>Held by</th><th>Since</th><th>Last run</th><th>Took</th><th>How it ended</th></tr></thead>
         <tbody>${list.map(task => html`<tr><td>${task.task}<br><small>${ABOUT[task.task]}</small></td>
-          <td>${task.node === undefined ? 'nobody yet' : names.get(task.node) ?? task.node}</td><td>${task.since ? moment(task.since) : '–'}</td>
-          <td>${task.lastRun ? moment(task.lastRun.began) : '–'}</td><td>${ended(task)}</td></tr>`)}</tbody>
+          <td>${task.candidates.length === 0 ? html`<b class="warn">no node that may run it is alive</b>` : task.node === undefined ? 'nobody yet' : names.get(task.node) ?? task.node}</td><td>${task.since ? moment(task.since) : '–'}</td>
+          <td>${task.lastRun ? moment(task.lastRun.began) : '–'}</td><td>${took(task.lastRun?.tookMillis)}</td><td>${ended(task)}</td></tr>`)}</tbody>
       </table></div>`;
   },
 };
