@@ -39,11 +39,13 @@ class WebIT {
                 }
 
                 page.go("Blocked addresses");
+                page.awaitText("Never blocked (security.allowed-ips): none");
                 page.fill("Address or range", "198.51.100.0/28");
                 page.press("Block");
                 page.awaitText("198.51.100.0/28 is blocked on all nodes.");
 
                 page.go("Cluster › Coordinator");
+                page.awaitText("agora-coordinator-nats");
                 page.choose("NATS");
                 page.fill("Addresses", "127.0.0.1:" + broker.port());
                 page.press("Test connection");

@@ -5,12 +5,13 @@ import { moment, plural, capital } from './words.js';
 
 const HOUR = 3_600_000;
 const TIMES = [['an hour', HOUR], ['a day', 24 * HOUR], ['30 days', 720 * HOUR], ['until lifted', 0]];
+const ALLOWED = [['security.allowed-ips', 'Never blocked'], ['security.trusted-ips', 'Never blocked automatically']];
 
 export default {
   name: 'Blocked addresses',
   every: 3000,
-  load: () => callAll(['x:BlockedAddress/get']),
-  view([{ list }], { act, mayChange }) {
+  load: () => callAll(['x:BlockedAddress/get'], ['x:Setting/get']),
+  view([{ list }, settings], { act, mayChange }) {
     const blocked = list.filter(row => row.blocked);
     const block = event => {
       event.preventDefault();
@@ -32,6 +33,8 @@ export default {
         <thead><tr><th>Address</th><th>Until</th><th>Why</th><th></th></tr></thead>
         <tbody>${blocked.map(row => html`<tr><td><code>${row.address}</code></td><td>${row.until === null ? 'lifted' : moment(row.until)}</td><td>${row.reason}</td>
           <td class="do">${mayChange ? html`<button @click=${() => lift(row.address)}>Admit</button>` : nothing}</td></tr>`)}</tbody>
-      </table></div>`}`;
+      </table></div>`}
+      <h2>Allow list of this node</h2>
+      ${ALLOWED.map(([key, meaning]) => html`<p>${meaning} (<code>${key}</code>): ${settings.list.find(row => row.key === key).value || 'none'}</p>`)}`;
   },
 };

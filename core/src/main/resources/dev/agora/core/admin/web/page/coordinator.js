@@ -154,6 +154,11 @@ export default {
         </fieldset>
       </form>
       <p class="said" role="status">${said}</p>
-      ${steps(names)}`;
+      ${steps(names)}
+      <h2>Plug-ins of this node</h2>
+      <div class="wide"><table>
+        <thead><tr><th>Type</th><th>Found in</th></tr></thead>
+        <tbody>${usable.filter(each => each.jar).map(each => html`<tr><td>${each.type}</td><td><code>${each.jar}</code></td></tr>`)}</tbody>
+      </table></div>`;
   },
 };
