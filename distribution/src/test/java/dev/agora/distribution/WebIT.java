@@ -16,7 +16,7 @@ class WebIT {
             "Blocked addresses", "No address is blocked",
             "Certificates", "self-signed certificate",
             "Accounts", ProcessCluster.ADDRESS,
-            "Tasks", "What the cluster does by itself",
+            "Tasks", "Took",
             "Audit", "gave " + ProcessCluster.ADDRESS + " the role admin",
             "Settings", "cluster.key",
             "Cluster › Coordinator", "stwt.agora");
@@ -39,11 +39,13 @@ class WebIT {
                 }
 
                 page.go("Blocked addresses");
+                page.awaitText("Never blocked (security.allowed-ips): none");
                 page.fill("Address or range", "198.51.100.0/28");
                 page.press("Block");
                 page.awaitText("198.51.100.0/28 is blocked on all nodes.");
 
                 page.go("Cluster › Coordinator");
+                page.awaitText("agora-coordinator-nats");
                 page.choose("NATS");
                 page.fill("Addresses", "127.0.0.1:" + broker.port());
                 page.press("Test connection");

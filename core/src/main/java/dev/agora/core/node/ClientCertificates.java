@@ -22,6 +22,7 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,6 +36,7 @@ final class ClientCertificates implements BusListener, AutoCloseable {
     private static final Duration LOOK = Duration.ofSeconds(5);
 
     private final StoredCertificates stored;
+    private final TlsFiles paths;
     private final WatchedFiles files;
     private final boolean isOperatorsFiles;
     private final WallClock clock;
@@ -51,6 +53,9 @@ final class ClientCertificates implements BusListener, AutoCloseable {
     /** Published to those who list. */
     private volatile List<Shown> shown = List.of();
 
+    /** Why the files could not be used at the last look. Published to those who ask what is wrong. */
+    private volatile Optional<String> fileProblem = Optional.empty();
+
     /** What was said last of a failure, so that it is said once; confined to the lane, or to the start before it. */
     private String lastProblem = "";
 
@@ -59,6 +64,7 @@ final class ClientCertificates implements BusListener, AutoCloseable {
         this.clock = sources.clock;
         this.publish = sources.publish;
         this.context = new PemTlsContext(sources.proofs);
+        this.paths = files;
         this.files = new WatchedFiles(files.certificate(), files.key());
         this.isOperatorsFiles = isOperatorsFiles;
     }
@@ -87,10 +93,7 @@ final class ClientCertificates implements BusListener, AutoCloseable {
             certificates.lookAtFiles();
         } catch (IOException | IllegalArgumentException unusable) {
             certificates.close();
-            throw new IOException(
-                    "the certificate in " + files.certificate() + " with the key in " + files.key()
-                            + " cannot be used: " + unusable.getMessage(),
-                    unusable);
+            throw new IOException(refusal(files, unusable), unusable);
         }
         certificates.lookAtStored(); // Shows the files where nothing is stored.
         if (certificates.shown.isEmpty()) {
@@ -99,6 +102,21 @@ final class ClientCertificates implements BusListener, AutoCloseable {
         }
         var _ = certificates.lane.every(LOOK, certificates::look);
         return certificates;
+    }
+
+    /** Reads the files as a start does, and keeps nothing. @throws IOException when they cannot be used; the message says what to mend */
+    static void require(TlsFiles files) throws IOException {
+        try {
+            Optional<KeyedChain> chain = new WatchedFiles(files.certificate(), files.key()).changed();
+            new PemTlsContext(_ -> Optional.empty()).load(chain.stream().toList());
+        } catch (IOException | IllegalArgumentException unusable) {
+            throw new IOException(refusal(files, unusable), unusable);
+        }
+    }
+
+    private static String refusal(TlsFiles files, Exception cause) {
+        return "the certificate in " + files.certificate() + " with the key in " + files.key() + " cannot be used: "
+                + cause.getMessage();
     }
 
     /** What listeners take their certificate from. */
@@ -121,6 +139,15 @@ final class ClientCertificates implements BusListener, AutoCloseable {
 
     /** What an operator should mend before clients complain. */
     List<String> warnings() {
+        return Stream.concat(fileProblem().stream(), expiries().stream()).toList();
+    }
+
+    /** Why the operator's files, which were replaced, are not shown; empty when they are. */
+    Optional<String> fileProblem() {
+        return fileProblem.filter(_ -> isOperatorsFiles);
+    }
+
+    private List<String> expiries() {
         Instant now = clock.instant();
         return (isOperatorsFiles ? shown.stream().map(Shown::chain) : known.stream())
                 .filter(chain -> chain.endsSoon(now))
@@ -194,9 +221,11 @@ final class ClientCertificates implements BusListener, AutoCloseable {
     private void look() {
         try {
             lookAtFiles();
+            fileProblem = Optional.empty();
         } catch (IOException | IllegalArgumentException unusable) {
-            say("the certificate's files changed and cannot be used, the certificate before stays: "
-                    + unusable.getMessage());
+            String problem = refusal(paths, unusable) + "; the certificate before stays until these files are mended";
+            fileProblem = Optional.of(problem);
+            say(problem);
         }
         arrange(); // One of the stored ones may have expired.
     }
