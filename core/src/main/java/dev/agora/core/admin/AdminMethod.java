@@ -102,7 +102,7 @@ public enum AdminMethod {
     ACCOUNT_SET_PASSWORD(
             "x:Account/setPassword",
             Access.CHANGE,
-            "Sets a password; the account's sessions end on all nodes.",
+            "Sets a password; the sessions of the old one end on all nodes. App passwords stay.",
             "{\"address\":\"ada@example.org\",\"password\":\"longer and secret\"}",
             "set the password of {address}"),
     /** No login. */
@@ -168,6 +168,27 @@ public enum AdminMethod {
             "Deletes an account with all its mail, for good.",
             "{\"address\":\"ada@example.org\"}",
             "deleted {address} with its mail"),
+    /** App passwords. */
+    APP_PASSWORD_GET(
+            "x:AppPassword/get",
+            Access.READ,
+            "The app passwords of an account: their names, and when each was made.",
+            "{\"address\":\"ada@example.org\"}",
+            ""),
+    /** A new app password. */
+    APP_PASSWORD_ADD(
+            "x:AppPassword/add",
+            Access.CHANGE,
+            "Makes a password for one device, good for mail alone. The answer has it; it is not shown again.",
+            "{\"address\":\"ada@example.org\",\"name\":\"phone\"}",
+            "made the app password {name} for {address}"),
+    /** The end of an app password. */
+    APP_PASSWORD_REMOVE(
+            "x:AppPassword/remove",
+            Access.CHANGE,
+            "Removes an app password; its sessions end on all nodes.",
+            "{\"address\":\"ada@example.org\",\"name\":\"phone\"}",
+            "removed the app password {name} of {address}"),
     /** Blocks. */
     BLOCKED_ADDRESS_GET("x:BlockedAddress/get", Access.READ, "The addresses that no node admits.", "{}", ""),
     /** A block. */

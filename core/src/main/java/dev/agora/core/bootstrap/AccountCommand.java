@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** {@code agora account add|list|password|role|token|quota|alias|share|disable|enable|delete}. */
+/** {@code agora account add|list|password|app-password|role|token|quota|alias|share|disable|enable|delete}. */
 @Command(
         name = "account",
         mixinStandardHelpOptions = true,
@@ -18,6 +18,7 @@ import picocli.CommandLine.Parameters;
         subcommands = {
             AccountCommand.Add.class,
             AccountCommand.Password.class,
+            AppPasswordCommand.class,
             AccountCommand.Role.class,
             AccountCommand.Token.class,
             AccountCommand.Quota.class,
@@ -35,7 +36,7 @@ final class AccountCommand implements Runnable {
     @Override
     public void run() {
         throw new CommandFailure(
-                "name one of add, list, password, role, token, quota, alias, share, disable, enable, delete; 'agora account --help' shows how",
+                "name one of add, list, password, app-password, role, token, quota, alias, share, disable, enable, delete; 'agora account --help' shows how",
                 ExitCode.USAGE);
     }
 

@@ -20,7 +20,9 @@ public enum ObjectKind {
     /** An account of somebody else that the user may use. */
     SHARED_ACCOUNT(7),
     /** What the user may do in the administration; one an account. */
-    ADMIN_ROLE(8);
+    ADMIN_ROLE(8),
+    /** One more password, for one device. */
+    APP_PASSWORD(9);
 
     /** How long after its last change an object is of use whose kind passes: a submission, a push subscription, and what was answered. */
     public static final Duration LIFE = Duration.ofDays(7);
@@ -47,7 +49,8 @@ public enum ObjectKind {
             case IDENTITY -> Optional.of(ChangeType.IDENTITY);
             case EMAIL_SUBMISSION -> Optional.of(ChangeType.EMAIL_SUBMISSION);
             case VACATION_RESPONSE -> Optional.of(ChangeType.VACATION_RESPONSE);
-            case PUSH_SUBSCRIPTION, KEYED_REQUEST, VACATION_ANSWERED, SHARED_ACCOUNT, ADMIN_ROLE -> Optional.empty();
+            case PUSH_SUBSCRIPTION, KEYED_REQUEST, VACATION_ANSWERED, SHARED_ACCOUNT, ADMIN_ROLE, APP_PASSWORD ->
+                Optional.empty();
         };
     }
 }

@@ -25,6 +25,7 @@ import dev.agora.core.role.Roles;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.security.AccountService;
+import dev.agora.core.security.AppPasswords;
 import dev.agora.core.store.OperationWriter;
 import dev.agora.core.wire.http.HttpService;
 import java.io.IOException;
@@ -74,7 +75,7 @@ final class Administration {
                 "audit trail",
                 new AuditTrail(
                         parts.replication.served(), parts.writer, parts.replication.node(), parts.replication.clock()));
-        AdminServer.Commands commands = commands(trail);
+        AdminServer.Commands commands = commands(trail, sources);
         Health health = parts.status.vitals().health();
         HttpService open = new MetricsService(
                 MetricsSetup.start(config, closing, parts, health),
@@ -90,7 +91,7 @@ final class Administration {
         closing.add("admin socket", AdminServer.start(config.dataPath(), commands, trail));
     }
 
-    private AdminServer.Commands commands(AuditTrail trail) throws IOException {
+    private AdminServer.Commands commands(AuditTrail trail, Sources sources) throws IOException {
         Replication replication = parts.replication;
         AdminCommands commands = new AdminCommands(
                 parts.accounts,
@@ -111,6 +112,7 @@ final class Administration {
         handlers.put("x:Recovery/choose", recovery::choose);
         handlers.put("x:Task/get", new TaskAdmin(parts.roles::status)::get);
         handlers.put("x:History/get", parts.history::get);
+        handlers.putAll(new AppPasswordAdmin(new AppPasswords(replication.served(), parts.writer, sources)).handlers());
         handlers.putAll(new ClusterKeyAdmin(
                         replication.secret(),
                         replication.served(),

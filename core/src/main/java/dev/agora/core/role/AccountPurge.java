@@ -132,7 +132,7 @@ public final class AccountPurge implements Task.Work {
                 !object.changed().isAfter(upTo);
             case SHARED_ACCOUNT ->
                 reads.account(SharedAccount.decode(object.value()).owner()).isEmpty();
-            case IDENTITY, VACATION_RESPONSE, ADMIN_ROLE -> false;
+            case IDENTITY, VACATION_RESPONSE, ADMIN_ROLE, APP_PASSWORD -> false;
         };
     }
 }

@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /**
  * Tokens that stand for a password for a while (RFC 6750). They are sealed with the cluster's key and kept nowhere: every node knows them, and they end with the
- * password that was the account's when they were made. Safe for all threads.
+ * password or app password from which they were made. Safe for all threads.
  */
 public record AccessTokens(SecretSealer sealer, Authenticator accounts, WallClock clock) {
     /** Where a token is good. */

@@ -219,25 +219,25 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
         if (name.length() > MAX_ADDRESS_CHARACTERS || password.length() > MAX_PASSWORD_BYTES) {
             return new LoginOutcome.Denied();
         }
-        Optional<StoredAccount> known = usable(name);
-        Optional<Long> remembered = known.flatMap(account -> remembered(name, password, account));
+        Optional<Candidate> known = candidate(name, password);
+        Optional<Long> remembered = known.flatMap(found -> remembered(name, password, found.hash));
         if (known.isPresent() && remembered.filter(then -> then == period.get()).isPresent()) {
             // No word from the leader is needed: should the account have changed, this replica ends the session when it
             // hears of it.
-            return accepted(known.get());
+            return known.get().login;
         }
         long now = period.get();
         Freshness freshness = remembered.isPresent() ? writer.freshness() : freshness();
         boolean isNewest = freshness == Freshness.NEWEST;
         if (!isNewest && known.isPresent() && remembered.isPresent()) {
-            return accepted(known.get());
+            return known.get().login;
         }
         if (!mayAccept(freshness)) {
             return unconfirmed();
         }
-        Optional<StoredAccount> usable = usable(name);
+        Optional<Candidate> usable = candidate(name, password);
         // Without an account the same work is done, so that the time does not tell.
-        String hash = usable.map(StoredAccount::passwordHash).orElse(decoy);
+        String hash = usable.map(Candidate::hash).orElse(decoy);
         // A client that opens several connections at once, or comes back, waits for one computation.
         String login = cacheKey(name, password, hash);
         if (refused.getIfPresent(login) != null) {
@@ -245,7 +245,7 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
         }
         AddressRange client = AddressRange.ofClient(peer);
         String place = client + " " + lower(name);
-        Optional<Boolean> fits = verified.getIfPresent(login) != null
+        Optional<Boolean> fits = usable.filter(Candidate::isAppPassword).isPresent() || verified.getIfPresent(login) != null
                 ? Optional.of(true)
                 : gate.run(
                         new HashingGate.Guest(client, standing(client, place)),
@@ -261,7 +261,7 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
         verified.put(login, now);
         familiar.put(place, true);
         failed.invalidate(client);
-        return accepted(usable.get());
+        return usable.get().login;
     }
 
     private HashingGate.Standing standing(AddressRange client, String place) {
@@ -285,12 +285,27 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
         return store.read(reads -> reads.account(lower(name))).filter(account -> !account.isDisabled());
     }
 
-    private Optional<Long> remembered(String name, String password, StoredAccount account) {
-        return Optional.ofNullable(verified.getIfPresent(cacheKey(name, password, account.passwordHash())));
+    /** The login that a password may give, and the hash that it must fit. An app password fits already, and its credential stands for the hash. */
+    private record Candidate(LoginOutcome login, String hash, boolean isAppPassword) {}
+
+    private Optional<Candidate> candidate(String name, String password) {
+        return store.read(reads -> reads.account(lower(name))
+                .filter(account -> !account.isDisabled())
+                .map(account -> AppSecret.credential(reads, account.id(), password)
+                        .map(credential -> new Candidate(accepted(account, credential), credential, true))
+                        .orElseGet(() -> new Candidate(accepted(account), account.passwordHash(), false))));
+    }
+
+    private Optional<Long> remembered(String name, String password, String hash) {
+        return Optional.ofNullable(verified.getIfPresent(cacheKey(name, password, hash)));
     }
 
     static LoginOutcome accepted(StoredAccount account) {
-        return new LoginOutcome.Accepted(account.id(), account.address(), credential(account.passwordHash()));
+        return accepted(account, credential(account.passwordHash()));
+    }
+
+    private static LoginOutcome accepted(StoredAccount account, String credential) {
+        return new LoginOutcome.Accepted(account.id(), account.address(), credential);
     }
 
     /** The account may be new, or its password changed, where this node cannot see it. */
@@ -304,10 +319,12 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
         return holder(account, credential).isPresent();
     }
 
-    /** The account, while the credential is its own: disabling changes it too. */
+    /** The account, while the credential is its own and it may log in. Disabling changes the credential of the main password. */
     private Optional<StoredAccount> holder(AccountId account, String credential) {
-        return store.read(reads -> reads.account(account))
-                .filter(found -> credential(found.passwordHash()).equals(credential));
+        return store.read(reads -> reads.account(account)
+                .filter(found -> AppSecret.isCredential(credential)
+                        ? !found.isDisabled() && AppSecret.holds(reads, account, credential)
+                        : credential(found.passwordHash()).equals(credential)));
     }
 
     @Override
@@ -315,7 +332,9 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
         if (!isCurrent(account, credential) && !writer.catchUp()) {
             return unconfirmed();
         }
-        return holder(account, credential).map(ReplicatedAccounts::accepted).orElseGet(LoginOutcome.Denied::new);
+        return holder(account, credential)
+                .map(found -> accepted(found, credential))
+                .orElseGet(LoginOutcome.Denied::new);
     }
 
     @Override

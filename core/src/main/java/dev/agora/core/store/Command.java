@@ -170,6 +170,12 @@ public sealed interface Command {
         public SetObjects {
             changes = List.copyOf(changes);
         }
+
+        /** Whether it takes a credential from the account: it removes an app password. */
+        public boolean isRevocation() {
+            return kind == ObjectKind.APP_PASSWORD
+                    && changes.stream().anyMatch(change -> change.value().isEmpty());
+        }
     }
 
     /** Keeps bytes that a client gave, until a message names them or {@link Purge} forgets them. */

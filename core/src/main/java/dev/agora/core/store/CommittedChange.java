@@ -14,7 +14,7 @@ import java.util.Set;
  *
  * @param positions accounts that moved and to where; empty for an operation that changed nothing
  * @param types kinds of object that changed in them
- * @param revoked accounts whose earlier credentials no longer hold
+ * @param revoked accounts of which an earlier credential no longer holds
  * @param settings settings objects that changed
  */
 public record CommittedChange(
@@ -52,6 +52,7 @@ public record CommittedChange(
             case Command.DropMailbox drop -> moved(drop.account(), applied);
             case Command.IfInState conditional -> of(conditional.command(), applied);
             case Command.AsHolder fenced -> of(fenced.command(), applied);
+            case Command.SetObjects set when set.isRevocation() -> revoked(set.account());
             case Command.SetObjects set ->
                 set.kind()
                         .changeType()
@@ -90,8 +91,12 @@ public record CommittedChange(
 
     private static CommittedChange revoked(Applied applied) {
         return applied.result() instanceof OperationResult.AccountChanged(AccountId account)
-                ? new CommittedChange(Map.of(), Set.of(), List.of(account), List.of())
+                ? revoked(account)
                 : NOTHING;
+    }
+
+    private static CommittedChange revoked(AccountId account) {
+        return new CommittedChange(Map.of(), Set.of(), List.of(account), List.of());
     }
 
     private static CommittedChange delivered(Command.Deliver deliver, Applied applied) {

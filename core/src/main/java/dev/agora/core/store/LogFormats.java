@@ -1,5 +1,6 @@
 package dev.agora.core.store;
 
+import dev.agora.core.model.ObjectKind;
 import java.util.Map;
 
 /**
@@ -18,6 +19,7 @@ public record LogFormats(int highest, Map<Class<? extends Command>, Integer> sin
 
     /**
      * From this format on, the log of changes notes a message that has come back from {@code \Deleted}, and a thread that gains as many messages as it loses.
+     * Accounts may have objects of the kind {@link ObjectKind#APP_PASSWORD}.
      */
     public static final int EXACT_CHANGES = 6;
 
@@ -44,6 +46,9 @@ public record LogFormats(int highest, Map<Class<? extends Command>, Integer> sin
     /** The format that the log must have before a command may be in it. */
     public int of(Command command) {
         int own = since.getOrDefault(command.getClass(), FIRST);
+        if (command instanceof Command.SetObjects set && set.kind() == ObjectKind.APP_PASSWORD) {
+            return Math.max(own, EXACT_CHANGES);
+        }
         return command instanceof Command.AsHolder fenced ? Math.max(own, of(fenced.command())) : own;
     }
 

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.model.AccountId;
+import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.model.Position;
 import dev.agora.core.notify.Feed;
 import dev.agora.core.notify.PositionNotifier;
 import dev.agora.core.runtime.RandomSource;
@@ -14,6 +16,7 @@ import dev.agora.core.runtime.Ticker;
 import dev.agora.core.search.MailSearch;
 import dev.agora.core.security.ReplicatedAccounts;
 import dev.agora.core.store.Applied;
+import dev.agora.core.store.ChangeListener;
 import dev.agora.core.store.Command;
 import dev.agora.core.store.JobKeeper;
 import dev.agora.core.store.LogFormats;
@@ -30,7 +33,10 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -66,6 +72,9 @@ public final class SingleNodeMail implements AutoCloseable {
     /** Who may log in. */
     public final ReplicatedAccounts accounts;
 
+    /** The accounts that lost a credential, as the log told of them. */
+    public final List<AccountId> revoked = new CopyOnWriteArrayList<>();
+
     /** Why the disks have no room, when they have none. */
     public volatile Optional<String> noSpace = Optional.empty();
 
@@ -81,10 +90,18 @@ public final class SingleNodeMail implements AutoCloseable {
     public SingleNodeMail(Path folder, Duration limit) {
         NodeId self = new NodeId(1);
         AtomicReference<@Nullable PositionNotifier> told = new AtomicReference<>();
-        store = RocksStore.open(folder.resolve("store"), (account, types, position) -> {
-            PositionNotifier present = told.get();
-            if (present != null) {
-                present.advance(account, types, position, Feed.LOG);
+        store = RocksStore.open(folder.resolve("store"), new ChangeListener() {
+            @Override
+            public void changed(AccountId account, Set<ChangeType> types, Position position) {
+                PositionNotifier present = told.get();
+                if (present != null) {
+                    present.advance(account, types, position, Feed.LOG);
+                }
+            }
+
+            @Override
+            public void revoked(AccountId account) {
+                revoked.add(account);
             }
         });
         notifier = new PositionNotifier(store, task -> Thread.ofVirtual().start(task));

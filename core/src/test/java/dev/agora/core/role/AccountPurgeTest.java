@@ -13,10 +13,12 @@ import dev.agora.core.model.Position;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.store.Command;
 import dev.agora.core.store.StoredAccount;
+import dev.agora.core.store.StoredAppPassword;
 import dev.agora.core.store.StoredObject;
 import dev.agora.core.store.Tombstone;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -63,6 +65,18 @@ class AccountPurgeTest {
                 .isEqualTo(new byte[] {2});
         assertThat(objects(ObjectKind.PUSH_SUBSCRIPTION)).isEmpty();
         assertThat(objects(ObjectKind.IDENTITY)).hasSize(1);
+    }
+
+    @Test
+    void keepsAppPasswords() throws Exception {
+        create(ObjectKind.APP_PASSWORD, new StoredAppPassword("phone", Instant.EPOCH, "00".repeat(32)).encode());
+        Task task = AccountPurge.ofObjects(store.rows);
+        store.run(task);
+
+        store.later(ObjectKind.LIFE.plus(DAY));
+
+        assertThat(store.run(task)).isEqualTo("0 removed");
+        assertThat(objects(ObjectKind.APP_PASSWORD)).hasSize(1);
     }
 
     @Test

@@ -22,7 +22,7 @@ class StoredOrdinalsTest {
                         "MAILBOX EMAIL THREAD EMAIL_DELIVERY IDENTITY EMAIL_SUBMISSION VACATION_RESPONSE"),
                 new Order(
                         ObjectKind.class,
-                        "IDENTITY EMAIL_SUBMISSION VACATION_RESPONSE PUSH_SUBSCRIPTION KEYED_REQUEST VACATION_ANSWERED SHARED_ACCOUNT ADMIN_ROLE"),
+                        "IDENTITY EMAIL_SUBMISSION VACATION_RESPONSE PUSH_SUBSCRIPTION KEYED_REQUEST VACATION_ANSWERED SHARED_ACCOUNT ADMIN_ROLE APP_PASSWORD"),
                 new Order(AdminRole.class, "NONE VIEWER ADMIN"),
                 new Order(Standing.Stage.class, "EMPTY DOUBT CLOSED LEADERLESS FOLLOWS LEADS"),
                 new Order(

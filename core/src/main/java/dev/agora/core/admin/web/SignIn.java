@@ -7,6 +7,7 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.security.AccessTokens;
 import dev.agora.core.security.AccessTokens.Use;
 import dev.agora.core.security.AdminRole;
+import dev.agora.core.security.AppSecret;
 import dev.agora.core.security.Authenticator;
 import dev.agora.core.wire.http.HttpExchange;
 import dev.agora.core.wire.jmap.Login;
@@ -22,7 +23,7 @@ import java.util.function.Supplier;
 
 /**
  * Finds out who administers: by the cookie of a session, which is good on all nodes, or by a password or token as JMAP does. A session ends with the
- * account's password. Safe for all threads; may block.
+ * account's password. No app password is taken, nor a token made from one. Safe for all threads; may block.
  */
 public final class SignIn {
     /** How long a link of the command line is good. */
@@ -101,6 +102,9 @@ public final class SignIn {
     }
 
     private Administrator administrator(User user) throws RequestError {
+        if (AppSecret.isCredential(user.credential())) {
+            throw RequestError.http(403, "an app password is for mail alone: sign in with the account's own password");
+        }
         AdminRole role = roles.apply(user.account());
         if (role == AdminRole.NONE) {
             throw RequestError.http(

@@ -23,12 +23,12 @@ import java.util.stream.Collectors;
 
 /**
  * Brings back what an account has besides mail: aliases, quota, mailboxes with their special use and metadata, subscriptions, identities, the answer while away,
- * and whose accounts the user may use. Blocks.
+ * app passwords, and whose accounts the user may use. Blocks.
  */
 final class AccountDetails {
     /** Kinds that mean the same in another cluster. */
-    private static final List<ObjectKind> KEPT =
-            List.of(ObjectKind.IDENTITY, ObjectKind.VACATION_RESPONSE, ObjectKind.VACATION_ANSWERED);
+    private static final List<ObjectKind> KEPT = List.of(
+            ObjectKind.IDENTITY, ObjectKind.VACATION_RESPONSE, ObjectKind.VACATION_ANSWERED, ObjectKind.APP_PASSWORD);
 
     private final Store target;
     private final OperationWriter writer;

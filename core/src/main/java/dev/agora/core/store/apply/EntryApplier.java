@@ -81,6 +81,9 @@ public final class EntryApplier {
             if (isRevocation && result instanceof OperationResult.AccountChanged(AccountId account)) {
                 revoked.add(account);
             }
+            if (operation.command() instanceof Command.SetObjects set && set.isRevocation()) {
+                revoked.add(set.account());
+            }
         } catch (Refusal refusal) {
             applied = new Applied(refusal.result(), Position.NONE, index);
         }

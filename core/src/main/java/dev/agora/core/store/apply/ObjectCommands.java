@@ -10,6 +10,7 @@ import dev.agora.core.store.ObjectCodec;
 import dev.agora.core.store.OperationResult;
 import dev.agora.core.store.OperationResult.ObjectOutcome;
 import dev.agora.core.store.OperationResult.Reason;
+import dev.agora.core.store.StoredAppPassword;
 import dev.agora.core.store.StoredChange;
 import dev.agora.core.store.StoredObject;
 import dev.agora.core.store.Table;
@@ -27,6 +28,9 @@ final class ObjectCommands {
     static OperationResult set(AccountEdit edit, Command.SetObjects command) {
         List<ObjectOutcome> outcomes = new ArrayList<>();
         for (ObjectChange change : command.changes()) {
+            if (command.kind() == ObjectKind.APP_PASSWORD) {
+                change.value().map(StoredAppPassword::decode).ifPresent(added -> requireRoom(edit, added.name()));
+            }
             try {
                 outcomes.add(new ObjectOutcome(set(edit, command.kind(), change), Optional.empty()));
             } catch (Refusal refusal) {
@@ -64,6 +68,23 @@ final class ObjectCommands {
                                 last,
                                 new StoredChange(id, at, created, change.value().isEmpty())));
         return id;
+    }
+
+    /** Refuses the whole command. It is checked here because two nodes may add an app password at the same time. */
+    private static void requireRoom(AccountEdit edit, String name) {
+        List<String> names = edit.reads().objects(edit.id(), ObjectKind.APP_PASSWORD).stream()
+                .map(object -> StoredAppPassword.decode(object.value()).name())
+                .toList();
+        if (names.contains(name)) {
+            throw new Refusal(
+                    Reason.EXISTS,
+                    "the account has an app password '" + name + "' already: remove it, or give another name");
+        }
+        if (names.size() >= StoredAppPassword.MOST) {
+            throw new Refusal(
+                    Reason.OVER_QUOTA,
+                    "an account has at most " + StoredAppPassword.MOST + " app passwords: remove one first");
+        }
     }
 
     /** Keeps the number of objects of a kind, so that no new one has to look at all. */

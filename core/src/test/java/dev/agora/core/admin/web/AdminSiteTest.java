@@ -14,6 +14,7 @@ import dev.agora.core.crypto.KeyRing;
 import dev.agora.core.crypto.SecretSealer;
 import dev.agora.core.crypto.TestKeys;
 import dev.agora.core.mail.SingleNodeMail;
+import dev.agora.core.mail.WriteResult;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.runtime.RandomSource;
@@ -21,6 +22,7 @@ import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.security.AccessTokens;
 import dev.agora.core.security.AdminRole;
+import dev.agora.core.security.AppPasswords;
 import dev.agora.core.security.Authenticator.LoginOutcome;
 import dev.agora.core.security.ProtocolWatch;
 import dev.agora.core.wire.http.HttpServer;
@@ -31,12 +33,15 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -212,6 +217,30 @@ final class AdminSiteTest {
 
         assertThat(send("POST", "/session", link, "Origin", site).statusCode()).isEqualTo(200);
         assertThat(send("POST", "/session", link, "Origin", site).statusCode()).isEqualTo(401);
+    }
+
+    @Test
+    void refusesAnAppPasswordAndItsTokens() throws Exception {
+        WriteResult<String> made = new AppPasswords(node.store, node.writer, Sources.system()).add(ADMIN, "phone");
+        String password = ((WriteResult.Done<String>) made).value();
+        LoginOutcome.Accepted ada = (LoginOutcome.Accepted) node.accounts.verify(ADMIN, password);
+        Function<AccessTokens.Use, String> token =
+                use -> tokens.issue(ada.account(), ada.credential(), use, SignIn.LINK_VALIDITY);
+        String form = "{\"name\":\"" + ADMIN + "\",\"password\":\"" + password + "\"}";
+        String link = "{\"link\":\"" + token.apply(AccessTokens.Use.SIGN_IN) + "\"}";
+        String basic = Base64.getEncoder().encodeToString((ADMIN + ":" + password).getBytes(StandardCharsets.UTF_8));
+        String call = calling("x:Cluster/get");
+
+        List<HttpResponse<String>> answers = List.of(
+                send("POST", "/session", form, "Origin", site),
+                send("POST", "/session", link, "Origin", site),
+                send("POST", "/api", call, "Authorization", "Basic " + basic),
+                send("POST", "/api", call, "Authorization", "Bearer " + token.apply(AccessTokens.Use.PROGRAM)),
+                send("GET", "/events", "", "Cookie", "agora-test=" + token.apply(AccessTokens.Use.SESSION)),
+                send("POST", "/api", call, "Authorization", "Bearer " + token.apply(AccessTokens.Use.LINK)));
+
+        assertThat(answers).map(HttpResponse::statusCode).containsExactly(403, 403, 403, 403, 403, 401);
+        assertThat(answers.getFirst().body()).contains("an app password is for mail alone");
     }
 
     @Test

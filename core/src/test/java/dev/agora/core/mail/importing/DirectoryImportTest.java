@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.tuple;
 import dev.agora.core.mail.DeliveryService.Resolution;
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.mail.Spool;
+import dev.agora.core.mail.WriteResult;
 import dev.agora.core.mail.objects.AccountAccess;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ClusterId;
@@ -15,7 +16,10 @@ import dev.agora.core.model.ObjectKind;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.raft.UnusedReplica;
 import dev.agora.core.raft.recovery.History;
+import dev.agora.core.runtime.Sources;
 import dev.agora.core.security.AccountService.Sharing;
+import dev.agora.core.security.AppPasswords;
+import dev.agora.core.security.Authenticator.LoginOutcome;
 import dev.agora.core.store.Command;
 import dev.agora.core.store.MessageReads;
 import dev.agora.core.store.StoredAccount;
@@ -146,6 +150,27 @@ class DirectoryImportTest {
             assertThat(kept.objects.accounts(ann))
                     .extracting(AccountAccess::name, AccountAccess::isReadOnly)
                     .containsExactly(tuple(ANN, false), tuple(bob, true));
+        }
+    }
+
+    @Test
+    void bringsBackAppPasswordsOnce() throws IOException {
+        UnusedReplica source = new UnusedReplica(home.resolve("old"), CLUSTER, Optional.empty());
+        WriteResult<String> made;
+        try (SingleNodeMail old = open("old")) {
+            old.write(new Command.CreateAccount(ANN, "hash"));
+            made = new AppPasswords(old.store, old.writer, Sources.system()).add(ANN, "phone");
+        }
+        try (SingleNodeMail kept = open("kept")) {
+            MessageImport.Target into = new MessageImport.Target(kept.store, kept.writer, kept.bodies);
+            for (int run = 0; run < 2; run++) {
+                new DirectoryImport(into, Progress.NONE).whole().run(source, Optional.empty());
+            }
+
+            List<StoredObject> stored = kept.store.read(reads -> reads.objects(ACCOUNT, ObjectKind.APP_PASSWORD));
+            assertThat(stored).hasSize(1);
+            assertThat(kept.accounts.verify(ANN, ((WriteResult.Done<String>) made).value()))
+                    .isInstanceOf(LoginOutcome.Accepted.class);
         }
     }
 

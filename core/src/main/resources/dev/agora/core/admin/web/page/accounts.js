@@ -1,14 +1,46 @@
 // Who has mail here, and what each may do.
 import { html, nothing } from './lit-html.js';
 import { callAll } from './api.js';
-import { capital, plural, size } from './words.js';
+import { capital, moment, plural, size } from './words.js';
 
 const GB = 1_000_000_000;
 
 let open; // The address whose row is open.
 let wanted = '';
+let shown; // The app password or token that was just made; forgotten when its row closes.
 
-function editor(account, { act }) {
+/** The app passwords of the open account, and the forms that make one or a token. */
+function keys(address, passwords, { act, mayChange }) {
+  const make = (method, read, what) => event => {
+    event.preventDefault();
+    const args = { address, ...read(event.target.elements) };
+    act(method, args, made => {
+      shown = { address, name: args.name, what: what(args), secret: made.password ?? made.value };
+      return `${shown.what} is made.`;
+    }, event.target);
+  };
+  const remove = name => act('x:AppPassword/remove', { address, name }, () => {
+    if (shown?.name === name) shown = undefined;
+    return `The app password “${name}” is removed; its sessions ended.`;
+  });
+  const table = list => html`<table><thead><tr><th>Name</th><th>Made</th>${mayChange ? html`<td></td>` : nothing}</tr></thead>
+    <tbody>${list.map(({ name, created }) => html`<tr><td>${name}</td><td>${moment(created)}</td>
+      ${mayChange ? html`<td class="do"><button aria-label="Remove ${name}" @click=${() => remove(name)}>Remove</button></td>` : nothing}</tr>`)}</tbody></table>`;
+  return html`<section class="keys" aria-label="App passwords and tokens">
+    <p><b>App passwords</b><br><small>One for each device, good for mail alone. They stay when the password is changed.</small></p>
+    ${passwords?.list?.length ? table(passwords.list) : html`<p class="soft">${passwords ? passwords.message ?? 'There are none.' : 'Asking…'}</p>`}
+    ${mayChange ? html`
+      <form class="line" @submit=${make('x:AppPassword/add', form => ({ name: form.device.value.trim() }), ({ name }) => `The app password “${name}”`)}>
+        <label>New app password for<input name="device" required maxlength="64" autocomplete="off" placeholder="phone"></label><button>Make app password</button></form>
+      <form class="line" @submit=${make('x:Account/issueToken', form => ({ days: Number(form.days.value) }), ({ days }) => `The token for ${plural(days, 'day')}`)}>
+        <label>Token for a program, good for days<input name="days" type="number" min="1" max="3650" value="90" required></label><button>Make token</button></form>
+      <div role="status">${shown?.address === address
+        ? html`<p class="notice good">${shown.what}. Copy it now: it is not shown again.<code class="secret">${shown.secret}</code></p>` : nothing}</div>` : nothing}
+  </section>`;
+}
+
+function editor(account, passwords, context) {
+  const { act } = context;
   const { address } = account;
   const send = (method, args, done) => act(`x:Account/${method}`, { address, ...args }, () => done);
   const on = (method, read, done) => event => {
@@ -19,8 +51,8 @@ function editor(account, { act }) {
     event.preventDefault();
     if (event.target.elements.sure.value === address) send('delete', {}, `${address} and its mail are deleted.`);
   };
-  return html`<tr class="open"><td colspan="6"><div class="tools">
-    <form class="line" @submit=${on('setPassword', form => ({ password: form.password.value }), 'The password is changed; open sessions ended.')}>
+  return html`
+    <form class="line" @submit=${on('setPassword', form => ({ password: form.password.value }), 'The password is changed; its sessions ended. App passwords stay.')}>
       <label>New password<input type="password" name="password" autocomplete="new-password" required minlength="8"></label><button>Change</button></form>
     <form class="line" @submit=${on('setQuota', form => ({ octets: Math.round(Number(form.quota.value) * GB) }), 'The quota is set.')}>
       <label>Quota in GB, 0 for none<input class="short" name="quota" type="number" min="0" step="any" .value=${account.quota / GB}></label><button>Set</button></form>
@@ -31,17 +63,24 @@ function editor(account, { act }) {
       <button aria-pressed=${account.role === role} @click=${() => send('setRole', { role }, 'The role is set.')}>${words}</button>`)}</div>
     <div class="row"><button @click=${() => send(account.disabled ? 'enable' : 'disable', {}, account.disabled ? `${address} may log in again.` : `${address} may not log in; mail still comes.`)}>
       ${account.disabled ? 'Let it log in again' : 'Do not let it log in'}</button></div>
+    ${keys(address, passwords, context)}
     <form class="line" @submit=${remove}><label>Delete it with all its mail: type the address<input name="sure" autocomplete="off" required pattern=${address.replace(/[.*+?^${}()|[\]\\/]/g, '\\$&')}></label>
-      <button class="danger">Delete for good</button></form>
-  </div></td></tr>`;
+      <button class="danger">Delete for good</button></form>`;
 }
 
 export default {
   name: 'Accounts',
   every: 5000,
-  load: () => callAll(['x:Account/get']),
-  view([{ list }], context) {
-    const { act, draw, mayChange } = context;
+  async load() {
+    const address = open;
+    const [accounts, passwords] = await callAll(['x:Account/get'], ...(address ? [['x:AppPassword/get', { address }]] : []));
+    return [accounts, new Map([[address, passwords]])];
+  },
+  leave() {
+    shown = undefined;
+  },
+  view([{ list }, passwords], context) {
+    const { act, draw, refresh, mayChange } = context;
     const found = list.filter(account => [account.address, ...account.aliases].some(address => address.includes(wanted.toLowerCase())));
     const add = event => {
       event.preventDefault();
@@ -50,7 +89,9 @@ export default {
     };
     const toggle = address => {
       open = open === address ? undefined : address;
+      shown = undefined;
       draw();
+      refresh();
     };
     const filter = event => {
       wanted = event.target.value;
@@ -69,8 +110,9 @@ export default {
         <tbody>${found.map(account => html`<tr>
           <td>${account.address}</td><td>${account.disabled ? html`<b class="warn">not log in</b>` : { none: 'read mail', viewer: 'see this interface', admin: 'administer' }[account.role]}</td>
           <td class="num">${size(account.octets)}</td><td class="num">${account.quota === 0 ? 'none' : size(account.quota)}</td><td>${account.aliases.join(', ')}</td>
-          <td class="do">${mayChange ? html`<button aria-expanded=${open === account.address} @click=${() => toggle(account.address)}>Change</button>` : nothing}</td></tr>
-          ${open === account.address && mayChange ? editor(account, context) : nothing}`)}</tbody>
+          <td class="do"><button aria-expanded=${open === account.address} @click=${() => toggle(account.address)}>${mayChange ? 'Change' : 'App passwords'}</button></td></tr>
+          ${open === account.address ? html`<tr class="open"><td colspan="6"><div class="tools">
+            ${mayChange ? editor(account, passwords.get(open), context) : keys(open, passwords.get(open), context)}</div></td></tr>` : nothing}`)}</tbody>
       </table></div>`;
   },
 };

@@ -25,6 +25,7 @@ let timer;
 /** What pages may do beside showing. */
 const context = {
   draw,
+  refresh,
   get mayChange() {
     return who.role === 'admin';
   },
