@@ -48,10 +48,24 @@ class FrontEndIT {
                 JsonNode status = front.status().orElseThrow();
                 assertThat(status.path("role").asText()).isEqualTo("none");
                 assertThat(status.path("voters")).hasSize(3);
+                endsTheSessionOfAnAppPasswordThatItRemoves(front);
                 turnsClientsAwayWithoutReplicas(cluster, front);
             } finally {
                 front.kill();
             }
+        }
+    }
+
+    private static void endsTheSessionOfAnAppPasswordThatItRemoves(NodeProcess front) throws Exception {
+        String password = front.run("account", "app-password", "add", ProcessCluster.ADDRESS, "phone");
+        try (LineConnection imap = front.site().imap(Duration.ofMinutes(1))) {
+            imap.read();
+            imap.write("a LOGIN " + ProcessCluster.ADDRESS + " " + password.strip());
+            assertThat(imap.read()).startsWith("a OK");
+
+            front.run("account", "app-password", "remove", ProcessCluster.ADDRESS, "phone");
+
+            assertThat(imap.read()).startsWith("* BYE").contains("revoked");
         }
     }
 

@@ -15,6 +15,7 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.Position;
+import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.node.metrics.LoginCounts;
 import dev.agora.core.role.Roles;
 import dev.agora.core.rpc.NodeRpc;
@@ -119,6 +120,10 @@ final class NodeSecurity implements ChangeListener {
                         peers,
                         sources.clock()));
         Revocations revocations = new Revocations(parts.accounts, parts.sessions);
+        if (config.cluster().replica() == ReplicaKind.NONE) {
+            // A front end has no log, and the bus does not bring it its own events.
+            relay.onPublished(revocations::told);
+        }
         ChallengeAnswers answers =
                 closing.add("answers to ACME", new ChallengeAnswers(parts.store, parts.writer::catchUp));
         StoredCertificates stored = new StoredCertificates(parts.store, parts.writer, parts.secrets, sources.clock());

@@ -22,6 +22,11 @@ record Revocations(ReplicatedAccounts accounts, Sessions sessions) implements Bu
 
     @Override
     public void event(EventPlace place, ClusterEvent event) {
+        told(event);
+    }
+
+    /** Acts on an event of another node or of this one. Does not block. */
+    void told(ClusterEvent event) {
         if (event instanceof CredentialRevoked(AccountId account)) {
             // The new credential is committed; without word from the leader nothing older may be trusted.
             Thread.ofVirtual().name("revocation").start(() -> end(account, accounts.catchUp()));
