@@ -12,6 +12,7 @@ import dev.agora.core.model.MailboxFields;
 import dev.agora.core.mail.DeliveryService.Resolution;
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.mail.Spool;
+import dev.agora.core.mail.WriteResult;
 import dev.agora.core.mail.objects.AccountAccess;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ClusterId;
@@ -21,7 +22,10 @@ import dev.agora.core.model.ObjectKind;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.raft.UnusedReplica;
 import dev.agora.core.raft.recovery.History;
+import dev.agora.core.runtime.Sources;
 import dev.agora.core.security.AccountService.Sharing;
+import dev.agora.core.security.AppPasswords;
+import dev.agora.core.security.Authenticator.LoginOutcome;
 import dev.agora.core.store.Command;
 import dev.agora.core.store.MessageReads;
 import dev.agora.core.store.StoredAccount;
@@ -256,6 +260,27 @@ class DirectoryImportTest {
                 .map(box -> List.of(tree.nameOf(box), box.role(), box.sortOrder(), box.isSubscribed(), box.totals()).toString())
                 .sorted()
                 .toList();
+    }
+
+    @Test
+    void bringsBackAppPasswordsOnce() throws IOException {
+        UnusedReplica source = new UnusedReplica(home.resolve("old"), CLUSTER, Optional.empty());
+        WriteResult<String> made;
+        try (SingleNodeMail old = open("old")) {
+            old.write(new Command.CreateAccount(ANN, "hash"));
+            made = new AppPasswords(old.store, old.writer, Sources.system()).add(ANN, "phone");
+        }
+        try (SingleNodeMail kept = open("kept")) {
+            MessageImport.Target into = new MessageImport.Target(kept.store, kept.writer, kept.bodies);
+            for (int run = 0; run < 2; run++) {
+                new DirectoryImport(into, Progress.NONE).whole().run(source, Optional.empty());
+            }
+
+            List<StoredObject> stored = kept.store.read(reads -> reads.objects(ACCOUNT, ObjectKind.APP_PASSWORD));
+            assertThat(stored).hasSize(1);
+            assertThat(kept.accounts.verify(ANN, ((WriteResult.Done<String>) made).value()))
+                    .isInstanceOf(LoginOutcome.Accepted.class);
+        }
     }
 
     @Test
