@@ -36,6 +36,7 @@ class FrontEndIT {
                     waiting.awaitExists(1);
                     takesAndShowsMail(cluster, front);
                     waiting.awaitExists(3);
+                    assertThat(front.run("cluster", "verify")).contains("All 3 replicas hold the same data");
 
                     int serving = front.status().orElseThrow().path("servedBy").asInt();
                     cluster.node(serving).kill();

@@ -52,6 +52,13 @@ public enum AdminMethod {
             "Takes another node out of the cluster for good.",
             "{\"node\":\"412\"}",
             "removed node {node} from the cluster"),
+    /** A comparison of the replicas. */
+    CLUSTER_VERIFY(
+            "x:Cluster/verify",
+            Access.CHANGE,
+            "Compares the rows and large messages of all replicas at one entry of the log. The state is same, different or unchecked. Reads all data, so the answer may take minutes.",
+            "{}",
+            "compared the replicas"),
     /** Cluster keys. */
     CLUSTER_KEY_GET(
             "x:ClusterKey/get",

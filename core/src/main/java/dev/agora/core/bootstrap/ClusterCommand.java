@@ -7,7 +7,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code agora cluster status|explain|leave|remove|recover|key}. */
+/** {@code agora cluster status|explain|leave|remove|recover|verify|key}. */
 @Command(
         name = "cluster",
         mixinStandardHelpOptions = true,
@@ -18,13 +18,14 @@ import picocli.CommandLine.Parameters;
             ClusterCommand.Leave.class,
             ClusterCommand.Remove.class,
             RecoverCommand.class,
+            VerifyCommand.class,
             KeyCommand.class
         })
 final class ClusterCommand implements Runnable {
     @Override
     public void run() {
         throw new CommandFailure(
-                "name one of status, explain, leave, remove, recover, key; 'agora cluster --help' shows how",
+                "name one of status, explain, leave, remove, recover, verify, key; 'agora cluster --help' shows how",
                 ExitCode.USAGE);
     }
 

@@ -11,6 +11,7 @@ import dev.agora.core.store.Body;
 import dev.agora.core.store.LargeBlob;
 import dev.agora.core.store.NewMessage;
 import dev.agora.core.store.Store;
+import dev.agora.core.store.blob.BlobCondition;
 import dev.agora.core.store.blob.Blobs;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -126,6 +127,11 @@ public final class Bodies {
     /** Gives the file of a large message a second name, see {@link Blobs#link}. */
     public boolean link(LargeBlob blob, Path name) throws IOException {
         return blobs.link(blob, name);
+    }
+
+    /** Checks the file of a large message, see {@link Blobs#check}. */
+    public BlobCondition check(LargeBlob blob, boolean mayWait) {
+        return blobs.check(blob, mayWait);
     }
 
     /** The bytes of a message. */

@@ -86,9 +86,10 @@ final class AdminCommands {
         return all;
     }
 
-    /** All that may be asked: these handlers, the streams of this part, and commands that carry bytes. */
-    AdminServer.Commands all(Map<String, AdminHandler> all, Map<String, AdminTransfer> transfers) {
-        Map<String, AdminStream> streams = Map.of("x:Coordinator/set", coordinator::set, "x:Event/tail", tail::stream);
+    /** All that may be asked: these handlers, the streams of this part, the verification, and commands that carry bytes. */
+    AdminServer.Commands all(Map<String, AdminHandler> all, AdminStream verify, Map<String, AdminTransfer> transfers) {
+        Map<String, AdminStream> streams =
+                Map.of("x:Coordinator/set", coordinator::set, "x:Event/tail", tail::stream, "x:Cluster/verify", verify);
         return new AdminServer.Commands(all, streams, transfers);
     }
 

@@ -21,7 +21,10 @@ import dev.agora.core.mail.importing.MessageImport;
 import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.node.metrics.History;
 import dev.agora.core.node.metrics.MetricsService;
+import dev.agora.core.node.verify.DigestServer;
+import dev.agora.core.node.verify.Verification;
 import dev.agora.core.role.Roles;
+import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.security.AccountService;
@@ -74,7 +77,7 @@ final class Administration {
                 "audit trail",
                 new AuditTrail(
                         parts.replication.served(), parts.writer, parts.replication.node(), parts.replication.clock()));
-        AdminServer.Commands commands = commands(trail);
+        AdminServer.Commands commands = commands(trail, sources);
         Health health = parts.status.vitals().health();
         HttpService open = new MetricsService(
                 MetricsSetup.start(config, closing, parts, health),
@@ -90,7 +93,7 @@ final class Administration {
         closing.add("admin socket", AdminServer.start(config.dataPath(), commands, trail));
     }
 
-    private AdminServer.Commands commands(AuditTrail trail) throws IOException {
+    private AdminServer.Commands commands(AuditTrail trail, Sources sources) throws IOException {
         Replication replication = parts.replication;
         AdminCommands commands = new AdminCommands(
                 parts.accounts,
@@ -120,7 +123,14 @@ final class Administration {
                 .handlers());
         Map<String, AdminTransfer> transfers = transfers(imports);
         replication.rows().refuse(handlers, transfers);
-        return commands.all(handlers, transfers);
+        return commands.all(handlers, verification(sources), transfers);
+    }
+
+    /** Lets other nodes verify this node's replica; returns the command that verifies all replicas. */
+    private Verification verification(Sources sources) {
+        NodeRpc rpc = parts.replication.raft().rpc();
+        closing.add("digests", new DigestServer(parts.replication.store(), parts.bodies::check, rpc, sources.ticker()));
+        return new Verification(parts.replication.raft().log()::status, parts.writer::write, rpc, sources.random());
     }
 
     /** The name of the cluster in the cookies of its administrators. */

@@ -119,6 +119,24 @@ public final class Blobs implements BlobListener, AutoCloseable {
         return isHere;
     }
 
+    /** Compares a blob's file with its digest. A missing file is fetched, and waited for a while if {@code mayWait}; one with another digest stays. */
+    public BlobCondition check(LargeBlob blob, boolean mayWait) {
+        try {
+            if (files.has(blob.blob(), blob.octets())) {
+                boolean isWhole = BlobFiles.digest(files.path(blob.blob())).equals(blob.blob());
+                return isWhole ? BlobCondition.WHOLE : BlobCondition.DAMAGED;
+            }
+        } catch (IOException | UncheckedIOException unreadable) {
+            log.debug("blob {} cannot be read", blob.blob(), unreadable);
+            return isNamed(blob) ? BlobCondition.DAMAGED : BlobCondition.WHOLE;
+        }
+        if (!isNamed(blob)) {
+            return BlobCondition.WHOLE;
+        }
+        fetcher.want(blob);
+        return mayWait && fetcher.await(blob, settings.readWait()) ? BlobCondition.FETCHED : BlobCondition.MISSING;
+    }
+
     /** Number of blobs that this replica's rows name and its disk lacks, as far as it has looked. */
     public int missing() {
         return fetcher.missing();
@@ -142,6 +160,10 @@ public final class Blobs implements BlobListener, AutoCloseable {
     @Override
     public void replaced() {
         run(this::lookForMissing);
+    }
+
+    private boolean isNamed(LargeBlob blob) {
+        return store.read(reads -> reads.largeBlob(blob.blob())).isPresent();
     }
 
     private void lookForMissing() {

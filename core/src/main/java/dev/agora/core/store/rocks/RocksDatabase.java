@@ -128,6 +128,11 @@ final class RocksDatabase {
         }
     }
 
+    /** Takes a snapshot that lasts until it is released; empty when this database is closed. */
+    Optional<Held> hold() {
+        return enter() ? Optional.of(new Held()) : Optional.empty();
+    }
+
     /** Stores a write set in one batch. The log is fsynced, so the batch is not: what a crash takes is applied again. */
     void write(WriteSet writes) {
         try (WriteBatch batch = new WriteBatch();
@@ -324,6 +329,34 @@ final class RocksDatabase {
                         + " away and start it again"
                 : "; check free space and permissions";
         return new StoreException(text + remedy, failed, isDamaged, SpaceWait.isNoSpace(failed));
+    }
+
+    /** A snapshot for one long read, which leaves the cache alone. It counts as a user; its scans end when the database is closed. */
+    final class Held implements StateReader {
+        private final Snapshot snapshot = db.getSnapshot();
+        private final ReadOptions atSnapshot =
+                new ReadOptions().setSnapshot(snapshot).setFillCache(false);
+        private final Reader reader = new Reader(atSnapshot);
+
+        @Override
+        public byte @Nullable [] get(Table table, byte[] key) {
+            return reader.get(table, key);
+        }
+
+        @Override
+        public void scan(Table table, byte[] from, byte[] to, RowVisitor visitor) {
+            reader.scan(table, from, to, (key, value) -> !isClosing && visitor.row(key, value));
+            if (isClosing) {
+                throw new StoreException("the store in " + path + " was closed or replaced while it was read", null);
+            }
+        }
+
+        /** To be called once, after the last read. */
+        void release() {
+            atSnapshot.close();
+            db.releaseSnapshot(snapshot);
+            leave();
+        }
     }
 
     /** Reads at a snapshot. */

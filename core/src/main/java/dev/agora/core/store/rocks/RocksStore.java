@@ -2,6 +2,7 @@ package dev.agora.core.store.rocks;
 
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
+import dev.agora.core.model.OperationId;
 import dev.agora.core.model.Position;
 import dev.agora.core.raft.LogApplier;
 import dev.agora.core.raft.recovery.History;
@@ -71,6 +72,9 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
     /** Why the copy that was to replace the state cannot be read; set by {@link #install}. */
     private volatile @Nullable String damagedCopy;
 
+    /** The latest pin, null before the first; published to the applying thread. */
+    private volatile @Nullable Pin pin;
+
     private boolean isClosed;
 
     private RocksStore(
@@ -122,6 +126,13 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
     /** Tells {@code listener} of large blobs from now on; to be called before the log starts. */
     public void onBlobs(BlobListener listener) {
         blobs = listener;
+    }
+
+    /** Keeps the rows as they will be when an operation is applied. An earlier pin that still waits gets none. The caller closes the pin. */
+    public Pin pinAt(OperationId marker) {
+        Pin waiting = new Pin(marker);
+        pin = waiting;
+        return waiting;
     }
 
     /** Messages that were brought to recipients by the entries applied since this start. */
@@ -212,6 +223,10 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
             database.write(computed.writes());
             return computed;
         });
+        Pin waiting = pin;
+        if (waiting != null) {
+            waiting.written(effects.writes(), database);
+        }
         effects.writes()
                 .writes(Table.LARGE_BLOBS)
                 .forEach((key, row) ->

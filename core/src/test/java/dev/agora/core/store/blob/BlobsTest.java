@@ -124,6 +124,23 @@ class BlobsTest {
     }
 
     @Test
+    void tellsWholeDamagedFetchedAndMissingFilesApart() throws IOException {
+        assertThat(nodes.get(0).keep(bytes)).isTrue();
+        LargeBlob blob = blob(bytes);
+        LargeBlob nowhere = blob(new byte[1]);
+        await().atMost(PATIENCE).until(() -> nodes.stream().allMatch(node -> node.files.has(blob.blob(), OCTETS)));
+        nodes.forEach(node -> node.name(blob));
+        nodes.get(0).name(nowhere);
+        Files.write(nodes.get(1).files.path(blob.blob()), new byte[OCTETS]);
+        Files.delete(nodes.get(2).files.path(blob.blob()));
+
+        assertThat(nodes.stream().map(node -> node.blobs.check(blob, true)))
+                .containsExactly(BlobCondition.WHOLE, BlobCondition.DAMAGED, BlobCondition.FETCHED);
+        assertThat(nodes.get(0).blobs.check(nowhere, true)).isEqualTo(BlobCondition.MISSING);
+        assertThat(nodes.get(1).blobs.check(nowhere, true)).as("not named").isEqualTo(BlobCondition.WHOLE);
+    }
+
+    @Test
     void answersAReadWithNothingWhileNoNodeHasTheBlob() {
         LargeBlob blob = blob(bytes);
         nodes.get(0).name(blob);

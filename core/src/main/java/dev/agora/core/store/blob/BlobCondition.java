@@ -1,0 +1,13 @@
+package dev.agora.core.store.blob;
+
+/** What a check found of a large blob's file. */
+public enum BlobCondition {
+    /** The file has the right digest, or no row names the blob any more. */
+    WHOLE,
+    /** The file was not here and has come from another node. */
+    FETCHED,
+    /** The file is not here. */
+    MISSING,
+    /** The file has another digest or cannot be read. */
+    DAMAGED
+}
