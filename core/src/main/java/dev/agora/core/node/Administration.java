@@ -21,7 +21,10 @@ import dev.agora.core.mail.importing.MessageImport;
 import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.node.metrics.History;
 import dev.agora.core.node.metrics.MetricsService;
+import dev.agora.core.node.verify.DigestServer;
+import dev.agora.core.node.verify.Verification;
 import dev.agora.core.role.Roles;
+import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.security.AccountService;
@@ -122,7 +125,14 @@ final class Administration {
                 .handlers());
         Map<String, AdminTransfer> transfers = transfers(imports);
         replication.rows().refuse(handlers, transfers);
-        return commands.all(handlers, transfers);
+        return commands.all(handlers, verification(sources), transfers);
+    }
+
+    /** Lets other nodes verify this node's replica; returns the command that verifies all replicas. */
+    private Verification verification(Sources sources) {
+        NodeRpc rpc = parts.replication.raft().rpc();
+        closing.add("digests", new DigestServer(parts.replication.store(), parts.bodies::check, rpc, sources.ticker()));
+        return new Verification(parts.replication.raft().log()::status, parts.writer::write, rpc, sources.random());
     }
 
     /** The name of the cluster in the cookies of its administrators. */

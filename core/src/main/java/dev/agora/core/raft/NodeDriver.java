@@ -224,6 +224,10 @@ final class NodeDriver implements Joining.Hears {
                     .filter(_ -> !(resolution instanceof Resolution.BeginEpoch))
                     .ifPresent(this::waits);
         }
+        if (isUsed && !leaving && replica.isRunning() && ratis.status().leader().isEmpty()) {
+            // A voter that was taken out while it was away still finds itself in its log, and no leader tells it.
+            standings.leaderWithoutThis().ifPresent(leader -> joining.ask(leader, true, applier.lastApplied().index()));
+        }
     }
 
     private Resolution withoutReplica(String reason) {
@@ -322,20 +326,11 @@ final class NodeDriver implements Joining.Hears {
     }
 
     private void tellOfTwoClusters(Standing other) {
+        String both = "two clusters have the same key: " + replica.standing().inWords() + "; " + other.inWords();
         if (warning.isEmpty()) {
-            log.error(
-                    "two clusters have the same key: {}; {}. Choose one by 'agora cluster recover'; the other's mail is imported into it",
-                    text(replica.standing()),
-                    text(other));
+            log.error("{}. Choose one by 'agora cluster recover'; the other's mail is imported into it", both);
         }
-        warning = "two clusters have the same key: " + text(replica.standing()) + "; " + text(other)
-                + "; choose one by 'agora cluster recover'";
-    }
-
-    private static String text(Standing standing) {
-        return "cluster " + standing.cluster().map(ClusterId::toString).orElse("none") + " of node "
-                + standing.founder().node() + " with " + standing.contents().accounts() + " accounts, last changed "
-                + standing.contents().lastChange();
+        warning = both + "; choose one by 'agora cluster recover'";
     }
 
     private void joinOrForm(MembershipView view) {

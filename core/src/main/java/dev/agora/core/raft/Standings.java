@@ -1,5 +1,6 @@
 package dev.agora.core.raft;
 
+import dev.agora.core.raft.recovery.Standing;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.MembershipView;
@@ -141,6 +142,18 @@ final class Standings {
     /** Whether nodes were asked and none has answered yet. */
     boolean isFirstAnswerDue() {
         return answers.isEmpty() && !asked.isEmpty();
+    }
+
+    /** The leader of this replica's group, if it has answered and does not name this replica among its voters. */
+    Optional<NodeId> leaderWithoutThis() {
+        Standing self = replica.standing();
+        return recent().stream()
+                .map(Heard::standing)
+                .filter(other -> other.stage() == Standing.Stage.LEADS)
+                .filter(other -> other.cluster().equals(self.cluster()) && other.epoch() == self.epoch())
+                .filter(other -> !other.voters().contains(self.founder()))
+                .map(other -> other.founder().node())
+                .findFirst();
     }
 
     /** The recent answers. */

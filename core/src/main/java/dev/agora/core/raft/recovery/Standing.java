@@ -90,6 +90,12 @@ public record Standing(
         return ((epoch >>> NODE_BITS) + 1) << NODE_BITS | node.value();
     }
 
+    /** Whose it is and what it holds, for an operator who has to choose. */
+    public String inWords() {
+        return "cluster " + cluster.map(ClusterId::toString).orElse("none") + " of node " + founder.node() + " with "
+                + contents.accounts() + " accounts, last changed " + contents.lastChange();
+    }
+
     boolean isOf(ClusterId other) {
         return cluster.filter(other::equals).isPresent();
     }
