@@ -55,7 +55,8 @@ final class AppPasswordCommand implements Runnable {
 
         @Override
         public void run() {
-            node.call(environment, "x:AppPassword/get", NodeOptions.noArguments().put("address", address), this::words);
+            node.call(
+                    environment, "x:AppPassword/get", NodeOptions.noArguments().put("address", address), this::words);
         }
 
         private String words(JsonNode result) {

@@ -38,7 +38,8 @@ final class ConfigCommand implements Runnable {
     @Command(
             name = "check",
             mixinStandardHelpOptions = true,
-            description = "Checks the settings that serve would take from the same options, and their certificates, keys and data directory.")
+            description =
+                    "Checks the settings that serve would take from the same options, and their certificates, keys and data directory.")
     static final class Check implements Callable<Integer> {
         private final Environment environment;
 

@@ -53,8 +53,9 @@ final class Settings {
         if (!(result instanceof LoadResult.Loaded(AgoraConfig config, List<ConfigProblem> warnings))) {
             return result;
         }
-        List<ConfigProblem> problems =
-                StartChecks.problems(config).stream().map(ConfigProblem::general).toList();
+        List<ConfigProblem> problems = StartChecks.problems(config).stream()
+                .map(ConfigProblem::general)
+                .toList();
         return problems.isEmpty() ? result : new LoadResult.Problems(problems, warnings);
     }
 

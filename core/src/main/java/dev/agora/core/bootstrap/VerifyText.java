@@ -71,8 +71,8 @@ final class VerifyText {
             replica.path("firstBadBlobs")
                     .properties()
                     .forEach(blob -> text.append("  " + blob.getValue().asText() + "  " + file(blob.getKey()) + "\n"));
-            text.append("Move damaged files away and verify again: the node fetches what it lacks from the others."
-                    + " Take a file that no node has from a backup.\n");
+            text.append(
+                    "No node gave a sound one. Start nodes that are down and verify again, or take the files from a backup.\n");
         }
         return text.toString();
     }

@@ -129,7 +129,8 @@ public final class ReplicatedDelivery implements DeliveryService {
         boolean isTraced = message.startsWith(RECEIVED);
         List<Command.Deliver.Target> targets = new ArrayList<>();
         for (Recipient recipient : recipients) {
-            String header = "Return-Path: <" + sender + ">\r\nDelivered-To: " + recipient.address() + "\r\n" + message.trace();
+            String header =
+                    "Return-Path: <" + sender + ">\r\nDelivered-To: " + recipient.address() + "\r\n" + message.trace();
             byte[] fingerprint =
                     isTraced ? DeliveryFingerprint.of(sender, recipient.address(), message.digest()) : new byte[0];
             targets.add(new Command.Deliver.Target(

@@ -56,11 +56,11 @@ final class AdminCommands {
     private Map<String, AdminHandler> handlers() {
         return Map.of(
                 "x:Account/add",
-                        arguments -> account(accounts.add(
-                                AdminHandler.required(arguments, "address"), password(arguments))),
+                        arguments ->
+                                account(accounts.add(AdminHandler.required(arguments, "address"), password(arguments))),
                 "x:Account/setPassword",
-                        arguments -> account(accounts.setPassword(
-                                AdminHandler.required(arguments, "address"), password(arguments))),
+                        arguments -> account(
+                                accounts.setPassword(AdminHandler.required(arguments, "address"), password(arguments))),
                 "x:Account/get", arguments -> list(),
                 "x:Cluster/leave", departure::leave,
                 "x:Cluster/remove", departure::remove,

@@ -29,7 +29,7 @@ public final class StartChecks {
     private StartChecks() {}
 
     /**
-     * Throws when the data directory is not this process's to use or of a later version, data lies under another address, a key or certificate cannot be used, or the RPC port is taken.
+     * Throws when the data directory is not this process's to use or of a later version, data lies under another address, or the RPC port is taken.
      *
      * @throws IOException with the reason and the remedy
      */
@@ -41,9 +41,7 @@ public final class StartChecks {
                     OpenFiles.mostForClients(),
                     FEW_FILES);
         }
-        for (Check check : checks(config)) {
-            check.run();
-        }
+        requireData(config);
         RpcPortCheck.requireFree(new HostPort(
                 config.cluster().bindAddr(), config.cluster().rpcPort().number()));
     }
@@ -66,7 +64,13 @@ public final class StartChecks {
                 .flatMap(Optional::stream)
                 .distinct()
                 .map(files -> () -> ClientCertificates.require(files));
-        return Stream.concat(Stream.of(() -> requireData(config)), certificates).toList();
+        return Stream.concat(
+                        Stream.of(() -> {
+                            requireData(config);
+                            requireKeys(config);
+                        }),
+                        certificates)
+                .toList();
     }
 
     private static void requireData(AgoraConfig config) throws IOException {
@@ -78,6 +82,10 @@ public final class StartChecks {
         if (pathWasMade) {
             StrayData.refuse(config.dataPath());
         }
+    }
+
+    /** A start reads them by itself later, and would stretch a passphrase twice. */
+    private static void requireKeys(AgoraConfig config) throws IOException {
         Optional<ClusterKey> key = config.cluster().key().map(Secret::reveal).map(ClusterKey::ofSecret);
         if (key.isPresent()) {
             var _ = new KeyRingFile(config.dataPath(), RandomSource.secure()).read(key.get());

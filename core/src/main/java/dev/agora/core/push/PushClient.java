@@ -142,7 +142,8 @@ public final class PushClient implements AutoCloseable {
         post.setEntity(new ByteArrayEntity(body, type));
         post.setHeader("TTL", "86400");
         post.setHeader("Urgency", "normal");
-        post.setHeader(HttpHeaders.AUTHORIZATION, "vapid t=" + token(subscription.url(), address) + ", k=" + key.publicKey());
+        post.setHeader(
+                HttpHeaders.AUTHORIZATION, "vapid t=" + token(subscription.url(), address) + ", k=" + key.publicKey());
         return client.execute(post, answer -> answer.getCode());
     }
 

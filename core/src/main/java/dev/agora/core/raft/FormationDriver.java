@@ -1,6 +1,5 @@
 package dev.agora.core.raft;
 
-import dev.agora.core.raft.formation.UnmetSeed;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.agora.core.membership.MembershipView;
 import dev.agora.core.model.NodeId;
@@ -10,6 +9,7 @@ import dev.agora.core.raft.formation.FormationEffect;
 import dev.agora.core.raft.formation.Founder;
 import dev.agora.core.raft.formation.Founding;
 import dev.agora.core.raft.formation.Proposer;
+import dev.agora.core.raft.formation.UnmetSeed;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.RandomSource;

@@ -1,14 +1,12 @@
 package dev.agora.core.raft;
 
-import java.util.stream.Collectors;
-import dev.agora.core.model.ReplicaKind;
-import java.util.Map;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.Membership;
 import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.raft.formation.Founder;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Ticker;
@@ -18,8 +16,10 @@ import dev.agora.core.wireformat.raft.RemoveRequest;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.apache.ratis.server.RaftServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -114,7 +114,8 @@ final class GroupKeeper {
     private Map<NodeId, ReplicaKind> kinds() {
         return membership.view().members().stream()
                 .filter(member -> member.state() == MemberState.ALIVE)
-                .collect(Collectors.toMap(Member::id, member -> member.metadata().replica()));
+                .collect(
+                        Collectors.toMap(Member::id, member -> member.metadata().replica()));
     }
 
     /** Answers {@code raft-join}; called on a handler's thread, decided on the lane. */
@@ -266,7 +267,9 @@ final class GroupKeeper {
     private Set<NodeId> live() {
         Set<NodeId> live = new HashSet<>();
         for (Member member : membership.view().members()) {
-            if (member.state() == MemberState.ALIVE && member.metadata().replica() != ReplicaKind.NONE && member.metadata().formatVersion() >= ratis.logFormat()) {
+            if (member.state() == MemberState.ALIVE
+                    && member.metadata().replica() != ReplicaKind.NONE
+                    && member.metadata().formatVersion() >= ratis.logFormat()) {
                 live.add(member.id());
             }
         }

@@ -1,11 +1,11 @@
 package dev.agora.core.raft;
 
-import dev.agora.core.model.ReplicaKind;
-import java.util.Map;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.raft.formation.Founder;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;

@@ -226,7 +226,10 @@ final class NodeDriver implements Joining.Hears {
         }
         if (isUsed && !leaving && replica.isRunning() && ratis.status().leader().isEmpty()) {
             // A voter that was taken out while it was away still finds itself in its log, and no leader tells it.
-            standings.leaderWithoutThis().ifPresent(leader -> joining.ask(leader, true, applier.lastApplied().index()));
+            standings
+                    .leaderWithoutThis()
+                    .ifPresent(leader ->
+                            joining.ask(leader, true, applier.lastApplied().index()));
         }
     }
 
@@ -282,9 +285,11 @@ final class NodeDriver implements Joining.Hears {
 
     private void beginEpoch(long epoch, String reason) {
         // The copy of a lone voter's directory may be from before the cluster grew.
-        Optional<String> unmet = replica.standing().voters().size() > 1 ? Optional.empty() : formation.unmet(membership.view());
+        Optional<String> unmet =
+                replica.standing().voters().size() > 1 ? Optional.empty() : formation.unmet(membership.view());
         if (unmet.isPresent()) {
-            waits("waits for " + unmet.get() + ", which may have newer data; go on without it by 'agora cluster recover'");
+            waits("waits for " + unmet.get()
+                    + ", which may have newer data; go on without it by 'agora cluster recover'");
             epochBeats = 0;
             return;
         }

@@ -1,6 +1,5 @@
 package dev.agora.core.raft;
 
-import dev.agora.core.raft.recovery.Standing;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.MembershipView;
@@ -8,6 +7,7 @@ import dev.agora.core.model.NodeId;
 import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.raft.recovery.History;
 import dev.agora.core.raft.recovery.Resolver.Heard;
+import dev.agora.core.raft.recovery.Standing;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Ticker;

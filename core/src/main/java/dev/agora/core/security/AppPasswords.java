@@ -53,14 +53,16 @@ public record AppPasswords(Store store, OperationWriter writer, Sources sources)
 
     /** Removes an app password and returns what was listed of it. Its sessions end on all nodes. */
     public WriteResult<Listed> remove(String address, String name) {
-        return withAccount(address, account -> objects(account).stream()
-                .filter(object -> listed(object).name().equals(name))
-                .findFirst()
-                .map(object -> write(account, new ObjectChange(object.id(), Optional.empty()), listed(object)))
-                .orElseGet(() -> new WriteResult.Refused<>(
-                        WriteResult.Reason.NOT_FOUND,
-                        address + " has no app password '" + name + "'; 'agora account app-password list " + address
-                                + "' shows all")));
+        return withAccount(
+                address,
+                account -> objects(account).stream()
+                        .filter(object -> listed(object).name().equals(name))
+                        .findFirst()
+                        .map(object -> write(account, new ObjectChange(object.id(), Optional.empty()), listed(object)))
+                        .orElseGet(() -> new WriteResult.Refused<>(
+                                WriteResult.Reason.NOT_FOUND,
+                                address + " has no app password '" + name + "'; 'agora account app-password list "
+                                        + address + "' shows all")));
     }
 
     private <T> WriteResult<T> withAccount(String address, Function<AccountId, WriteResult<T>> work) {

@@ -58,7 +58,8 @@ public final class AppSecret {
     /** Whether the account has the app password of that credential. Compares hashes of hashes, so its time tells nothing of a password. */
     static boolean holds(MailReads reads, AccountId account, String credential) {
         return reads.objects(account, ObjectKind.APP_PASSWORD).stream()
-                .map(object -> credential(StoredAppPassword.decode(object.value()).hash()))
+                .map(object ->
+                        credential(StoredAppPassword.decode(object.value()).hash()))
                 .anyMatch(credential::equals);
     }
 

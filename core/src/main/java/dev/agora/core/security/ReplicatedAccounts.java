@@ -245,11 +245,12 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
         }
         AddressRange client = AddressRange.ofClient(peer);
         String place = client + " " + lower(name);
-        Optional<Boolean> fits = usable.filter(Candidate::isAppPassword).isPresent() || verified.getIfPresent(login) != null
-                ? Optional.of(true)
-                : gate.run(
-                        new HashingGate.Guest(client, standing(client, place)),
-                        () -> verified.getIfPresent(login) != null || PasswordHash.fits(password, hash));
+        Optional<Boolean> fits =
+                usable.filter(Candidate::isAppPassword).isPresent() || verified.getIfPresent(login) != null
+                        ? Optional.of(true)
+                        : gate.run(
+                                new HashingGate.Guest(client, standing(client, place)),
+                                () -> verified.getIfPresent(login) != null || PasswordHash.fits(password, hash));
         if (fits.isEmpty()) {
             return new LoginOutcome.Unavailable("too many logins are being verified: try again later");
         }

@@ -34,7 +34,7 @@ class VerifyTextTest {
 
     private static String text(String state, String... replicas) throws Exception {
         return VerifyText.of(new ObjectMapper()
-                .readTree("{\"entry\":7,\"state\":\"" + state + "\",\"replicas\":[" + String.join(",", replicas)
-                        + "]}"));
+                .readTree(
+                        "{\"entry\":7,\"state\":\"" + state + "\",\"replicas\":[" + String.join(",", replicas) + "]}"));
     }
 }

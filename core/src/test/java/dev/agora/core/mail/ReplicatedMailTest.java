@@ -3,7 +3,6 @@ package dev.agora.core.mail;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.agora.core.store.StoredEmail;
 import dev.agora.core.mail.DeliveryService.Recipient;
 import dev.agora.core.mail.DeliveryService.Resolution;
 import dev.agora.core.mime.MessageBytes;
@@ -17,6 +16,7 @@ import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.search.FoundEmails;
 import dev.agora.core.security.Authenticator.LoginOutcome;
 import dev.agora.core.security.ReplicatedAccounts;
+import dev.agora.core.store.StoredEmail;
 import dev.agora.core.store.rocks.RocksStore;
 import dev.agora.core.store.rocks.StoreException;
 import java.io.IOException;

@@ -58,7 +58,9 @@ class StartChecksTest {
     void passesBesideARunningNodeUntilItsKeysAreDamaged() throws IOException {
         try (DataDirectory held = DataDirectory.open(data, Optional.empty(), new NodeId(1), RandomSource.secure());
                 ServerSocket rpc = new ServerSocket(0)) {
-            assertThat(check("--rpc-port=" + rpc.getLocalPort())).as(agora.err()).isEqualTo(ExitCode.OK);
+            assertThat(check("--rpc-port=" + rpc.getLocalPort()))
+                    .as(agora.err())
+                    .isEqualTo(ExitCode.OK);
 
             Files.writeString(held.path().resolve("cluster.keys"), "damaged");
             assertThat(check("--encryption-key=" + "6b".repeat(32))).isEqualTo(ExitCode.USAGE);

@@ -2,12 +2,12 @@ package dev.agora.core.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.agora.core.model.ReplicaKind;
-import java.util.Map;
 import dev.agora.core.model.DataId;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.raft.formation.Founder;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -35,7 +35,8 @@ class GroupPlanTest {
         NodeId voter = founder(2).node();
         NodeId listener = founder(3).node();
 
-        assertThat(group.miscast(Map.of(voter, ReplicaKind.VOTER, listener, ReplicaKind.READ_ONLY))).isEmpty();
+        assertThat(group.miscast(Map.of(voter, ReplicaKind.VOTER, listener, ReplicaKind.READ_ONLY)))
+                .isEmpty();
         assertThat(group.miscast(Map.of(voter, ReplicaKind.READ_ONLY))).contains(voter);
         assertThat(group.miscast(Map.of(voter, ReplicaKind.NONE))).contains(voter);
         assertThat(group.miscast(Map.of(listener, ReplicaKind.NONE))).contains(listener);

@@ -83,6 +83,25 @@ class RecoveryIT {
     }
 
     @Test
+    void takesBackAVoterThatWasRemovedWhileItWasAway() throws IOException {
+        try (TestCluster cluster = new TestCluster(home, 1000)) {
+            cluster.deadVoterTimeout = Duration.ofSeconds(1);
+            for (int id = 1; id <= 4; id++) {
+                cluster.start(id, "n" + id, SEEDS);
+            }
+            awaitVoters(cluster, 4);
+            cluster.stop(4);
+            awaitVoters(cluster, 3);
+            cluster.commit("meanwhile");
+
+            cluster.start(4, "n4", SEEDS);
+
+            cluster.awaitEntries("meanwhile");
+            awaitVoters(cluster, 4);
+        }
+    }
+
+    @Test
     void takesBackAMachineThatLosesItsDiskAgainAndAgain() throws IOException {
         try (TestCluster cluster = three()) {
             cluster.commit("one");

@@ -56,6 +56,9 @@ final class TestCluster implements AutoCloseable {
     private final Map<NodeId, Running> running = new ConcurrentSkipListMap<>();
     private final List<Consumer<MembershipEvent>> listeners = new CopyOnWriteArrayList<>();
 
+    /** For nodes that start from now on; zero for none. */
+    volatile Duration deadVoterTimeout = Duration.ZERO;
+
     TestCluster(Path home, long snapshotEntries) {
         this(home, snapshotEntries, 5);
     }
@@ -89,7 +92,13 @@ final class TestCluster implements AutoCloseable {
                 listen, listen, ReplicaKind.VOTER, identity.held(), identity.data(), seeds, "test", 1, 0, 0, "");
         members.put(node, new Member(node, boot, MemberState.ALIVE, metadata));
         RaftSettings raft = new RaftSettings(
-                electionTimeout, Duration.ofSeconds(3), 10 << 20, Duration.ofSeconds(2), maxVoters, snapshotEntries);
+                electionTimeout,
+                Duration.ofSeconds(3),
+                10 << 20,
+                Duration.ofSeconds(2),
+                maxVoters,
+                snapshotEntries,
+                deadVoterTimeout);
         RaftNodeSettings settings = new RaftNodeSettings(
                 listen,
                 ReplicaKind.VOTER,

@@ -51,8 +51,8 @@ final class AppPasswordsTest {
         node = new SingleNodeMail(folder, Duration.ofSeconds(2));
         node.useLatestFormat();
         accounts = node.accounts;
-        passwords =
-                new AppPasswords(node.store, node.writer, new Sources(() -> NOW, Ticker.system(), RandomSource.secure()));
+        passwords = new AppPasswords(
+                node.store, node.writer, new Sources(() -> NOW, Ticker.system(), RandomSource.secure()));
         ann = done(accounts.add(ANN, MAIN));
         phone = done(passwords.add(ANN, "phone"));
     }
@@ -143,8 +143,8 @@ final class AppPasswordsTest {
 
     @Test
     void endsItsLinkTokensWhenRemoved() {
-        SecretSealer sealer =
-                new SecretSealer(KeyRing.of(TestKeys.named("a key of the tests of tokens")), RandomSource.secure()::bytes);
+        SecretSealer sealer = new SecretSealer(
+                KeyRing.of(TestKeys.named("a key of the tests of tokens")), RandomSource.secure()::bytes);
         AccessTokens tokens = new AccessTokens(sealer, accounts, WallClock.system());
         LoginOutcome.Accepted login = accepted(phone);
         String link = tokens.issue(ann, login.credential(), AccessTokens.Use.LINK, Duration.ofDays(1));

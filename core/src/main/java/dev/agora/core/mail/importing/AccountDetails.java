@@ -1,9 +1,8 @@
 package dev.agora.core.mail.importing;
 
-import dev.agora.core.model.MailboxFields;
-import java.util.Map;
 import dev.agora.core.mail.objects.SharedAccount;
 import dev.agora.core.model.AccountId;
+import dev.agora.core.model.MailboxFields;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
@@ -19,6 +18,7 @@ import java.io.IOException;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -87,7 +87,9 @@ final class AccountDetails {
      */
     private void dropDefaults(AccountId account, Map<String, String> roles) throws IOException {
         for (StoredMailbox present : target.read(reads -> reads.mailboxes(account))) {
-            if (present.parent().isEmpty() && !present.role().isEmpty() && !present.role().equals(roles.get(present.name()))) {
+            if (present.parent().isEmpty()
+                    && !present.role().isEmpty()
+                    && !present.role().equals(roles.get(present.name()))) {
                 write(new Command.DropMailbox(account, present.id(), false));
             }
         }
@@ -96,11 +98,18 @@ final class AccountDetails {
     /** Gives a mailbox the special use, place and subscription that it had. A use that another mailbox has here stays there. */
     private void adjust(AccountId account, StoredMailbox present, StoredMailbox had) throws IOException {
         boolean isFree = target.read(reads -> had.role().isEmpty()
-                || reads.mailboxes(account).stream().noneMatch(other -> other.role().equals(had.role())));
+                || reads.mailboxes(account).stream()
+                        .noneMatch(other -> other.role().equals(had.role())));
         Optional<String> role = Optional.of(had.role()).filter(use -> isFree && !use.equals(present.role()));
-        if (role.isPresent() || present.sortOrder() != had.sortOrder() || present.isSubscribed() != had.isSubscribed()) {
+        if (role.isPresent()
+                || present.sortOrder() != had.sortOrder()
+                || present.isSubscribed() != had.isSubscribed()) {
             MailboxFields fields = new MailboxFields(
-                    Optional.empty(), Optional.empty(), role, Optional.of(had.sortOrder()), Optional.of(had.isSubscribed()));
+                    Optional.empty(),
+                    Optional.empty(),
+                    role,
+                    Optional.of(had.sortOrder()),
+                    Optional.of(had.isSubscribed()));
             write(new Command.ChangeMailbox(account, Optional.of(present.id()), fields));
         }
     }
@@ -127,7 +136,8 @@ final class AccountDetails {
 
     /** Gives the user of {@code source} the rights that it had: its role in the administration, and the accounts that were shared. All accounts must be here. */
     void grant(Store from, StoredAccount source) throws IOException {
-        Optional<AccountId> user = target.read(reads -> reads.account(source.address())).map(StoredAccount::id);
+        Optional<AccountId> user =
+                target.read(reads -> reads.account(source.address())).map(StoredAccount::id);
         if (user.isEmpty()) {
             return;
         }

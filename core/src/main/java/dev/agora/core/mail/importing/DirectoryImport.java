@@ -1,7 +1,5 @@
 package dev.agora.core.mail.importing;
 
-import dev.agora.core.store.MailboxName;
-import dev.agora.core.store.StoredMailbox;
 import dev.agora.core.mail.Bodies;
 import dev.agora.core.mail.DeliveryFingerprint;
 import dev.agora.core.model.AccountId;
@@ -15,6 +13,7 @@ import dev.agora.core.store.BlockChange;
 import dev.agora.core.store.Body;
 import dev.agora.core.store.Command;
 import dev.agora.core.store.Flags;
+import dev.agora.core.store.MailboxName;
 import dev.agora.core.store.MailboxTree;
 import dev.agora.core.store.NewMessage;
 import dev.agora.core.store.OperationResult;
@@ -22,6 +21,7 @@ import dev.agora.core.store.OperationWriter;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.StoredAccount;
 import dev.agora.core.store.StoredEmail;
+import dev.agora.core.store.StoredMailbox;
 import dev.agora.core.store.rocks.RocksStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -46,7 +46,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class DirectoryImport {
     private static final Logger log = LoggerFactory.getLogger(DirectoryImport.class);
-    private static final Pattern TRACE = Pattern.compile("Return-Path: <(.*)>\r\nDelivered-To: (.*)\r\n(?:Received: .*\r\n)?");
+    private static final Pattern TRACE =
+            Pattern.compile("Return-Path: <(.*)>\r\nDelivered-To: (.*)\r\n(?:Received: .*\r\n)?");
 
     private static final int PORTION = 500;
 
@@ -147,7 +148,8 @@ public final class DirectoryImport {
             }
             for (StoredEmail email : portion) {
                 List<MailboxId> into = new ArrayList<>();
-                for (StoredMailbox mailbox : since.isAfter(email.changes().arrived()) ? List.<StoredMailbox>of() : places(email, tree)) {
+                for (StoredMailbox mailbox :
+                        since.isAfter(email.changes().arrived()) ? List.<StoredMailbox>of() : places(email, tree)) {
                     into.add(target(id, tree.nameOf(mailbox), mailbox, targets));
                 }
                 if (!into.isEmpty()) {
@@ -279,13 +281,21 @@ public final class DirectoryImport {
         boolean isDelivery = envelope.isPresent()
                 && origin.store
                         .read(reads -> reads.messages(account.id())
-                                .firstOf(blob, other -> !other.mailboxes().isEmpty() && envelope(other).equals(envelope)))
+                                .firstOf(
+                                        blob,
+                                        other -> !other.mailboxes().isEmpty()
+                                                && envelope(other).equals(envelope)))
                         .filter(first -> first.id().equals(email.id()))
                         .isPresent();
         return isDelivery
-                ? DeliveryFingerprint.of(envelope.get().getFirst(), envelope.get().getLast(), blob)
+                ? DeliveryFingerprint.of(
+                        envelope.get().getFirst(), envelope.get().getLast(), blob)
                 : DeliveryFingerprint.of(
-                        List.of("import", origin.replica.cluster().toString(), account.address(), email.id().toString()),
+                        List.of(
+                                "import",
+                                origin.replica.cluster().toString(),
+                                account.address(),
+                                email.id().toString()),
                         blob);
     }
 

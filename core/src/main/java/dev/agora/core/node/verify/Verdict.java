@@ -49,12 +49,15 @@ final class Verdict {
     private static List<String> differing(JsonNode own, List<JsonNode> digests) {
         SortedSet<String> tables = new TreeSet<>();
         digests.forEach(digest -> digest.fieldNames().forEachRemaining(tables::add));
-        return tables.stream().filter(table -> !hasMajority(table, own, digests)).toList();
+        return tables.stream()
+                .filter(table -> !hasMajority(table, own, digests))
+                .toList();
     }
 
     private static boolean hasMajority(String table, JsonNode own, List<JsonNode> digests) {
         long alike = digests.stream()
-                .filter(other -> other.path(table).asText().equals(own.path(table).asText()))
+                .filter(other ->
+                        other.path(table).asText().equals(own.path(table).asText()))
                 .count();
         return alike > digests.size() / 2;
     }

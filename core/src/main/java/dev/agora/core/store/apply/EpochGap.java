@@ -25,12 +25,13 @@ public final class EpochGap {
             for (StoredMailbox mailbox : reads.mailboxes(account.id())) {
                 StoredMailbox.Uids uids = mailbox.uids();
                 long next = uids.next() + Math.min(GAP, Math.max(0, Uid.MAX - uids.next()) / 2);
-                StoredMailbox moved = mailbox.withUids(new StoredMailbox.Uids(uids.validity(), next, uids.firstRecent()));
+                StoredMailbox moved =
+                        mailbox.withUids(new StoredMailbox.Uids(uids.validity(), next, uids.firstRecent()));
                 writes.put(Table.MAILBOXES, Keys.mailbox(account.id(), mailbox.id()), RowCodec.encode(moved));
             }
             StoredAccount.Counters last = account.counters();
-            StoredAccount.Counters counters =
-                    new StoredAccount.Counters(last.mailbox() + GAP, last.email() + GAP, last.uidValidity(), last.mailboxes());
+            StoredAccount.Counters counters = new StoredAccount.Counters(
+                    last.mailbox() + GAP, last.email() + GAP, last.uidValidity(), last.mailboxes());
             writes.put(Table.ACCOUNTS, Keys.account(account.id()), RowCodec.encode(account.withCounters(counters)));
         }
     }

@@ -1,6 +1,5 @@
 package dev.agora.core.store.blob;
 
-import java.util.Collections;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.LogStatus;
@@ -17,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -205,15 +205,17 @@ final class BlobFetcher {
         return false;
     }
 
-    /** Puts another node's file in the place of a damaged one. Where none has a sound one it stays: most of a message is better than none. Blocks. */
-    void mend(LargeBlob blob) {
+    /** Puts another node's file in the place of a damaged one; false when none has a sound one. Then it stays: most of a message is better than none. Blocks. */
+    boolean mend(LargeBlob blob) {
         if (!files.isDamaged(blob.blob())) {
-            return;
+            return true;
         }
         log.warn("blob {} is damaged here; another node is asked for it. Look at this node's disk", blob.blob());
-        if (!fetch(new Missing(blob))) {
-            log.error("blob {} is given out damaged; put {} back from a backup", blob.blob(), files.path(blob.blob()));
+        boolean isMended = fetch(new Missing(blob));
+        if (!isMended) {
+            log.error("no node gave a sound copy; put {} back from a backup", files.path(blob.blob()));
         }
+        return isMended;
     }
 
     /** Fetches a blob from one node, whether this replica names it or not. Blocks; returns whether it is here now. */
@@ -227,8 +229,7 @@ final class BlobFetcher {
         holders.addAll(status.listeners());
         holders.remove(self);
         // Not all ask the same one first.
-        Collections.rotate(
-                holders, holders.isEmpty() ? 0 : sources.random().below(holders.size()));
+        Collections.rotate(holders, holders.isEmpty() ? 0 : sources.random().below(holders.size()));
         return holders;
     }
 

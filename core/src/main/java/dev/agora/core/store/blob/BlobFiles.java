@@ -1,8 +1,7 @@
 package dev.agora.core.store.blob;
 
-import java.nio.file.attribute.FileTime;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.runtime.DurableFiles;
@@ -17,6 +16,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
@@ -50,12 +50,12 @@ public final class BlobFiles {
     private final AtomicLong names = new AtomicLong();
 
     /** Whether files were damaged when they were read last. */
-    private final Cache<Version, Boolean> verdicts = Caffeine.newBuilder()
+    private final Cache<BlobId, Verdict> verdicts = Caffeine.newBuilder()
             .maximumSize(MOST_VERDICTS)
             .expireAfterWrite(Duration.ofHours(1))
             .build();
 
-    private record Version(BlobId blob, FileTime modified) {}
+    private record Verdict(FileTime modified, boolean isDamaged) {}
 
     private BlobFiles(Path root, Ticker ticker) {
         this.root = root;
@@ -131,19 +131,24 @@ public final class BlobFiles {
     /** Whether the blob's file has another digest than its name; false when there is no file. Reads all of it, unless that was done within the hour. */
     boolean isDamaged(BlobId blob) {
         try {
-            Version version = new Version(blob, Files.getLastModifiedTime(path(blob)));
-            Boolean isDamaged = verdicts.getIfPresent(version);
-            if (isDamaged == null) {
-                isDamaged = !digest(path(blob)).equals(blob);
-                verdicts.put(version, isDamaged);
+            FileTime modified = Files.getLastModifiedTime(path(blob));
+            Verdict verdict = verdicts.getIfPresent(blob);
+            if (verdict == null || !verdict.modified.equals(modified)) {
+                verdict = new Verdict(modified, !digest(path(blob)).equals(blob));
+                verdicts.put(blob, verdict);
             }
-            return isDamaged;
+            return verdict.isDamaged;
         } catch (NoSuchFileException absent) {
             return false;
         } catch (IOException unreadable) {
             log.warn("blob file {} cannot be read, and is taken for damaged: {}", path(blob), unreadable.toString());
             return true;
         }
+    }
+
+    /** Has {@link #isDamaged} read the file again. */
+    void forgetVerdict(BlobId blob) {
+        verdicts.invalidate(blob);
     }
 
     /** Whether the blob is here and sound; pins it when it is. */
@@ -173,7 +178,7 @@ public final class BlobFiles {
             pins.put(blob, ticker.nanos());
             Files.move(whole, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         }
-        verdicts.put(new Version(blob, Files.getLastModifiedTime(target)), false);
+        verdicts.put(blob, new Verdict(Files.getLastModifiedTime(target), false));
         DurableFiles.sync(directory);
     }
 

@@ -1,6 +1,5 @@
 package dev.agora.core.store.blob;
 
-import java.util.concurrent.atomic.AtomicInteger;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.rpc.NodeRpc;
@@ -12,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -81,7 +81,10 @@ final class BlobPrefetch {
             if (shortRounds.incrementAndGet() < MOST_SHORT_ROUNDS) {
                 throw new IOException("node " + member + " did not give " + lacking + " large blobs");
             }
-            log.warn("{} large blobs were not to be had in {} rounds; this node joins without them, and keeps asking", lacking, MOST_SHORT_ROUNDS);
+            log.warn(
+                    "{} large blobs were not to be had in {} rounds; this node joins without them, and keeps asking",
+                    lacking,
+                    MOST_SHORT_ROUNDS);
         }
     }
 

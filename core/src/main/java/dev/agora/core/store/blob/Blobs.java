@@ -122,18 +122,13 @@ public final class Blobs implements BlobListener, AutoCloseable {
         return isHere;
     }
 
-    /** Compares a blob's file with its digest. A missing file is fetched, and waited for a while if {@code mayWait}; one with another digest stays. */
+    /** Compares a blob's file with its digest. A damaged or missing one is fetched, the latter waited for a while if {@code mayWait}. */
     public BlobCondition check(LargeBlob blob, boolean mayWait) {
-        try {
-            if (files.has(blob.blob(), blob.octets())) {
-                boolean isWhole = BlobFiles.digest(files.path(blob.blob())).equals(blob.blob());
-                return isWhole ? BlobCondition.WHOLE : BlobCondition.DAMAGED;
-            }
-        } catch (IOException | UncheckedIOException unreadable) {
-            log.debug("blob {} cannot be read", blob.blob(), unreadable);
-            return isNamed(blob) ? BlobCondition.DAMAGED : BlobCondition.WHOLE;
+        files.forgetVerdict(blob.blob());
+        if (files.isDamaged(blob.blob())) {
+            return fetcher.mend(blob) ? BlobCondition.FETCHED : BlobCondition.DAMAGED;
         }
-        if (!isNamed(blob)) {
+        if (files.has(blob.blob(), blob.octets()) || !isNamed(blob)) {
             return BlobCondition.WHOLE;
         }
         fetcher.want(blob);
@@ -167,7 +162,7 @@ public final class Blobs implements BlobListener, AutoCloseable {
 
     /** Whether a blob is here, once it was mended or fetched where that was needed. */
     private boolean obtain(LargeBlob blob) {
-        fetcher.mend(blob);
+        var _ = fetcher.mend(blob);
         return files.has(blob.blob(), blob.octets()) || fetcher.await(blob, settings.readWait());
     }
 

@@ -1,7 +1,5 @@
 package dev.agora.core.store.rocks;
 
-import java.util.Arrays;
-import dev.agora.core.store.apply.EpochGap;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.OperationId;
@@ -28,6 +26,7 @@ import dev.agora.core.store.StoredAccount;
 import dev.agora.core.store.Table;
 import dev.agora.core.store.apply.Effects;
 import dev.agora.core.store.apply.EntryApplier;
+import dev.agora.core.store.apply.EpochGap;
 import dev.agora.core.store.apply.WriteSet;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -35,6 +34,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;

@@ -74,8 +74,8 @@ final class ChangeFeed implements AutoCloseable {
         this.lastSent = parts.ticker.nanos() - parts.throttle.toNanos();
         this.accounts = parts.mail.accounts(user.account()).stream()
                 .map(AccountAccess::account)
-                .map(account ->
-                        new Followed(account, session.watch(account, wanted.types(), this::hear), position(account, mark)))
+                .map(account -> new Followed(
+                        account, session.watch(account, wanted.types(), this::hear), position(account, mark)))
                 .toList();
     }
 

@@ -29,14 +29,19 @@ final class LmtpConnection implements ConnectionHandler {
     private final boolean isTrusted;
     private final ReceivedLines receivedLines;
 
-    LmtpConnection(Connection connection, LmtpSettings settings, DeliveryService delivery, ReceivedLines receivedLines) {
+    LmtpConnection(
+            Connection connection, LmtpSettings settings, DeliveryService delivery, ReceivedLines receivedLines) {
         this.connection = connection;
         this.delivery = delivery;
         this.receivedLines = receivedLines;
         this.hostName = settings.hostName();
         this.isTrusted = settings.mayDeliver(connection.peer());
-        this.session =
-                new LmtpSession(settings.hostName(), settings.maxMessageBytes(), settings.refusesOverQuota(), delivery::spool, delivery::noSpace);
+        this.session = new LmtpSession(
+                settings.hostName(),
+                settings.maxMessageBytes(),
+                settings.refusesOverQuota(),
+                delivery::spool,
+                delivery::noSpace);
     }
 
     @Override

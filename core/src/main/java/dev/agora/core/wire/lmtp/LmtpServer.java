@@ -16,7 +16,8 @@ public final class LmtpServer implements AutoCloseable {
     private final TcpServer server;
 
     /** A server that does not listen yet. */
-    public LmtpServer(LmtpSettings settings, DeliveryService delivery, TlsContextSource tls, Ticker ticker, WallClock clock) {
+    public LmtpServer(
+            LmtpSettings settings, DeliveryService delivery, TlsContextSource tls, Ticker ticker, WallClock clock) {
         this.settings = settings;
         ReceivedLines receivedLines = new ReceivedLines(settings.hostName(), clock);
         this.server = new TcpServer(

@@ -42,7 +42,12 @@ final class LmtpSession {
     private int badCommands;
 
     /** {@code refusal} says why there is no space for new mail, if so. */
-    LmtpSession(String hostName, int maxMessageBytes, boolean refusesOverQuota, Supplier<Spool> spools, Supplier<Optional<String>> refusal) {
+    LmtpSession(
+            String hostName,
+            int maxMessageBytes,
+            boolean refusesOverQuota,
+            Supplier<Spool> spools,
+            Supplier<Optional<String>> refusal) {
         this.hostName = hostName;
         this.maxMessageBytes = maxMessageBytes;
         this.refusesOverQuota = refusesOverQuota;

@@ -16,7 +16,12 @@ import java.util.function.Predicate;
  * @param refusesOverQuota whether mail for a full mailbox is refused for good, {@code lmtp.over-quota}
  */
 public record LmtpSettings(
-        ListenerConfig listener, String hostName, int maxMessageBytes, Duration idle, Predicate<InetAddress> trusted, boolean refusesOverQuota) {
+        ListenerConfig listener,
+        String hostName,
+        int maxMessageBytes,
+        Duration idle,
+        Predicate<InetAddress> trusted,
+        boolean refusesOverQuota) {
     /** The usual settings: five minutes of silence (RFC 5321 §4.5.3.2.7), everybody may deliver. */
     public static LmtpSettings standard(ListenerConfig listener, String hostName, int maxMessageBytes) {
         return new LmtpSettings(listener, hostName, maxMessageBytes, Duration.ofMinutes(5), address -> true, false);

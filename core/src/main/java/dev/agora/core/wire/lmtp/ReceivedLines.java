@@ -46,6 +46,8 @@ final class ReceivedLines {
     }
 
     private static String literal(String address) {
-        return address.contains(":") ? "[IPv6:" + ZONE_AND_BRACKETS.matcher(address).replaceAll("") + "]" : "[" + address + "]";
+        return address.contains(":")
+                ? "[IPv6:" + ZONE_AND_BRACKETS.matcher(address).replaceAll("") + "]"
+                : "[" + address + "]";
     }
 }

@@ -3,19 +3,15 @@ package dev.agora.core.mail.importing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.agora.core.store.MailReads;
-import dev.agora.core.security.AdminRole;
-import dev.agora.core.store.MailboxTree;
-import dev.agora.core.store.StoredMailbox;
-import dev.agora.core.mail.MailboxInfo;
-import dev.agora.core.model.MailboxFields;
 import dev.agora.core.mail.DeliveryService.Resolution;
+import dev.agora.core.mail.MailboxInfo;
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.mail.Spool;
 import dev.agora.core.mail.WriteResult;
 import dev.agora.core.mail.objects.AccountAccess;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ClusterId;
+import dev.agora.core.model.MailboxFields;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
@@ -24,12 +20,16 @@ import dev.agora.core.raft.UnusedReplica;
 import dev.agora.core.raft.recovery.History;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.security.AccountService.Sharing;
+import dev.agora.core.security.AdminRole;
 import dev.agora.core.security.AppPasswords;
 import dev.agora.core.security.Authenticator.LoginOutcome;
 import dev.agora.core.store.Command;
+import dev.agora.core.store.MailReads;
+import dev.agora.core.store.MailboxTree;
 import dev.agora.core.store.MessageReads;
 import dev.agora.core.store.StoredAccount;
 import dev.agora.core.store.StoredEmail;
+import dev.agora.core.store.StoredMailbox;
 import dev.agora.core.store.StoredObject;
 import dev.agora.core.store.UidBlock;
 import java.io.IOException;
@@ -249,7 +249,8 @@ class DirectoryImportTest {
     private static void change(SingleNodeMail node, String name, String role, int sortOrder) {
         MailboxFields fields = new MailboxFields(
                 Optional.empty(), Optional.empty(), Optional.of(role), Optional.of(sortOrder), Optional.of(false));
-        node.write(new Command.ChangeMailbox(ACCOUNT, node.mail.mailbox(ACCOUNT, name).map(MailboxInfo::id), fields));
+        node.write(new Command.ChangeMailbox(
+                ACCOUNT, node.mail.mailbox(ACCOUNT, name).map(MailboxInfo::id), fields));
     }
 
     /** All that a user sees of each mailbox. */
@@ -257,7 +258,8 @@ class DirectoryImportTest {
         List<StoredMailbox> all = node.store.read(reads -> reads.mailboxes(ACCOUNT));
         MailboxTree tree = new MailboxTree(all);
         return all.stream()
-                .map(box -> List.of(tree.nameOf(box), box.role(), box.sortOrder(), box.isSubscribed(), box.totals()).toString())
+                .map(box -> List.of(tree.nameOf(box), box.role(), box.sortOrder(), box.isSubscribed(), box.totals())
+                        .toString())
                 .sorted()
                 .toList();
     }

@@ -3,8 +3,6 @@ package dev.agora.core.store.blob;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.nio.file.attribute.FileTime;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.CommitOutcome;
@@ -32,6 +30,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -39,6 +38,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -126,7 +126,7 @@ class BlobsTest {
     }
 
     @Test
-    void tellsWholeDamagedFetchedAndMissingFilesApart() throws IOException {
+    void tellsWholeFetchedAndMissingFilesApart() throws IOException {
         assertThat(nodes.get(0).keep(bytes)).isTrue();
         LargeBlob blob = blob(bytes);
         LargeBlob nowhere = blob(new byte[1]);
@@ -137,7 +137,7 @@ class BlobsTest {
         Files.delete(nodes.get(2).files.path(blob.blob()));
 
         assertThat(nodes.stream().map(node -> node.blobs.check(blob, true)))
-                .containsExactly(BlobCondition.WHOLE, BlobCondition.DAMAGED, BlobCondition.FETCHED);
+                .containsExactly(BlobCondition.WHOLE, BlobCondition.FETCHED, BlobCondition.FETCHED);
         assertThat(nodes.get(0).blobs.check(nowhere, true)).isEqualTo(BlobCondition.MISSING);
         assertThat(nodes.get(1).blobs.check(nowhere, true)).as("not named").isEqualTo(BlobCondition.WHOLE);
     }
@@ -167,6 +167,7 @@ class BlobsTest {
         }
 
         assertThat(nodes.get(1).blobs.open(blob)).isPresent();
+        assertThat(nodes.get(1).blobs.check(blob, true)).isEqualTo(BlobCondition.DAMAGED);
         assertThat(nodes.get(1).files.pin(blob.blob(), OCTETS))
                 .as("counts for a majority")
                 .isFalse();

@@ -9,6 +9,7 @@ import dev.agora.core.store.Table;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,7 +31,8 @@ final class OpenTablesIT {
                 byte[] key = Keys.number(number);
                 database.put(Table.BLOBS, key, message);
                 database.flush();
-                assertThat(database.tryRead(state -> state.get(Table.BLOBS, key))).contains(message);
+                assertThat(database.tryRead(state -> Objects.requireNonNull(state.get(Table.BLOBS, key))))
+                        .contains(message);
             }
 
             assertThat(openFilesOfMessages()).isPositive().isLessThanOrEqualTo(OpenFiles.mostForStore());
@@ -41,8 +43,7 @@ final class OpenTablesIT {
 
     private long openFilesOfMessages() throws IOException {
         try (Stream<Path> open = Files.list(Path.of("/proc/self/fd"))) {
-            return open
-                    .map(OpenTablesIT::target)
+            return open.map(OpenTablesIT::target)
                     .filter(file -> file.startsWith(folder.toString()) && file.endsWith(".blob"))
                     .count();
         }

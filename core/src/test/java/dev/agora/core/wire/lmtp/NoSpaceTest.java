@@ -17,7 +17,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class NoSpaceTest {
     private Optional<String> noSpace = Optional.of("the disk of node 1 is short of space");
 
-    private final LmtpSession session = new LmtpSession("mail.example", 1000, true, NoSpaceTest::noSpool, () -> noSpace);
+    private final LmtpSession session =
+            new LmtpSession("mail.example", 1000, true, NoSpaceTest::noSpool, () -> noSpace);
 
     @Test
     void refusesMailBeforeItIsSentAndTakesItLater() {

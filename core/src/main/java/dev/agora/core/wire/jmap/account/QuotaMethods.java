@@ -105,7 +105,9 @@ final class QuotaMethods {
             response.set("created", Json.array(idIf(now.exists() && !before.exists()), id -> id));
             response.set("updated", Json.array(idIf(isChanged), id -> id));
             response.set("destroyed", Json.array(idIf(before.exists() && !now.exists()), id -> id));
-            response.set("updatedProperties", isChanged && before.limit() == now.limit() ? Json.array().add("used") : null);
+            response.set(
+                    "updatedProperties",
+                    isChanged && before.limit() == now.limit() ? Json.array().add("used") : null);
             return response;
         });
     }

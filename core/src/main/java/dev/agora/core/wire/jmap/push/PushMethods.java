@@ -77,7 +77,8 @@ public final class PushMethods {
     }
 
     /** What a client hears of changes of its accounts (RFC 8620 §7.1). A quota is named beside Email, whose changes move it. */
-    public static ObjectNode change(MailObjects mail, Map<AccountId, Map<ChangeType, Position>> accounts, Wanted wanted) {
+    public static ObjectNode change(
+            MailObjects mail, Map<AccountId, Map<ChangeType, Position>> accounts, Wanted wanted) {
         ObjectNode change = Json.object().put("@type", "StateChange");
         ObjectNode changed = change.putObject("changed");
         accounts.forEach((account, types) -> {
