@@ -5,12 +5,14 @@ import dev.agora.core.runtime.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Lets a cluster go on from one replica alone: applies all that its log holds, writes the state as the first snapshot of a new group whose only
- * voter is this node, and switches the identity to it. A kill at any point leaves the old epoch or the new one. The replica must be closed.
+ * voter is this node, and switches the identity to it. A kill leaves the old epoch, the new one, or a state between them, which
+ * {@link Replica} doubts. The replica must be closed.
  */
 final class EpochOpening {
     private static final Logger log = LoggerFactory.getLogger(EpochOpening.class);
@@ -24,12 +26,12 @@ final class EpochOpening {
     }
 
     /** Begins {@code epoch}; blocks while the state is copied. @throws IOException when the log cannot be read or the disk is full */
-    void begin(long epoch) throws IOException {
+    void begin(long epoch, Instant now) throws IOException {
         ClusterEpoch before = directory.identity().replica().orElseThrow();
         ClusterEpoch begun = new ClusterEpoch(before.cluster(), epoch);
         Path old = directory.group(before);
         LogReplay.run(old, applier);
-        applier.beginEpoch(epoch);
+        applier.beginEpoch(epoch, now);
         Path group = directory.group(begun);
         CheckpointStorage.delete(group);
         AppliedEntry at = snapshot(group);

@@ -4,6 +4,7 @@ import dev.agora.core.raft.recovery.History;
 import dev.agora.core.raft.recovery.Standing;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Optional;
 
 /** The state that the log builds; called by one thread at a time. */
@@ -23,7 +24,10 @@ public interface LogApplier {
     }
 
     /** Says that the entries from now on belong to {@code epoch}: the log goes on from this state alone. */
-    void beginEpoch(long epoch);
+    void beginEpoch(long epoch, Instant now);
+
+    /** The epoch that this state was given last; 0 for the first one. */
+    long epoch();
 
     /** Applies an entry and stores {@code at} with its effects atomically; returns the result for its submitter. Deterministic. */
     byte[] apply(AppliedEntry at, byte[] entry);

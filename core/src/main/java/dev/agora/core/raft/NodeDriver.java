@@ -306,7 +306,7 @@ final class NodeDriver implements Joining.Hears {
         lane.requireOwner();
         try {
             replica.close();
-            new EpochOpening(directory, applier).begin(epoch);
+            new EpochOpening(directory, applier).begin(epoch, clock.instant());
             replica.renewed();
         } catch (IOException | RuntimeException failure) {
             log.error("a new epoch cannot begin from {}, it is tried again", directory.path(), failure);

@@ -94,6 +94,9 @@ final class Replica {
     Standing standing() {
         Identity identity = directory.identity();
         Optional<ClusterId> cluster = identity.replica().map(ClusterEpoch::cluster);
+        if (!running && doubt.isEmpty() && cluster.isPresent() && applier.epoch() > identity.epoch()) {
+            doubts("its state was made ready for a new epoch, which did not begin");
+        }
         RaftServer.Division division = running ? ratis.division() : null;
         return new Standing(
                 identity.founder(),

@@ -16,6 +16,7 @@ import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.search.FoundEmails;
 import dev.agora.core.security.Authenticator.LoginOutcome;
 import dev.agora.core.security.ReplicatedAccounts;
+import dev.agora.core.store.MailReads;
 import dev.agora.core.store.StoredEmail;
 import dev.agora.core.store.rocks.RocksStore;
 import dev.agora.core.store.rocks.StoreException;
@@ -235,14 +236,15 @@ class ReplicatedMailTest {
     void givesOutNoUidAndNoIdAgainInANewEpoch() {
         MailboxInfo before = node.inbox(ann);
 
-        node.store.beginEpoch(7);
-        node.store.beginEpoch(7);
+        Instant later = node.store.read(MailReads::time).plusSeconds(500);
+        node.store.beginEpoch(7, later);
+        node.store.beginEpoch(7, later);
 
-        assertThat(done(appendTo(before.id(), MESSAGE)).uids().first()).isEqualTo(1_000_001);
+        assertThat(done(appendTo(before.id(), MESSAGE)).uids().first()).isEqualTo(1_000_501);
         assertThat(node.inbox(ann).uidValidity()).isEqualTo(before.uidValidity());
         assertThat(done(mail.create(ann, "new", Optional.empty())).id().value()).isGreaterThan(1_000_000);
         List<StoredEmail> emails = node.store.read(reads -> reads.messages(ann).from(new EmailId(1), 2));
-        assertThat(emails).map(StoredEmail::id).containsExactly(new EmailId(1_000_001));
+        assertThat(emails).map(StoredEmail::id).containsExactly(new EmailId(1_000_501));
     }
 
     @Test

@@ -102,7 +102,12 @@ final class ListApplier implements LogApplier {
     }
 
     @Override
-    public synchronized void beginEpoch(long begun) {
+    public synchronized long epoch() {
+        return epoch;
+    }
+
+    @Override
+    public synchronized void beginEpoch(long begun, Instant now) {
         epoch = begun;
         store(file);
     }

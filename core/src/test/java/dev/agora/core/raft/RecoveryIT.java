@@ -12,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -98,6 +99,29 @@ class RecoveryIT {
 
             cluster.awaitEntries("meanwhile");
             awaitVoters(cluster, 4);
+        }
+    }
+
+    /** Its state has skipped ids that the others give out. */
+    @Test
+    void setsAsideAReplicaWhoseNewEpochWasBrokenOff() throws IOException {
+        try (TestCluster cluster = three()) {
+            cluster.commit("one");
+            cluster.awaitEntries("one");
+            Founder before = directory(cluster, 3).identity().founder();
+            ListApplier state = node(cluster, 3).applier();
+            cluster.stop(3);
+            state.beginEpoch(Standing.nextEpoch(0, before.node()), Instant.EPOCH);
+            cluster.commit("two");
+
+            cluster.start(3, "n3", SEEDS);
+
+            await().atMost(LONG)
+                    .until(
+                            () -> cluster.running().get(before.node()),
+                            one -> one != null
+                                    && !one.directory().identity().founder().equals(before));
+            cluster.awaitEntries("one", "two");
         }
     }
 

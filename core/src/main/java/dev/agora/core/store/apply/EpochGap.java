@@ -7,6 +7,8 @@ import dev.agora.core.store.RowCodec;
 import dev.agora.core.store.StoredAccount;
 import dev.agora.core.store.StoredMailbox;
 import dev.agora.core.store.Table;
+import java.time.Duration;
+import java.time.Instant;
 
 /**
  * Skips UIDs and ids when a cluster goes on from one replica. Entries that this replica lacks may have given out the next ones, and a client that remembers them would take new mail
@@ -14,24 +16,25 @@ import dev.agora.core.store.Table;
  */
 public final class EpochGap {
     /** More than an account is taken to have got in what was lost. */
-    static final long GAP = 1_000_000;
+    private static final long LEAST = 1_000_000;
 
     private EpochGap() {}
 
-    /** Moves the counters of all accounts and mailboxes on. */
-    public static void leave(WriteSet writes) {
+    /** Moves the counters of all accounts and mailboxes on, and by one more for each second since the last change: the same copy may be restored again, later. */
+    public static void leave(WriteSet writes, Instant now) {
         MailReads reads = new MailReads(writes);
+        long gap = LEAST + Math.max(0, Duration.between(reads.time(), now).toSeconds());
         for (StoredAccount account : reads.accounts()) {
             for (StoredMailbox mailbox : reads.mailboxes(account.id())) {
                 StoredMailbox.Uids uids = mailbox.uids();
-                long next = uids.next() + Math.min(GAP, Math.max(0, Uid.MAX - uids.next()) / 2);
+                long next = uids.next() + Math.min(gap, Math.max(0, Uid.MAX - uids.next()) / 2);
                 StoredMailbox moved =
                         mailbox.withUids(new StoredMailbox.Uids(uids.validity(), next, uids.firstRecent()));
                 writes.put(Table.MAILBOXES, Keys.mailbox(account.id(), mailbox.id()), RowCodec.encode(moved));
             }
             StoredAccount.Counters last = account.counters();
             StoredAccount.Counters counters = new StoredAccount.Counters(
-                    last.mailbox() + GAP, last.email() + GAP, last.uidValidity(), last.mailboxes());
+                    last.mailbox() + gap, last.email() + gap, last.uidValidity(), last.mailboxes());
             writes.put(Table.ACCOUNTS, Keys.account(account.id()), RowCodec.encode(account.withCounters(counters)));
         }
     }

@@ -1,5 +1,7 @@
 package dev.agora.core.store.blob;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.LogStatus;
@@ -57,6 +59,10 @@ final class BlobFetcher {
     private final Lane lane;
     private final Semaphore fetches = new Semaphore(MOST_FETCHES, true);
     private final Map<BlobId, Missing> missing = new ConcurrentHashMap<>();
+
+    /** Damaged blobs that the others were asked for in vain: not each reader is to wait for that again. */
+    private final Cache<BlobId, Boolean> asked =
+            Caffeine.newBuilder().expireAfterWrite(Duration.ofMinutes(5)).build();
 
     BlobFetcher(
             NodeId self,
@@ -210,12 +216,22 @@ final class BlobFetcher {
         if (!files.isDamaged(blob.blob())) {
             return true;
         }
+        if (asked.getIfPresent(blob.blob()) != null) {
+            return false;
+        }
         log.warn("blob {} is damaged here; another node is asked for it. Look at this node's disk", blob.blob());
         boolean isMended = fetch(new Missing(blob));
         if (!isMended) {
+            asked.put(blob.blob(), true);
             log.error("no node gave a sound copy; put {} back from a backup", files.path(blob.blob()));
         }
         return isMended;
+    }
+
+    /** Has {@link #mend} read the file and ask the other nodes again. */
+    void forget(BlobId blob) {
+        files.forgetVerdict(blob);
+        asked.invalidate(blob);
     }
 
     /** Fetches a blob from one node, whether this replica names it or not. Blocks; returns whether it is here now. */

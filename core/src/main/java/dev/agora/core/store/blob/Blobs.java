@@ -124,7 +124,7 @@ public final class Blobs implements BlobListener, AutoCloseable {
 
     /** Compares a blob's file with its digest. A damaged or missing one is fetched, the latter waited for a while if {@code mayWait}. */
     public BlobCondition check(LargeBlob blob, boolean mayWait) {
-        files.forgetVerdict(blob.blob());
+        fetcher.forget(blob.blob());
         if (files.isDamaged(blob.blob())) {
             return fetcher.mend(blob) ? BlobCondition.FETCHED : BlobCondition.DAMAGED;
         }

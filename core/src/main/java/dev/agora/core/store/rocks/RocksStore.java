@@ -33,8 +33,8 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -211,11 +211,21 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
     }
 
     @Override
-    public void beginEpoch(long epoch) {
+    public long epoch() {
+        return readState(RocksStore::epochOf);
+    }
+
+    private static long epochOf(StateReader state) {
+        byte[] epoch = state.get(Table.META, Keys.EPOCH);
+        return epoch == null ? 0 : Keys.number(epoch);
+    }
+
+    @Override
+    public void beginEpoch(long epoch, Instant now) {
         readState(state -> {
             WriteSet writes = new WriteSet(state);
-            if (!Arrays.equals(state.get(Table.META, Keys.EPOCH), Keys.number(epoch))) {
-                EpochGap.leave(writes); // Once, however often the opening is tried.
+            if (epochOf(state) != epoch) {
+                EpochGap.leave(writes, now); // Once, however often the opening is tried.
             }
             writes.writes(Table.META).put(Keys.EPOCH, Optional.of(Keys.number(epoch)));
             database.write(writes);
@@ -282,8 +292,7 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
     /** Adds an entry's place in the log to what it writes. */
     private void place(WriteSet writes, AppliedEntry at) {
         writes.writes(Table.META).put(Keys.APPLIED, Optional.of(encode(at)));
-        byte[] epoch = writes.get(Table.META, Keys.EPOCH);
-        History.Run run = new History.Run(at.index(), epoch == null ? 0 : Keys.number(epoch), at.term());
+        History.Run run = new History.Run(at.index(), epochOf(writes), at.term());
         List<History.Run> runs = history.runs();
         boolean goesOn = !runs.isEmpty()
                 && runs.getLast().epoch() == run.epoch()

@@ -36,6 +36,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -297,7 +298,7 @@ class DirectoryImportTest {
         }
         UnusedReplica source = new UnusedReplica(home.resolve("old"), CLUSTER, Optional.empty());
         try (SingleNodeMail kept = open("kept")) {
-            kept.store.beginEpoch(7);
+            kept.store.beginEpoch(7, Instant.EPOCH);
             flag(kept, "\\Deleted");
             kept.write(new Command.ChangeMessages(ACCOUNT, INBOX, UidSet.of(1), new Command.Change.Expunge()));
 
@@ -319,7 +320,7 @@ class DirectoryImportTest {
         }
         UnusedReplica source = new UnusedReplica(home.resolve("old"), CLUSTER, Optional.empty());
         try (SingleNodeMail kept = open("kept")) {
-            kept.store.beginEpoch(7);
+            kept.store.beginEpoch(7, Instant.EPOCH);
             kept.write(new Command.DeleteAccount(ANN));
 
             run(kept, source, Optional.of(kept.store.history()));

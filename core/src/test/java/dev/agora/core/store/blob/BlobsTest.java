@@ -167,6 +167,9 @@ class BlobsTest {
         }
 
         assertThat(nodes.get(1).blobs.open(blob)).isPresent();
+        int asked = wire.calls.get();
+        assertThat(nodes.get(1).blobs.open(blob)).isPresent();
+        assertThat(wire.calls).as("the next reader asks nobody").hasValue(asked);
         assertThat(nodes.get(1).blobs.check(blob, true)).isEqualTo(BlobCondition.DAMAGED);
         assertThat(nodes.get(1).files.pin(blob.blob(), OCTETS))
                 .as("counts for a majority")
