@@ -1,10 +1,10 @@
 package dev.agora.core.certificate;
 
+import dev.agora.core.model.Sha256;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
-import java.security.MessageDigest;
 import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.cert.CertificateException;
@@ -49,8 +49,7 @@ public record KeyedChain(
         X509Certificate own = own(chainPem);
         requirePair(own, key(keyPem, own.getPublicKey().getAlgorithm()));
         try {
-            String fingerprint = HexFormat.of()
-                    .formatHex(MessageDigest.getInstance("SHA-256").digest(own.getEncoded()));
+            String fingerprint = HexFormat.of().formatHex(Sha256.of(own.getEncoded()));
             return new KeyedChain(
                     chainPem,
                     keyPem,

@@ -1,9 +1,9 @@
 package dev.agora.core.mail;
 
 import dev.agora.core.model.BlobId;
+import dev.agora.core.model.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.List;
 
 /** Tells a repeated delivery: 32 bytes, the SHA-256 of sender, recipient and the message's own SHA-256. */
@@ -17,15 +17,11 @@ public final class DeliveryFingerprint {
 
     /** Of a message and the texts that belong to it, none of which may hold a zero byte. */
     public static byte[] of(List<String> texts, BlobId message) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            for (String text : texts) {
-                digest.update(text.getBytes(StandardCharsets.UTF_8));
-                digest.update((byte) 0);
-            }
-            return digest.digest(message.toByteArray());
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every JDK has SHA-256", impossible);
+        MessageDigest digest = Sha256.begin();
+        for (String text : texts) {
+            digest.update(text.getBytes(StandardCharsets.UTF_8));
+            digest.update((byte) 0);
         }
+        return digest.digest(message.toByteArray());
     }
 }

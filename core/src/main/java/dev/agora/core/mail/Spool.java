@@ -2,6 +2,7 @@ package dev.agora.core.mail;
 
 import dev.agora.core.mime.Slice;
 import dev.agora.core.model.BlobId;
+import dev.agora.core.model.Sha256;
 import dev.agora.core.store.Body;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -12,7 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Optional;
@@ -35,7 +35,7 @@ public final class Spool implements AutoCloseable {
     private static final int HEAD_BYTES = 16;
 
     private final Supplier<Path> names;
-    private final MessageDigest digest = sha256();
+    private final MessageDigest digest = Sha256.begin();
     private byte[] buffer = new byte[0];
     private int used;
     private long flushed;
@@ -246,14 +246,6 @@ public final class Spool implements AutoCloseable {
             open.close();
         } catch (IOException failed) {
             failure = "the message cannot be kept: " + failed;
-        }
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every JDK has SHA-256", impossible);
         }
     }
 }

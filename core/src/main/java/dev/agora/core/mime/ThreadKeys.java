@@ -1,8 +1,8 @@
 package dev.agora.core.mime;
 
+import dev.agora.core.model.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,14 +34,10 @@ final class ThreadKeys {
     }
 
     private static byte[] key(String id, String subject) {
-        try {
-            MessageDigest digest = MessageDigest.getInstance("SHA-256");
-            digest.update(id.getBytes(StandardCharsets.ISO_8859_1));
-            digest.update((byte) 0);
-            digest.update(subject.getBytes(StandardCharsets.UTF_8));
-            return Arrays.copyOf(digest.digest(), BYTES);
-        } catch (NoSuchAlgorithmException absent) {
-            throw new IllegalStateException("every Java platform has SHA-256", absent);
-        }
+        MessageDigest digest = Sha256.begin();
+        digest.update(id.getBytes(StandardCharsets.ISO_8859_1));
+        digest.update((byte) 0);
+        digest.update(subject.getBytes(StandardCharsets.UTF_8));
+        return Arrays.copyOf(digest.digest(), BYTES);
     }
 }

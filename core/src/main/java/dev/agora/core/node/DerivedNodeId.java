@@ -2,11 +2,10 @@ package dev.agora.core.node;
 
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.model.Sha256;
 import dev.agora.core.runtime.RandomSource;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Locale;
 
 /**
@@ -21,13 +20,8 @@ final class DerivedNodeId {
         if (rpc.port() == 0) {
             return positive(random.below(Integer.MAX_VALUE));
         }
-        try {
-            byte[] address = rpc.toString().toLowerCase(Locale.ROOT).getBytes(StandardCharsets.UTF_8);
-            return positive(ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(address))
-                    .getInt());
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every JDK has SHA-256", impossible);
-        }
+        byte[] address = rpc.toString().toLowerCase(Locale.ROOT).getBytes(StandardCharsets.UTF_8);
+        return positive(ByteBuffer.wrap(Sha256.of(address)).getInt());
     }
 
     private static NodeId positive(int number) {

@@ -2,6 +2,7 @@ package dev.agora.core.security;
 
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ObjectKind;
+import dev.agora.core.model.Sha256;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.StoredAppPassword;
@@ -72,6 +73,6 @@ public final class AppSecret {
     }
 
     private static String sha256(String text) {
-        return HexFormat.of().formatHex(PasswordHash.sha256().digest(text.getBytes(StandardCharsets.UTF_8)));
+        return HexFormat.of().formatHex(Sha256.of(text.getBytes(StandardCharsets.UTF_8)));
     }
 }

@@ -3,7 +3,6 @@ package dev.agora.core.security;
 import dev.agora.core.runtime.RandomSource;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
 import org.bouncycastle.crypto.generators.Argon2BytesGenerator;
 import org.bouncycastle.crypto.generators.Argon2BytesGenerator.BlockPool;
@@ -65,14 +64,6 @@ final class PasswordHash {
             return MessageDigest.isEqual(expected, actual);
         } catch (IllegalArgumentException | ArrayIndexOutOfBoundsException unreadable) {
             return false;
-        }
-    }
-
-    static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every JDK has SHA-256", impossible);
         }
     }
 

@@ -10,6 +10,7 @@ import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.Freshness;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
+import dev.agora.core.model.Sha256;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.store.Applied;
 import dev.agora.core.store.Command;
@@ -423,8 +424,7 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
 
     /** Names a stored hash, alike on all nodes, without telling it: it has a salt of 128 random bits. */
     private static String credential(String hash) {
-        return HexFormat.of()
-                .formatHex(PasswordHash.sha256().digest(("credential " + hash).getBytes(StandardCharsets.UTF_8)));
+        return HexFormat.of().formatHex(Sha256.of(("credential " + hash).getBytes(StandardCharsets.UTF_8)));
     }
 
     private String cacheKey(String name, String password, String hash) {
@@ -432,7 +432,7 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
     }
 
     private String digest(List<String> parts) {
-        MessageDigest digest = PasswordHash.sha256();
+        MessageDigest digest = Sha256.begin();
         digest.update(secret);
         for (String part : parts) {
             byte[] bytes = part.getBytes(StandardCharsets.UTF_8);

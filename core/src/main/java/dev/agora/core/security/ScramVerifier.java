@@ -1,5 +1,6 @@
 package dev.agora.core.security;
 
+import dev.agora.core.model.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -40,7 +41,7 @@ final class ScramVerifier {
             byte[] salted = SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
                     .generateSecret(new PBEKeySpec(prepared, decode(salting.salt()), salting.rounds(), KEY_BITS))
                     .getEncoded();
-            return new ScramVerifier(salting, sha256(hmac(salted, "Client Key")), hmac(salted, "Server Key"));
+            return new ScramVerifier(salting, Sha256.of(hmac(salted, "Client Key")), hmac(salted, "Server Key"));
         } catch (GeneralSecurityException impossible) {
             throw new IllegalStateException("every JDK has PBKDF2 with SHA-256", impossible);
         }
@@ -71,7 +72,7 @@ final class ScramVerifier {
         for (int at = 0; at < signature.length; at++) {
             clientKey[at] ^= signature[at];
         }
-        return MessageDigest.isEqual(sha256(clientKey), storedKey);
+        return MessageDigest.isEqual(Sha256.of(clientKey), storedKey);
     }
 
     /** What shows the client that the server knows the password too, in Base64. */
@@ -93,10 +94,6 @@ final class ScramVerifier {
         } catch (GeneralSecurityException impossible) {
             throw new IllegalStateException("every JDK has HMAC with SHA-256", impossible);
         }
-    }
-
-    private static byte[] sha256(byte[] bytes) {
-        return PasswordHash.sha256().digest(bytes);
     }
 
     private static String encode(byte[] bytes) {

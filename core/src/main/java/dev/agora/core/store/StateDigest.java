@@ -1,8 +1,8 @@
 package dev.agora.core.store;
 
+import dev.agora.core.model.Sha256;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.SortedMap;
@@ -21,7 +21,7 @@ public final class StateDigest {
     public static SortedMap<String, String> of(StateReader state, Runnable eachRow) {
         SortedMap<String, String> digests = new TreeMap<>();
         for (Table table : Table.values()) {
-            MessageDigest digest = sha256();
+            MessageDigest digest = Sha256.begin();
             boolean[] hasRows = {false};
             state.scanPrefix(table, new byte[0], (key, value) -> {
                 eachRow.run();
@@ -50,13 +50,5 @@ public final class StateDigest {
                 .array());
         digest.update(key);
         digest.update(value);
-    }
-
-    private static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every JDK has SHA-256", impossible);
-        }
     }
 }

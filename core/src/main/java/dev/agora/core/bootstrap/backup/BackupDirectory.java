@@ -1,5 +1,6 @@
 package dev.agora.core.bootstrap.backup;
 
+import dev.agora.core.model.Sha256;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -7,7 +8,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
@@ -88,7 +88,7 @@ public final class BackupDirectory {
 
     /** Reads a file. @throws IOException when it is absent or its bytes are not those of {@code digest} */
     public void read(String name, String digest, Bytes bytes) throws IOException {
-        MessageDigest sum = sha256();
+        MessageDigest sum = Sha256.begin();
         byte[] buffer = new byte[BUFFER_BYTES];
         try (InputStream input = Files.newInputStream(root.resolve(name))) {
             for (int count = input.read(buffer); count >= 0; count = input.read(buffer)) {
@@ -100,14 +100,6 @@ public final class BackupDirectory {
         }
         if (!HexFormat.of().formatHex(sum.digest()).equals(digest)) {
             throw new IOException(name + " is damaged: its SHA-256 is another one");
-        }
-    }
-
-    static MessageDigest sha256() {
-        try {
-            return MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every JDK has SHA-256", impossible);
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.agora.core.bootstrap.backup;
 
+import dev.agora.core.model.Sha256;
 import dev.agora.core.runtime.DurableFiles;
 import java.io.BufferedWriter;
 import java.io.IOException;
@@ -123,7 +124,7 @@ public final class BackupWriter implements AutoCloseable {
     public void write(Offer offer, Source source) throws IOException {
         String place = offer.isBlob() ? offer.name : state + offer.lastName();
         Path fresh = root.resolve(state).resolve("incoming");
-        MessageDigest sum = BackupDirectory.sha256();
+        MessageDigest sum = Sha256.begin();
         try (FileChannel channel = FileChannel.open(
                         fresh,
                         StandardOpenOption.CREATE,

@@ -2,6 +2,7 @@ package dev.agora.core.certificate.acme;
 
 import dev.agora.core.certificate.KeyedChain;
 import dev.agora.core.crypto.Pem;
+import dev.agora.core.model.Sha256;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.SoleTask;
 import dev.agora.core.store.Command;
@@ -13,7 +14,6 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
-import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -62,8 +62,7 @@ public final class ChallengeAnswers implements AutoCloseable {
     private static KeyedChain certificate(AcmeChallengeRow row) {
         try {
             KeyPair key = AnswerKey.PAIR;
-            byte[] digest = MessageDigest.getInstance("SHA-256")
-                    .digest(row.getAuthorization().getBytes(StandardCharsets.US_ASCII));
+            byte[] digest = Sha256.of(row.getAuthorization().getBytes(StandardCharsets.US_ASCII));
             byte[] certificate = CertificateUtils.createTlsAlpn01Certificate(key, Identifier.dns(row.getHost()), digest)
                     .getEncoded();
             return KeyedChain.of(

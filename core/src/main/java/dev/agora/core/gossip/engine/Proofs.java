@@ -4,11 +4,10 @@ import dev.agora.core.crypto.ReplayWindow;
 import dev.agora.core.model.BootId;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.model.Sha256;
 import dev.agora.core.runtime.RandomSource;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -68,15 +67,7 @@ final class Proofs {
         byte[] place = from.toString().getBytes(StandardCharsets.UTF_8);
         ByteBuffer input = ByteBuffer.allocate(secret.length + 24 + place.length);
         input.put(secret).putLong(boot.high()).putLong(boot.low()).putLong(slot).put(place);
-        return ByteBuffer.wrap(sha256(input.array())).getLong() | 1L;
-    }
-
-    private static byte[] sha256(byte[] input) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(input);
-        } catch (NoSuchAlgorithmException absent) {
-            throw new IllegalStateException("this Java runtime lacks SHA-256, which every one must have", absent);
-        }
+        return ByteBuffer.wrap(Sha256.of(input.array())).getLong() | 1L;
     }
 
     private record Proven(NodeId node, HostPort from, long floor, ReplayWindow window) {

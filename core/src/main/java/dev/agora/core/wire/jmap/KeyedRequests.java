@@ -13,6 +13,7 @@ import dev.agora.core.model.BlobId;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
 import dev.agora.core.model.OperationId;
+import dev.agora.core.model.Sha256;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.RequestError;
@@ -20,8 +21,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -46,7 +45,7 @@ record KeyedRequests(MailObjects mail, Sources sources) {
     /** The answer of {@code carryOut}, or the one it gave before. */
     Answer answer(Errand errand, Function<Errand, Answer> carryOut) {
         AccountId account = errand.user().account();
-        String request = base64(sha256(Json.write(errand.json())));
+        String request = base64(Sha256.of(Json.write(errand.json())));
         ObjectNode mine = Json.object()
                 .put(NONCE, base64(sources.random().bytes(NONCE_BYTES)))
                 .put(REQUEST, request)
@@ -131,19 +130,11 @@ record KeyedRequests(MailObjects mail, Sources sources) {
 
     private static OperationId operation(AccountId account, String key) {
         ByteBuffer name =
-                ByteBuffer.wrap(sha256(("request of " + account + " " + key).getBytes(StandardCharsets.UTF_8)));
+                ByteBuffer.wrap(Sha256.of(("request of " + account + " " + key).getBytes(StandardCharsets.UTF_8)));
         return new OperationId(name.getLong(), name.getLong());
     }
 
     private static String base64(byte[] bytes) {
         return Base64.getEncoder().encodeToString(bytes);
-    }
-
-    private static byte[] sha256(byte[] bytes) {
-        try {
-            return MessageDigest.getInstance("SHA-256").digest(bytes);
-        } catch (NoSuchAlgorithmException impossible) {
-            throw new IllegalStateException("every JDK has SHA-256", impossible);
-        }
     }
 }

@@ -2,6 +2,7 @@ package dev.agora.core.bootstrap.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agora.core.model.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -30,7 +31,7 @@ final class BackupWriterTest {
     /** A backup of one blob; returns its file. */
     private Path backUp(String text) throws IOException {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        String digest = HexFormat.of().formatHex(BackupDirectory.sha256().digest(bytes));
+        String digest = HexFormat.of().formatHex(Sha256.of(bytes));
         String name = "blobs/" + digest.substring(0, 2) + "/" + digest.substring(2);
         try (BackupWriter writer = new BackupWriter(new BackupDirectory(home), Map.of("cluster", "any"))) {
             writer.write(new BackupWriter.Offer(name, bytes.length, 0), output -> output.write(bytes));
