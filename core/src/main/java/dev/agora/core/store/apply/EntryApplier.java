@@ -4,6 +4,7 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Position;
 import dev.agora.core.store.Applied;
 import dev.agora.core.store.Command;
+import dev.agora.core.store.CommittedChange;
 import dev.agora.core.store.Entry;
 import dev.agora.core.store.Keys;
 import dev.agora.core.store.MailReads;
@@ -75,15 +76,7 @@ public final class EntryApplier {
             writes.merge(step.writes);
             step.moves.forEach((account, move) -> moves.merge(account, move, Effects.Move::and));
             applied = new Applied(result, step.position, index);
-            boolean isRevocation = operation.command() instanceof Command.SetPassword
-                    || operation.command() instanceof Command.SetEnabled
-                    || operation.command() instanceof Command.DeleteAccount;
-            if (isRevocation && result instanceof OperationResult.AccountChanged(AccountId account)) {
-                revoked.add(account);
-            }
-            if (operation.command() instanceof Command.SetObjects set && set.isRevocation()) {
-                revoked.add(set.account());
-            }
+            revoked.addAll(CommittedChange.of(operation.command(), applied).revoked());
         } catch (Refusal refusal) {
             applied = new Applied(refusal.result(), Position.NONE, index);
         }
