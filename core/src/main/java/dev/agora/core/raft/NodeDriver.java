@@ -305,9 +305,7 @@ final class NodeDriver implements Joining.Hears {
     boolean beginEpoch(long epoch) {
         lane.requireOwner();
         try {
-            replica.close();
-            new EpochOpening(directory, applier).begin(epoch, clock.instant());
-            replica.renewed();
+            replica.beginEpoch(epoch, clock.instant());
         } catch (IOException | RuntimeException failure) {
             log.error("a new epoch cannot begin from {}, it is tried again", directory.path(), failure);
             return false;

@@ -10,6 +10,7 @@ import dev.agora.core.raft.formation.Founding;
 import dev.agora.core.raft.recovery.Standing;
 import dev.agora.core.raft.recovery.Standing.Stage;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +62,7 @@ final class Replica {
         this.lastOnDisk = check.map(found -> found.log().last()).orElse(null);
         this.doubt = check.flatMap(ReplicaCheck::doubt);
         this.lastVoters = check.map(found -> found.log().voters()).orElse(List.of());
+        doubtBrokenEpoch();
     }
 
     /** The log, the administration of its group, its mark, and what was found on disk at the start. */
@@ -76,6 +78,13 @@ final class Replica {
             log.warn("the replica in {} may lack entries that it acknowledged: {}", directory.path(), reason);
         }
         doubt = Optional.of(reason);
+    }
+
+    private void doubtBrokenEpoch() {
+        Identity identity = directory.identity();
+        if (doubt.isEmpty() && identity.replica().isPresent() && applier.epoch() > identity.epoch()) {
+            doubts("its state was made ready for a new epoch, which did not begin");
+        }
     }
 
     /** Why it is in doubt; empty when it is sound. */
@@ -94,9 +103,6 @@ final class Replica {
     Standing standing() {
         Identity identity = directory.identity();
         Optional<ClusterId> cluster = identity.replica().map(ClusterEpoch::cluster);
-        if (!running && doubt.isEmpty() && cluster.isPresent() && applier.epoch() > identity.epoch()) {
-            doubts("its state was made ready for a new epoch, which did not begin");
-        }
         RaftServer.Division division = running ? ratis.division() : null;
         return new Standing(
                 identity.founder(),
@@ -170,17 +176,17 @@ final class Replica {
         log.info("replica of cluster {} runs as peer {}", replica.cluster(), PeerNames.peerId(identity.founder()));
     }
 
-    /** Closes the replica for good: its process begins another one or none. */
-    void close() throws IOException {
-        Optional<ClusterEpoch> replica = directory.identity().replica();
-        if (running && replica.isPresent()) {
-            group.close(replica.get());
+    /** Closes the replica and makes it the only one of a new epoch; what was found at the start counts no more. @throws IOException when a disk fails */
+    void beginEpoch(long epoch, Instant now) throws IOException {
+        if (running) {
+            group.close(directory.identity().replica().orElseThrow());
+            running = false;
         }
-        running = false;
-    }
-
-    /** The directory holds a new epoch: what was found at the start does not count any more. */
-    void renewed() {
+        try {
+            new EpochOpening(directory, applier).begin(epoch, now);
+        } finally {
+            doubtBrokenEpoch();
+        }
         lastOnDisk = null;
         lastVoters = List.of();
         doubt = Optional.empty();
