@@ -229,6 +229,7 @@ public final class NodeAssembly {
             Replication replication, ClusterBus bus, NodeCertificate tls, HostPort busAddress, AgoraNode node)
             throws Exception {
         OperationWriter writer = writer(replication);
+        replication.raft().keepRemovalsIn(new StoredRemovals(replication.store(), writer));
         closing.add("kept key", KeptKey.start(replication, writer));
         ExecutorService tellers = closing.add("notifier", Executors.newVirtualThreadPerTaskExecutor());
         PositionNotifier notifier = new PositionNotifier(replication.served(), tellers);

@@ -15,6 +15,7 @@ import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.statemachine.StateMachineStorage;
@@ -41,6 +42,7 @@ final class ApplierStateMachine extends BaseStateMachine {
     private volatile long appliedIndex;
     private volatile @Nullable String failure; // Set by the updater thread, published to all.
     private volatile @Nullable String divergence; // Set by Ratis' threads, read by the raft lane.
+    private volatile boolean postponesSnapshots; // Set by the lane of LogCompaction, read by the updater thread.
     private final AtomicBoolean logFailed = new AtomicBoolean();
     private volatile boolean isClosing; // Set by the thread that closes the replica, read by the updater thread.
 
@@ -255,8 +257,16 @@ final class ApplierStateMachine extends BaseStateMachine {
         updateLastAppliedTermIndex(at.term(), at.index());
     }
 
+    /** Takes no snapshot while this is true, so that the last one and the log behind it stay. Safe for all threads. */
+    void postponeSnapshots(boolean now) {
+        postponesSnapshots = now;
+    }
+
     @Override
     public long takeSnapshot() throws IOException {
+        if (postponesSnapshots) {
+            return RaftLog.INVALID_LOG_INDEX; // Ratis asks again after the next entry.
+        }
         Path scratch = storage.scratch();
         try {
             AppliedEntry at = applier.checkpoint(scratch);

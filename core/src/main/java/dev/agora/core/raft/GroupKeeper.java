@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.apache.ratis.server.RaftServer;
 import org.slf4j.Logger;
@@ -47,8 +48,8 @@ final class GroupKeeper {
     private final RatisGroup group;
     private final Ticker ticker;
     private final DeadVoters dead;
-    /** Whom an operator removed since this node started; they may not join again with the same data. */
-    private final Set<Founder> removed = new HashSet<>();
+    /** Completed by the thread that starts the node. Until then nobody joins or leaves. */
+    private final CompletableFuture<Removals> removals = new CompletableFuture<>();
 
     private boolean changing;
 
@@ -69,6 +70,11 @@ final class GroupKeeper {
         this.group = group;
         this.ticker = ticker;
         this.dead = new DeadVoters(settings.deadVoterTimeout());
+    }
+
+    /** Safe for all threads. */
+    void keepRemovalsIn(Removals kept) {
+        removals.complete(kept);
     }
 
     /** One heartbeat: as leader, removes voters that have been away for too long when fewer are needed without them, and nodes that were given another part. */
@@ -153,12 +159,6 @@ final class GroupKeeper {
                             + " holds cluster " + Records.cluster(request.getCluster())
                             + "; correct cluster.seed-nodes, or move that directory away");
         }
-        if (removed.contains(joiner)) {
-            return reply(
-                    JoinAnswer.Kind.REFUSED,
-                    "node " + joiner.node()
-                            + " was removed from the cluster; to join again start it with an empty data.path");
-        }
         Optional<String> namesake = namesake(joiner, request);
         if (namesake.isPresent()) {
             return reply(JoinAnswer.Kind.REFUSED, namesake.get());
@@ -176,8 +176,14 @@ final class GroupKeeper {
                     .build();
         }
         RaftServer.Division division = ratis.division();
-        if (division == null || !division.getInfo().isLeaderReady()) {
+        if (division == null || !decides(division)) {
             return hint();
+        }
+        if (removals.join().contains(joiner.data())) {
+            return reply(
+                    JoinAnswer.Kind.REFUSED,
+                    "node " + joiner.node()
+                            + " was removed from the cluster; to join again start it with an empty data.path");
         }
         if (!request.getReady()) {
             return JoinAnswer.newBuilder()
@@ -187,6 +193,10 @@ final class GroupKeeper {
                     .build();
         }
         return admit(new ClusterEpoch(cluster.get(), identity.epoch()), division, joiner, request);
+    }
+
+    private boolean decides(RaftServer.Division division) {
+        return division.getInfo().isLeaderReady() && removals.isDone();
     }
 
     /** Why the joiner could not apply this cluster's log; empty when it can, or has not told yet. */
@@ -229,7 +239,7 @@ final class GroupKeeper {
     private JoinAnswer removeNow(NodeId node) {
         RaftServer.Division division = ratis.division();
         Optional<ClusterEpoch> replica = directory.identity().replica();
-        if (division == null || replica.isEmpty() || !division.getInfo().isLeaderReady()) {
+        if (division == null || replica.isEmpty() || !decides(division)) {
             return hint();
         }
         GroupPlan present = group.members(division);
@@ -244,8 +254,13 @@ final class GroupKeeper {
         if (node.equals(directory.identity().node())) {
             return handOver(replica.get(), next.get());
         }
-        removed.addAll(gone);
-        change(replica.get(), present, next.get());
+        // The note comes first: a node that finds itself outside the group asks at once to come in.
+        Removals noted = removals.join();
+        if (gone.stream().map(Founder::data).allMatch(noted::contains)) {
+            change(replica.get(), present, next.get());
+        } else {
+            gone.stream().map(Founder::data).forEach(noted::add);
+        }
         return reply(JoinAnswer.Kind.WAIT, "node " + node + " is being removed");
     }
 

@@ -8,13 +8,14 @@ import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Has a snapshot taken when the log has grown by many bytes; Ratis counts only entries. The log holds each small message a second time, and a start reads all of it.
- * Runs on a lane of its own. Source: Raft thesis §5.1.2.
+ * Postpones snapshots while a follower catches up, since each one deletes what that follower is being sent. Runs on a lane of its own. Source: Raft thesis §5.1.2.
  */
 final class LogCompaction implements AutoCloseable {
     /** Bytes of log behind the last snapshot that call for the next one. */
@@ -26,15 +27,20 @@ final class LogCompaction implements AutoCloseable {
     private static final Duration PERIOD = Duration.ofSeconds(5);
     private static final Duration SNAPSHOT_LIMIT = Duration.ofMinutes(1);
 
+    /** A follower that has not answered for so long is not waited for. */
+    private static final Duration SILENCE = Duration.ofSeconds(10);
+
     private final RatisLog ratis;
+    private final RatisGroup group;
     private final LogApplier applier;
     private final Lane lane = new Lane("log-compaction");
     private final Repeats failures = new Repeats(Duration.ofMinutes(10));
     /** What was committed at the last look; a member that lacks it by now is behind. */
     private long committedBefore = Long.MAX_VALUE;
 
-    LogCompaction(RatisLog ratis, LogApplier applier) {
+    LogCompaction(RatisLog ratis, RatisGroup group, LogApplier applier) {
         this.ratis = ratis;
+        this.group = group;
         this.applier = applier;
     }
 
@@ -54,7 +60,11 @@ final class LogCompaction implements AutoCloseable {
                     .mapToLong(CommitInfoProto::getCommitIndex)
                     .min()
                     .orElse(0);
-            if (bytesBehindSnapshot(division) > (slowest < committedBefore ? MOST_BYTES : USUAL_BYTES)) {
+            long bytes = bytesBehindSnapshot(division);
+            boolean isNeeded = group.feedsFollowerBelow(division, committedBefore, SILENCE)
+                    && bytes <= Math.max(MOST_BYTES, snapshotBytes(division));
+            ((ApplierStateMachine) division.getStateMachine()).postponeSnapshots(isNeeded);
+            if (!isNeeded && bytes > (slowest < committedBefore ? MOST_BYTES : USUAL_BYTES)) {
                 takeSnapshot(division);
             }
         } catch (IOException failed) {
@@ -69,6 +79,14 @@ final class LogCompaction implements AutoCloseable {
         SnapshotInfo latest = division.getStateMachine().getLatestSnapshot();
         return LogInspection.bytesAfter(
                 division.getRaftStorage().getStorageDir().getRoot().toPath(), latest == null ? -1 : latest.getIndex());
+    }
+
+    /** A log that is longer than this is slower to send than a new snapshot. */
+    private static long snapshotBytes(RaftServer.Division division) {
+        SnapshotInfo latest = division.getStateMachine().getLatestSnapshot();
+        return latest == null
+                ? 0
+                : latest.getFiles().stream().mapToLong(FileInfo::getFileSize).sum();
     }
 
     private void takeSnapshot(RaftServer.Division division) throws IOException {

@@ -58,17 +58,16 @@ public final class PromptAppenders implements RpcType {
 
     /** Sends the log to one follower, on a thread of its own. */
     private static final class Appender extends GrpcLogAppender {
-        /** A new member that has not answered for so long is given up. It may ask again. */
-        private static final Duration JOINER_SILENCE = Duration.ofSeconds(10);
-
         private static final Duration LOOK = Duration.ofMillis(100);
 
         private final AwaitForSignal signal = new KeptSignal(getFollowerId());
+        private final Staging staging;
         private final NextEntry next;
         private volatile long told = -1;
 
         Appender(RaftServer.Division server, LeaderState leader, FollowerInfo follower, NextEntry next) {
             super(server, leader, follower);
+            this.staging = new Staging(server, leader, follower);
             this.next = next;
         }
 
@@ -86,7 +85,7 @@ public final class PromptAppenders implements RpcType {
                 }
                 log.warn("the log cannot be sent to the new member {}; it will ask again", getFollowerId(), failed);
                 while (servesJoiner()) {
-                    giveUpSilentJoiner();
+                    staging.advance();
                     LockSupport.parkNanos(LOOK.toNanos());
                 }
                 if (isRunning()) {
@@ -96,7 +95,7 @@ public final class PromptAppenders implements RpcType {
         }
 
         private boolean servesJoiner() {
-            return isRunning() && getLeaderState().isFollowerBootstrapping(getFollower());
+            return isRunning() && staging.isUnderWay();
         }
 
         /** The last entry of which the follower can be told that it is committed: it takes that only of what it has written. */
@@ -131,7 +130,7 @@ public final class PromptAppenders implements RpcType {
         @Override
         public AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
                 throws RaftLogIOException {
-            giveUpSilentJoiner();
+            staging.advance();
             // Beside entries that are under way, a heartbeat moves no commit.
             long news = hasPendingDataRequests() ? told : news();
             AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
@@ -139,17 +138,6 @@ public final class PromptAppenders implements RpcType {
                 told = Math.max(news, request.getLeaderCommit());
             }
             return request;
-        }
-
-        /**
-         * Ratis looks whether a new member gets on only when that member answers, or when the leader has nothing else to do. A busy leader would wait for a dead one for
-         * ever, and change nothing else in the group meanwhile. Reporting an answer has it look; it then finds the silence.
-         */
-        private void giveUpSilentJoiner() {
-            FollowerInfo follower = getFollower();
-            if (servesJoiner() && follower.getLastRpcResponseTime().elapsedTimeMs() > JOINER_SILENCE.toMillis()) {
-                getLeaderState().onFollowerSuccessAppendEntries(follower);
-            }
         }
     }
 }

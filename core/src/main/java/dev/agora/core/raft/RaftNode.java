@@ -65,6 +65,7 @@ public final class RaftNode implements AutoCloseable {
     private final ProvenLog proven;
     private final AtomicBoolean closed = new AtomicBoolean();
     private final NodeDriver driver;
+    private final GroupKeeper keeper;
     private final Recovery recovery;
     private final LogCompaction compaction;
     private final ProgressWatch progress;
@@ -101,8 +102,9 @@ public final class RaftNode implements AutoCloseable {
                 membership,
                 rpc,
                 new NodeDriver.Parts(lane, applier, parts.replica(), proven, readiness, parts.sources()));
+        this.keeper = new GroupKeeper(directory, settings.raft(), membership, lane, ratis, group, ticker);
         this.recovery = new Recovery(driver, rpc, lane);
-        this.compaction = new LogCompaction(ratis, applier);
+        this.compaction = new LogCompaction(ratis, group, applier);
         this.progress = new ProgressWatch(ratis, group, readiness, ticker);
     }
 
@@ -172,7 +174,6 @@ public final class RaftNode implements AutoCloseable {
     }
 
     private void begin(RaftNodeSettings node) throws IOException {
-        GroupKeeper keeper = new GroupKeeper(directory, settings, membership, lane, ratis, group, ticker);
         rpc.serve(GroupKeeper.JOIN, keeper::join);
         rpc.serve(GroupKeeper.REMOVE, keeper::remove);
         driver.serve();
@@ -217,6 +218,11 @@ public final class RaftNode implements AutoCloseable {
     /** What a node without data does before it joins a cluster; it is given a member to ask. Until this is called the node does not join. */
     public void prepareJoin(Function<NodeId, CompletionStage<Void>> prepare) {
         driver.prepareJoin(prepare);
+    }
+
+    /** Where it is noted which directories an operator removed. Until this is called the node, as leader, lets nobody join or leave. */
+    public void keepRemovalsIn(Removals removals) {
+        keeper.keepRemovalsIn(removals);
     }
 
     /** Another cluster with the same key and accounts of its own, in words; empty when none is in sight. */

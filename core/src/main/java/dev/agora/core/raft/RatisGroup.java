@@ -186,19 +186,29 @@ final class RatisGroup {
                         voter.getId().toByteString().equals(follower.getId().getId()));
     }
 
+    /** Whether this node leads, and a member or a joiner that lacks the entry {@code index} has answered within that time. */
+    boolean feedsFollowerBelow(RaftServer.Division division, long index, Duration within) {
+        return flushedByFollowers(division).entrySet().stream()
+                .anyMatch(follower -> follower.getValue() < index
+                        && follower.getKey().getLastRpcElapsedTimeMs() <= within.toMillis());
+    }
+
     /** How far each of the other voters has flushed its log. Only a leader knows; for all others it is empty. */
     Map<RaftPeerId, Long> flushedByVoters(RaftServer.Division division) {
-        // Ratis lists the followers and their indexes in the same order, listeners among them.
+        return flushedByFollowers(division).entrySet().stream()
+                .filter(follower -> isVoter(division, follower.getKey()))
+                .collect(Collectors.toMap(
+                        follower -> RaftPeerId.valueOf(follower.getKey().getId().getId()), Map.Entry::getValue));
+    }
+
+    private static Map<ServerRpcProto, Long> flushedByFollowers(RaftServer.Division division) {
+        // Ratis lists the followers and their indexes in the same order, listeners and joiners among them.
         List<ServerRpcProto> followers = followers(division);
         long[] flushed = division.getInfo().getFollowerMatchIndices();
         if (flushed == null || flushed.length != followers.size()) {
             return Map.of();
         }
-        return IntStream.range(0, flushed.length)
-                .filter(at -> isVoter(division, followers.get(at)))
-                .boxed()
-                .collect(Collectors.toMap(
-                        at -> RaftPeerId.valueOf(followers.get(at).getId().getId()), at -> flushed[at]));
+        return IntStream.range(0, flushed.length).boxed().collect(Collectors.toMap(followers::get, at -> flushed[at]));
     }
 
     /**

@@ -122,6 +122,7 @@ final class VersionedNodes implements AutoCloseable {
                         store,
                         new OperationWriter.Times(Duration.ofSeconds(3), RPC_TIMEOUT),
                         new Sources(clock, Ticker.system(), RANDOM)));
+        raft.keepRemovalsIn(new StoredRemovals(store, writer));
         closing.add("formats", new FormatKeeper(formats, view, raft.log(), store, writer));
         return new Node(id, store, raft, writer, clock, closing);
     }

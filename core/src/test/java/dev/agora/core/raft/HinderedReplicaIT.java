@@ -40,6 +40,9 @@ class HinderedReplicaIT {
     /** And this one before a follower takes a request to append. */
     private static final String APPEND = "RaftServerImpl.appendEntries";
 
+    /** And this one, on the same thread, when the follower has taken the request and has not answered yet. */
+    private static final String APPENDED = "RaftServerImpl.appendEntries.logComplete";
+
     private final CompletableFuture<Void> mended = new CompletableFuture<>();
     private TestCluster cluster;
     private RaftNode leader;
@@ -65,6 +68,7 @@ class HinderedReplicaIT {
     void stop() throws IOException {
         CodeInjectionForTesting.remove(LOG_WRITER);
         CodeInjectionForTesting.remove(APPEND);
+        CodeInjectionForTesting.remove(APPENDED);
         CodeInjectionForTesting.remove(GrpcServicesImpl.GRPC_SEND_SERVER_REQUEST);
         mended.complete(null);
         cluster.close();
@@ -167,6 +171,26 @@ class HinderedReplicaIT {
         }
 
         assertThat(hasFailed).isTrue();
+    }
+
+    /** Ratis learns how far a log goes only from an answer to entries, and a quiet cluster has no more to send. */
+    @Test
+    void takesAJoinerInWhoseAnswerToTheWholeLogWasLost() throws IOException {
+        ThreadLocal<Boolean> hasEntries = new ThreadLocal<>();
+        CodeInjectionForTesting.put(APPEND, (_, _, arguments) -> {
+            hasEntries.set(((AppendEntriesRequestProto) arguments[1]).getEntriesCount() > 0);
+            return true;
+        });
+        CodeInjectionForTesting.put(APPENDED, (peer, _, _) -> {
+            if (peer.toString().startsWith("4_") && hasEntries.get()) {
+                mended.join();
+            }
+            return true;
+        });
+
+        cluster.start(4, "n4", SEEDS);
+
+        await().atMost(LONG).until(() -> leader.status().listeners().contains(new NodeId(4)));
     }
 
     private Lane steadyMail() {

@@ -27,6 +27,9 @@ final class ListApplier implements LogApplier {
     private volatile CompletableFuture<Void> hold = CompletableFuture.completedFuture(null);
     private volatile Optional<String> damage = Optional.empty();
 
+    /** How many files a checkpoint has beside the list. */
+    volatile int furtherFiles;
+
     ListApplier(Path file) throws IOException {
         this.file = file;
         load();
@@ -145,6 +148,9 @@ final class ListApplier implements LogApplier {
     public synchronized AppliedEntry checkpoint(Path directory) throws IOException {
         Files.createDirectories(directory);
         store(directory.resolve("list"));
+        for (int number = 0; number < furtherFiles; number++) {
+            Files.writeString(directory.resolve("table" + number), "rows");
+        }
         return last;
     }
 

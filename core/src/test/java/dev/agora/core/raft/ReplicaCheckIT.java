@@ -175,6 +175,28 @@ class ReplicaCheckIT {
         }
     }
 
+    /** Ratis takes a listener for a new member for ever, and stops sending to all new members when one of them is silent. */
+    @Test
+    void feedsAListenerThatWasAwayWhileAnotherNodeJoined() throws IOException {
+        try (TestCluster cluster = new TestCluster(home, 1000, 1)) {
+            cluster.start(1, "n1", List.of());
+            cluster.commit("one");
+            cluster.start(2, "n2", SEEDS);
+            await().atMost(LONG).until(() -> status(cluster, 2).role() == LogStatus.Role.LISTENER);
+            cluster.stop(2);
+            Duration longerThanAnElection = Duration.ofSeconds(1);
+            await().during(longerThanAnElection)
+                    .until(() -> status(cluster, 1).listeners().size() == 1);
+            cluster.start(3, "n3", SEEDS);
+            await().atMost(LONG).until(() -> status(cluster, 3).role() == LogStatus.Role.LISTENER);
+
+            cluster.start(2, "n2", SEEDS);
+            cluster.commit("two");
+
+            cluster.awaitEntries("one", "two");
+        }
+    }
+
     @Test
     void leaderThatLeavesHandsOverAndIsNotAVoterAnyMore() throws IOException, InterruptedException {
         try (TestCluster cluster = new TestCluster(home, 1000)) {
@@ -192,6 +214,31 @@ class ReplicaCheckIT {
             await().atMost(LONG).until(() -> !status(cluster, other).voters().contains(first));
             cluster.commit("two");
             cluster.awaitEntries("one", "two");
+        }
+    }
+
+    @Test
+    void refusesARemovedVoterAfterTheLeaderHasRestarted() throws IOException, InterruptedException {
+        try (TestCluster cluster = new TestCluster(home, 1000)) {
+            for (int id = 1; id <= 3; id++) {
+                cluster.start(id, "n" + id, SEEDS);
+            }
+            cluster.commit("one");
+            awaitVoters(cluster, 1, 3);
+            cluster.awaitEntries("one");
+            cluster.stop(3);
+            node(cluster, 1).remove(new NodeId(3), LONG);
+            for (int id = 1; id <= 2; id++) {
+                cluster.stop(id);
+                cluster.start(id, "n" + id, SEEDS);
+            }
+
+            RaftNode removed = cluster.start(3, "n3", SEEDS).node();
+
+            await().atMost(LONG)
+                    .untilAsserted(() -> assertThat(removed.readiness().now().toString())
+                            .contains("node 3 was removed from the cluster"));
+            assertThat(status(cluster, 1).voters()).doesNotContain(new NodeId(3));
         }
     }
 

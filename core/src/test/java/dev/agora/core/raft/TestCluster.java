@@ -13,6 +13,7 @@ import dev.agora.core.membership.MembershipView;
 import dev.agora.core.membership.NodeMetadata;
 import dev.agora.core.model.BootId;
 import dev.agora.core.model.CommitOutcome;
+import dev.agora.core.model.DataId;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
@@ -33,6 +34,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -55,6 +57,8 @@ final class TestCluster implements AutoCloseable {
     private final Map<NodeId, Member> members = new ConcurrentHashMap<>();
     private final Map<NodeId, Running> running = new ConcurrentSkipListMap<>();
     private final List<Consumer<MembershipEvent>> listeners = new CopyOnWriteArrayList<>();
+
+    private final Removals removals = new SharedRemovals();
 
     /** For nodes that start from now on; zero for none. */
     volatile Duration deadVoterTimeout = Duration.ZERO;
@@ -116,6 +120,7 @@ final class TestCluster implements AutoCloseable {
                 applier,
                 new Sources(WallClock.system(), Ticker.system(), RANDOM));
         started.prepareJoin(member -> CompletableFuture.completedFuture(null));
+        started.keepRemovalsIn(removals);
         Running one = new Running(started, directory, applier);
         running.put(node, one);
         started.setAside().thenRun(() -> Thread.ofVirtual().start(() -> startAgain(id, directoryName, seeds, one)));
@@ -191,6 +196,21 @@ final class TestCluster implements AutoCloseable {
     public void close() throws IOException {
         for (NodeId node : List.copyOf(running.keySet())) {
             stop(node.value());
+        }
+    }
+
+    /** One set for all nodes, in place of their replicated state. */
+    private static final class SharedRemovals implements Removals {
+        private final Set<DataId> removed = ConcurrentHashMap.newKeySet();
+
+        @Override
+        public boolean contains(DataId directory) {
+            return removed.contains(directory);
+        }
+
+        @Override
+        public void add(DataId directory) {
+            removed.add(directory);
         }
     }
 
