@@ -14,7 +14,9 @@ import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -35,23 +37,27 @@ final class DurableAppends implements InvocationHandler {
             CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS, Runnable::run);
 
     private final RaftServer server;
+    private final IncomingSnapshots snapshots;
     private final long maxPauses;
     private final Queue<Truncation> truncations = new ConcurrentLinkedQueue<>();
 
     /** A request that replaces entries and is not answered yet. Meanwhile the log's flush index may still count the old ones. */
     private record Truncation(RaftLog log, long lastIndex) {}
 
-    private DurableAppends(RaftServer server) {
+    private DurableAppends(RaftServer server, IncomingSnapshots snapshots) {
         this.server = server;
+        this.snapshots = snapshots;
         this.maxPauses =
                 RaftServerConfigKeys.Rpc.requestTimeout(server.getProperties()).toLong(TimeUnit.MILLISECONDS)
                         / PAUSE_MILLIS;
     }
 
-    /** The server as the other nodes are to see it. */
-    static RaftServer around(RaftServer server) {
+    /** The server as the other nodes are to see it. The chunks of snapshots pass through {@code snapshots}. */
+    static RaftServer around(RaftServer server, IncomingSnapshots snapshots) {
         return (RaftServer) Proxy.newProxyInstance(
-                RaftServer.class.getClassLoader(), new Class<?>[] {RaftServer.class}, new DurableAppends(server));
+                RaftServer.class.getClassLoader(),
+                new Class<?>[] {RaftServer.class},
+                new DurableAppends(server, snapshots));
     }
 
     @Override
@@ -62,6 +68,10 @@ final class DurableAppends implements InvocationHandler {
                 && request.getEntriesCount() > 0) {
             return append(request);
         }
+        if (arguments != null && arguments[0] instanceof InstallSnapshotRequestProto request) {
+            return snapshots.take(
+                    IncomingSnapshots.folder(division(request.getServerRequest())), request, server::installSnapshot);
+        }
         try {
             return method.invoke(server, arguments);
         } catch (InvocationTargetException thrown) {
@@ -70,9 +80,7 @@ final class DurableAppends implements InvocationHandler {
     }
 
     private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
-        RaftLog log = server.getDivision(
-                        ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId()))
-                .getRaftLog();
+        RaftLog log = division(request.getServerRequest()).getRaftLog();
         List<LogEntryProto> entries = request.getEntriesList();
         CompletableFuture<AppendEntriesReplyProto> answer;
         if (entries.stream().anyMatch(entry -> replaces(entry, log))) {
@@ -84,6 +92,10 @@ final class DurableAppends implements InvocationHandler {
             answer = server.appendEntriesAsync(request);
         }
         return answer.thenCompose(reply -> onceOnDisk(reply, log, maxPauses));
+    }
+
+    private RaftServer.Division division(RaftRpcRequestProto request) throws IOException {
+        return server.getDivision(ProtoUtils.toRaftGroupId(request.getRaftGroupId()));
     }
 
     private static boolean replaces(LogEntryProto entry, RaftLog log) {

@@ -33,12 +33,14 @@ final class LogCompaction implements AutoCloseable {
     private final RatisLog ratis;
     private final RatisGroup group;
     private final LogApplier applier;
+    private final IncomingSnapshots incoming;
     private final Lane lane = new Lane("log-compaction");
     private final Repeats failures = new Repeats(Duration.ofMinutes(10));
     /** What was committed at the last look; a member that lacks it by now is behind. */
     private long committedBefore = Long.MAX_VALUE;
 
-    LogCompaction(RatisLog ratis, RatisGroup group, LogApplier applier) {
+    LogCompaction(RatisLog ratis, RatisGroup group, LogApplier applier, IncomingSnapshots incoming) {
+        this.incoming = incoming;
         this.ratis = ratis;
         this.group = group;
         this.applier = applier;
@@ -56,6 +58,7 @@ final class LogCompaction implements AutoCloseable {
             return;
         }
         try {
+            incoming.expire(IncomingSnapshots.folder(division));
             long slowest = division.getCommitInfos().stream()
                     .mapToLong(CommitInfoProto::getCommitIndex)
                     .min()

@@ -1,5 +1,6 @@
 package dev.agora.core.raft;
 
+import dev.agora.core.model.NodeId;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
@@ -10,6 +11,7 @@ import org.apache.ratis.grpc.server.GrpcLogAppender;
 import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
@@ -17,6 +19,7 @@ import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.util.AwaitForSignal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,7 +44,8 @@ public final class PromptAppenders implements RpcType {
             public GrpcServices newRaftServerRpc(RaftServer server) {
                 PeerTls tls = parameters.getNonNull(PeerTls.PARAMETER, PeerTls.class);
                 return GrpcServicesImpl.newBuilder()
-                        .setServer(DurableAppends.around(server))
+                        .setServer(DurableAppends.around(
+                                server, parameters.getNonNull(IncomingSnapshots.PARAMETER, IncomingSnapshots.class)))
                         .setCustomizer(GrpcConfigKeys.Server.servicesCustomizer(parameters))
                         .setServerSslContextForServer(tls.server())
                         .setServerSslContextForClient(tls.client())
@@ -50,8 +54,7 @@ public final class PromptAppenders implements RpcType {
 
             @Override
             public LogAppender newLogAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
-                return new Appender(
-                        server, leader, follower, parameters.getNonNull(NextEntry.PARAMETER, NextEntry.class));
+                return new Appender(server, leader, follower, parameters);
             }
         };
     }
@@ -63,12 +66,14 @@ public final class PromptAppenders implements RpcType {
         private final AwaitForSignal signal = new KeptSignal(getFollowerId());
         private final Staging staging;
         private final NextEntry next;
+        private final SnapshotOffers offers;
         private volatile long told = -1;
 
-        Appender(RaftServer.Division server, LeaderState leader, FollowerInfo follower, NextEntry next) {
+        Appender(RaftServer.Division server, LeaderState leader, FollowerInfo follower, Parameters parameters) {
             super(server, leader, follower);
             this.staging = new Staging(server, leader, follower);
-            this.next = next;
+            this.next = parameters.getNonNull(NextEntry.PARAMETER, NextEntry.class);
+            this.offers = parameters.getNonNull(SnapshotOffers.PARAMETER, SnapshotOffers.class);
         }
 
         /**
@@ -96,6 +101,13 @@ public final class PromptAppenders implements RpcType {
 
         private boolean servesJoiner() {
             return isRunning() && staging.isUnderWay();
+        }
+
+        @Override
+        public Iterable<InstallSnapshotRequestProto> newInstallSnapshotRequests(String id, SnapshotInfo snapshot) {
+            NodeId follower = PeerNames.node(getFollowerId()).orElseThrow();
+            long term = getServer().getInfo().getCurrentTerm();
+            return super.newInstallSnapshotRequests(id, offers.remainder(follower, term, id, snapshot));
         }
 
         /** The last entry of which the follower can be told that it is committed: it takes that only of what it has written. */

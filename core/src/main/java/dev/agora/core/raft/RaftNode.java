@@ -104,12 +104,18 @@ public final class RaftNode implements AutoCloseable {
                 new NodeDriver.Parts(lane, applier, parts.replica(), proven, readiness, parts.sources()));
         this.keeper = new GroupKeeper(directory, settings.raft(), membership, lane, ratis, group, ticker);
         this.recovery = new Recovery(driver, rpc, lane);
-        this.compaction = new LogCompaction(ratis, group, applier);
+        this.compaction = new LogCompaction(ratis, group, applier, parts.incoming());
         this.progress = new ProgressWatch(ratis, group, readiness, ticker);
     }
 
     /** What a node is made of beside its settings and state. */
-    private record Parts(GrpcNodeRpc rpc, PeerTls tls, NextEntry next, Replica.Parts replica, Sources sources) {}
+    private record Parts(
+            GrpcNodeRpc rpc,
+            PeerTls tls,
+            NextEntry next,
+            IncomingSnapshots incoming,
+            Replica.Parts replica,
+            Sources sources) {}
 
     /**
      * Starts the port and begins to look for a cluster. The replica on disk is opened once the other nodes have said that it may be.
@@ -146,6 +152,7 @@ public final class RaftNode implements AutoCloseable {
                 settings.rpcInactivity());
         PeerTls peerTls = new PeerTls(tls);
         NextEntry next = new NextEntry(sources.ticker());
+        IncomingSnapshots incoming = new IncomingSnapshots(sources.ticker());
         LogMark mark = LogMark.open(directory.path(), identity.data());
         Machines machines = new Machines(applier, mark);
         Path storage = directory.path().resolve(DataDirectory.RAFT);
@@ -159,16 +166,27 @@ public final class RaftNode implements AutoCloseable {
                 })
                 .setProperties(RatisProperties.properties(settings.raft(), settings.listen(), storage))
                 .setParameters(RatisProperties.parameters(
-                        peerTls, next, new RpcPort(dispatcher, rpc::disconnected, peer, peerTls)))
+                        peerTls,
+                        next,
+                        new SnapshotOffers(rpc, settings.raft().rpcTimeout()),
+                        incoming,
+                        new RpcPort(dispatcher, rpc::disconnected, peer, peerTls)))
                 .build();
         RatisProperties.storage(server.getProperties(), storage);
         RatisLog ratis = new RatisLog(server, settings.raft(), machines);
+        incoming.serve(rpc, ratis);
         RaftNode node = new RaftNode(
                 settings,
                 directory,
                 membership,
                 applier,
-                new Parts(rpc, peerTls, next, new Replica.Parts(ratis, new RatisGroup(ratis), mark, check), sources));
+                new Parts(
+                        rpc,
+                        peerTls,
+                        next,
+                        incoming,
+                        new Replica.Parts(ratis, new RatisGroup(ratis), mark, check),
+                        sources));
         node.begin(settings);
         return node;
     }

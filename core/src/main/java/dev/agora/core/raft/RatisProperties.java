@@ -104,10 +104,17 @@ final class RatisProperties {
         RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(to, SizeInBytes.valueOf(4L * MIB));
     }
 
-    static Parameters parameters(PeerTls tls, NextEntry next, GrpcServices.Customizer port) {
+    static Parameters parameters(
+            PeerTls tls,
+            NextEntry next,
+            SnapshotOffers offers,
+            IncomingSnapshots incoming,
+            GrpcServices.Customizer port) {
         Parameters parameters = new Parameters();
         parameters.put(PeerTls.PARAMETER, tls, PeerTls.class);
         parameters.put(NextEntry.PARAMETER, next, NextEntry.class);
+        parameters.put(SnapshotOffers.PARAMETER, offers, SnapshotOffers.class);
+        parameters.put(IncomingSnapshots.PARAMETER, incoming, IncomingSnapshots.class);
         GrpcConfigKeys.Server.setServicesCustomizer(parameters, port);
         return parameters;
     }

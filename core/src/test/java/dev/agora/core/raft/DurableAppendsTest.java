@@ -3,6 +3,7 @@ package dev.agora.core.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.model.HostPort;
+import dev.agora.core.runtime.Ticker;
 import dev.agora.spi.tck.TestContext;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -81,7 +82,7 @@ class DurableAppendsTest {
                 .setProperties(properties)
                 .build();
         ratis.start();
-        durable = DurableAppends.around(ratis);
+        durable = DurableAppends.around(ratis, new IncomingSnapshots(Ticker.system()));
         assertConfirms(durable.appendEntriesAsync(entry(1, 0)), 0);
     }
 

@@ -1,5 +1,7 @@
 package dev.agora.core.raft;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.agora.core.raft.recovery.History;
 import dev.agora.core.raft.recovery.Standing;
 import java.io.IOException;
@@ -27,10 +29,15 @@ final class ListApplier implements LogApplier {
     private volatile CompletableFuture<Void> hold = CompletableFuture.completedFuture(null);
     private volatile Optional<String> damage = Optional.empty();
 
-    /** How many files a checkpoint has beside the list. */
-    volatile int furtherFiles;
+    /** How many files that never change a checkpoint has beside the list. They are checked when one is installed. */
+    private final int furtherFiles;
 
     ListApplier(Path file) throws IOException {
+        this(file, 0);
+    }
+
+    ListApplier(Path file, int furtherFiles) throws IOException {
+        this.furtherFiles = furtherFiles;
         this.file = file;
         load();
     }
@@ -149,13 +156,20 @@ final class ListApplier implements LogApplier {
         Files.createDirectories(directory);
         store(directory.resolve("list"));
         for (int number = 0; number < furtherFiles; number++) {
-            Files.writeString(directory.resolve("table" + number), "rows");
+            Files.writeString(directory.resolve("table" + number), tableContent(number));
         }
         return last;
     }
 
+    private static String tableContent(int number) {
+        return (number + " ").repeat((int) MOST_CHANGING_BYTES);
+    }
+
     @Override
     public synchronized void install(Path directory) throws IOException {
+        for (int number = 0; number < furtherFiles; number++) {
+            assertThat(directory.resolve("table" + number)).hasContent(tableContent(number));
+        }
         Files.copy(directory.resolve("list"), file, StandardCopyOption.REPLACE_EXISTING);
         load();
     }

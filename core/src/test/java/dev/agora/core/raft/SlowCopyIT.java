@@ -8,63 +8,113 @@ import dev.agora.core.model.NodeId;
 import dev.agora.core.runtime.Lane;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
 import org.apache.ratis.util.CodeInjectionForTesting;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node joins a busy cluster whose store takes longer to copy than the leader takes from one snapshot to the next. */
+/** A node joins a busy cluster, and the copy of the store takes long or is broken off. */
 class SlowCopyIT {
-    private static final Duration LONG = Duration.ofSeconds(60);
+    private static final Duration LONG = Duration.ofMinutes(2);
+    private static final List<HostPort> SEEDS = List.of(new HostPort("127.0.0.1", 0));
     private static final int SNAPSHOT_ENTRIES = 10;
-    private static final int MORE_THAN_ARE_SENT_AHEAD = 20;
 
-    /** Ratis passes this point before a follower takes a part of a snapshot. */
+    /** More than Ratis sends ahead of the follower's answers. */
+    private static final int FILES = 20;
+
+    /** Ratis passes this point before a follower takes a chunk of a snapshot. */
     private static final String INSTALL = "RaftServerImpl.installSnapshot";
 
-    @AfterEach
-    void stop() {
-        CodeInjectionForTesting.remove(INSTALL);
+    private final Lane mail = new Lane("mail");
+    private TestCluster cluster;
+    private RaftNode leader;
+
+    @TempDir
+    private Path home = Path.of("");
+
+    @BeforeEach
+    void start() throws IOException {
+        cluster = new TestCluster(home, SNAPSHOT_ENTRIES, 1, Duration.ofSeconds(3));
+        cluster.furtherFiles = FILES;
+        cluster.start(1, "n1", List.of());
+        cluster.commit("one");
+        cluster.stop(1); // Closes the first segment of the log, so that a snapshot can remove it.
+        leader = cluster.start(1, "n1", List.of()).node();
+        var _ = mail.every(Duration.ofMillis(20), () -> leader.log().submit("more".getBytes(StandardCharsets.UTF_8)));
+        awaitSnapshots();
     }
 
-    @Test
-    void keepsTheSnapshotUntilTheJoinerHasCaughtUp(@TempDir Path home) throws IOException {
-        try (TestCluster cluster = new TestCluster(home, SNAPSHOT_ENTRIES, 1, Duration.ofSeconds(3));
-                Lane mail = new Lane("mail")) {
-            cluster.start(1, "n1", List.of());
-            cluster.commit("one");
-            cluster.stop(1); // Closes the first segment of the log, so that a snapshot can remove it.
-            TestCluster.Running first = cluster.start(1, "n1", List.of());
-            first.applier().furtherFiles = MORE_THAN_ARE_SENT_AHEAD;
-            RaftNode leader = first.node();
-            var _ = mail.every(
-                    Duration.ofMillis(20), () -> leader.log().submit("more".getBytes(StandardCharsets.UTF_8)));
-            awaitSnapshots(leader);
-            CodeInjectionForTesting.put(INSTALL, (_, _, arguments) -> {
-                if (((InstallSnapshotRequestProto) arguments[0])
-                                .getSnapshotChunk()
-                                .getRequestIndex()
-                        == 0) {
-                    awaitSnapshots(leader);
-                }
-                return true;
-            });
-
-            RaftNode joiner = cluster.start(2, "n2", List.of(new HostPort("127.0.0.1", 0)))
-                    .node();
-
-            await().atMost(LONG).until(() -> joiner.readiness().now().isReady());
-            assertThat(leader.status().listeners()).containsExactly(new NodeId(2));
-        }
+    @AfterEach
+    void stop() throws IOException {
+        CodeInjectionForTesting.remove(INSTALL);
+        cluster.close();
+        mail.close();
     }
 
     /** Waits until the leader has applied entries enough for several snapshots. */
-    private static void awaitSnapshots(RaftNode leader) {
+    private void awaitSnapshots() {
         long enough = leader.status().appliedIndex() + 5 * SNAPSHOT_ENTRIES;
         await().atMost(LONG).until(() -> leader.status().appliedIndex() > enough);
+    }
+
+    private static void beforeEachChunk(Consumer<SnapshotChunkProto> action) {
+        CodeInjectionForTesting.put(INSTALL, (_, _, arguments) -> {
+            action.accept(((InstallSnapshotRequestProto) arguments[0]).getSnapshotChunk());
+            return true;
+        });
+    }
+
+    private void join() throws IOException {
+        RaftNode joiner = cluster.start(2, "n2", SEEDS).node();
+        await().atMost(LONG).until(() -> joiner.readiness().now().isReady());
+    }
+
+    @Test
+    void keepsTheSnapshotUntilTheJoinerHasCaughtUp() throws IOException {
+        beforeEachChunk(chunk -> {
+            if (chunk.getRequestIndex() == 0) {
+                awaitSnapshots();
+            }
+        });
+
+        join();
+
+        assertThat(leader.status().listeners()).containsExactly(new NodeId(2));
+    }
+
+    @Test
+    void resumesTheCopyAfterTheJoinerHasRestarted() throws IOException {
+        List<String> sent = new CopyOnWriteArrayList<>();
+        AtomicBoolean isCut = new AtomicBoolean();
+        beforeEachChunk(chunk -> {
+            if (isCut.get() || chunk.getFileChunks(0).getFilename().endsWith("table5")) {
+                isCut.set(true);
+                throw new IllegalStateException("the line is cut");
+            }
+        });
+        cluster.start(2, "n2", SEEDS);
+        await().atMost(LONG).untilTrue(isCut);
+        cluster.stop(2);
+        beforeEachChunk(chunk -> sent.add(chunk.getFileChunks(0).getFilename()));
+
+        join();
+        cluster.stop(2);
+
+        assertThat(sent).anyMatch(file -> file.endsWith("table5")).noneMatch(file -> file.endsWith("table4"));
+        try (Stream<Path> files =
+                Files.find(home, Integer.MAX_VALUE, (file, _) -> file.toString().matches(".*/n2/.*/tmp/.*"))) {
+            assertThat(files).isEmpty();
+        }
     }
 }

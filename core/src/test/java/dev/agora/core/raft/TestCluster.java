@@ -63,6 +63,9 @@ final class TestCluster implements AutoCloseable {
     /** For nodes that start from now on; zero for none. */
     volatile Duration deadVoterTimeout = Duration.ZERO;
 
+    /** For nodes that start from now on: how many files their snapshots have beside the list. */
+    volatile int furtherFiles;
+
     TestCluster(Path home, long snapshotEntries) {
         this(home, snapshotEntries, 5);
     }
@@ -88,7 +91,7 @@ final class TestCluster implements AutoCloseable {
         BootId boot = RANDOM.bootId();
         Optional<ReplicaCheck> check = ReplicaCheck.of(directory, boot);
         ListApplier applier =
-                new ListApplier(Files.createDirectories(path.resolve("store")).resolve("list"));
+                new ListApplier(Files.createDirectories(path.resolve("store")).resolve("list"), furtherFiles);
         Member before = members.get(node);
         HostPort listen = before != null ? before.metadata().rpc() : new HostPort("127.0.0.1", TestContext.freePort());
         Identity identity = directory.identity();
