@@ -7,7 +7,7 @@ public sealed interface WriteResult<T> {
     /** Done, replicated, and visible to reads of this node; {@code position} is the account's position after it. */
     record Done<T>(T value, Position position) implements WriteResult<T> {}
 
-    /** Refused by a rule; nothing changed. */
+    /** Refused by a rule; nothing changed, but for the earlier steps of a long MOVE or STORE. */
     record Refused<T>(Reason reason, String text) implements WriteResult<T> {}
 
     /** Not tried: no leader or no quorum; a repeat is safe. */

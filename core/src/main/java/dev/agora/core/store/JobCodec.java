@@ -5,6 +5,7 @@ import dev.agora.core.model.MailboxId;
 import dev.agora.core.wireformat.store.DropMailboxRecord;
 import dev.agora.core.wireformat.store.JobProgressRow;
 import dev.agora.core.wireformat.store.JobRow;
+import dev.agora.core.wireformat.store.UndoCopyRecord;
 
 /** Bytes of the rows of jobs. Pure; safe for all threads. */
 public final class JobCodec {
@@ -15,6 +16,12 @@ public final class JobCodec {
         JobRow.Builder row = JobRow.newBuilder();
         switch (job) {
             case Job.Messages(Command.ChangeMessages command) -> row.setMessages(MessageCodec.record(command));
+            case Job.UndoCopy undo ->
+                row.setUndo(UndoCopyRecord.newBuilder()
+                        .setAccount(undo.account().value())
+                        .setMailbox(undo.mailbox().value())
+                        .addAllCopies(UidRuns.of(undo.copies()))
+                        .setRefusal(ResultCodec.record(undo.refusal())));
             case Job.DropAccount(AccountId account) -> row.setAccount(account.value());
             case Job.DropMailbox(AccountId account, MailboxId mailbox) ->
                 row.setMailbox(DropMailboxRecord.newBuilder()
@@ -29,6 +36,12 @@ public final class JobCodec {
         JobRow row = RowCodec.open(JobRow.parser(), bytes);
         return switch (row.getJobCase()) {
             case MESSAGES -> new Job.Messages(MessageCodec.changeMessages(row.getMessages()));
+            case UNDO ->
+                new Job.UndoCopy(
+                        new AccountId(row.getUndo().getAccount()),
+                        new MailboxId(row.getUndo().getMailbox()),
+                        UidRuns.read(row.getUndo().getCopiesList()),
+                        ResultCodec.refused(row.getUndo().getRefusal()));
             case ACCOUNT -> new Job.DropAccount(new AccountId(row.getAccount()));
             case MAILBOX ->
                 new Job.DropMailbox(

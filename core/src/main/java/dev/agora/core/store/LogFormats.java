@@ -23,9 +23,12 @@ public record LogFormats(int highest, Map<Class<? extends Command>, Integer> sin
      */
     public static final int EXACT_CHANGES = 6;
 
+    /** From this format on, each step of a COPY or MOVE checks the quota, and a COPY that is refused in a later step removes its copies. */
+    public static final int WHOLE_COPIES = 7;
+
     /** The formats of this version. */
     public static final LogFormats CURRENT = new LogFormats(
-            EXACT_CHANGES,
+            WHOLE_COPIES,
             Map.of(
                     Command.ChangeEmails.class, 3,
                     Command.ChangeMailbox.class, 3,

@@ -293,7 +293,7 @@ public final class MailReads {
             return jobs.add(new OpenJob(
                     Keys.operationOf(key),
                     JobCodec.job(row).account(),
-                    progress == null ? 0 : Arrays.hashCode(progress)));
+                    Arrays.hashCode(progress == null ? row : progress)));
         });
         return jobs;
     }

@@ -48,6 +48,14 @@ public final class MessageReads {
         return id == null ? Optional.empty() : email(new EmailId(Keys.number(id)));
     }
 
+    /** The message that has this UID now; empty when it has left the mailbox. */
+    public Optional<StoredEmail> present(MailboxId mailbox, Uid uid) {
+        return email(mailbox, uid)
+                .filter(found -> found.in(mailbox)
+                        .filter(place -> place.uid().equals(uid))
+                        .isPresent());
+    }
+
     /** Visits the messages that have, or had, these UIDs, in ascending order, until the visitor returns false. */
     public void emails(MailboxId mailbox, UidSet uids, EmailVisitor visitor) {
         PrimitiveIterator.OfLong all = uids.iterator();

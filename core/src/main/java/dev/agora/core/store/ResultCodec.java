@@ -104,14 +104,14 @@ public final class ResultCodec {
         };
     }
 
-    private static RefusedRecord record(OperationResult.Refused result) {
+    static RefusedRecord record(OperationResult.Refused result) {
         return RefusedRecord.newBuilder()
                 .setReason(result.reason().ordinal())
                 .setText(result.text())
                 .build();
     }
 
-    private static OperationResult.Refused refused(RefusedRecord record) {
+    static OperationResult.Refused refused(RefusedRecord record) {
         return new OperationResult.Refused(pick(OperationResult.Reason.values(), record.getReason()), record.getText());
     }
 

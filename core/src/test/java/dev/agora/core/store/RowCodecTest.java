@@ -107,17 +107,19 @@ class RowCodecTest {
                 UidSet.of(5),
                 List.of(new PositionRange(new Position(1), new Position(2))),
                 3);
-        return Map.of(
-                "account", RowCodec.encode(account()),
-                "mailbox", RowCodec.encode(mailbox()),
-                "email", EmailCodec.encode(email()),
-                "thread", EmailCodec.encode(thread()),
-                "uid-block", block().encode(),
-                "job-account", JobCodec.encode(new Job.DropAccount(ACCOUNT)),
-                "job-mailbox", JobCodec.encode(new Job.DropMailbox(ACCOUNT, MAILBOX)),
-                "job-progress", JobCodec.encode(new JobProgress(77, result)),
-                "metadata", MetadataCodec.encode(metadata()),
-                "task", TaskCodec.encode(task()));
+        var refusal = new OperationResult.Refused(OperationResult.Reason.OVER_QUOTA, "full");
+        return Map.ofEntries(
+                Map.entry("account", RowCodec.encode(account())),
+                Map.entry("mailbox", RowCodec.encode(mailbox())),
+                Map.entry("email", EmailCodec.encode(email())),
+                Map.entry("thread", EmailCodec.encode(thread())),
+                Map.entry("uid-block", block().encode()),
+                Map.entry("job-account", JobCodec.encode(new Job.DropAccount(ACCOUNT))),
+                Map.entry("job-mailbox", JobCodec.encode(new Job.DropMailbox(ACCOUNT, MAILBOX))),
+                Map.entry("job-progress", JobCodec.encode(new JobProgress(77, result))),
+                Map.entry("job-undo", JobCodec.encode(new Job.UndoCopy(ACCOUNT, MAILBOX, result.made(), refusal))),
+                Map.entry("metadata", MetadataCodec.encode(metadata())),
+                Map.entry("task", TaskCodec.encode(task())));
     }
 
     @Test
@@ -142,7 +144,8 @@ class RowCodecTest {
         assertThat(EmailCodec.thread(THREAD, thread)).isEqualTo(thread());
         assertThat(TaskCodec.decode(Keys.task("purge.accounts"), HexFormat.of().parseHex(golden.get("task"))))
                 .isEqualTo(task());
-        for (String name : List.of("email", "uid-block", "job-account", "job-mailbox", "job-progress", "metadata")) {
+        for (String name :
+                List.of("email", "uid-block", "job-account", "job-mailbox", "job-progress", "job-undo", "metadata")) {
             byte[] row = HexFormat.of().parseHex(golden.get(name));
             byte[] again = switch (name) {
                 case "email" -> EmailCodec.encode(EmailCodec.email(EMAIL, row));

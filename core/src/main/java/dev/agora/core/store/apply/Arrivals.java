@@ -61,10 +61,7 @@ final class Arrivals {
 
     private static void remove(AccountEdit edit, Command.Append.Replaced replaced) {
         StoredEmail email = new MessageReads(edit.writes(), edit.id())
-                .email(replaced.mailbox(), replaced.uid())
-                .filter(found -> found.in(replaced.mailbox())
-                        .filter(place -> place.uid().equals(replaced.uid()))
-                        .isPresent())
+                .present(replaced.mailbox(), replaced.uid())
                 .orElseThrow(() -> new Refusal(Reason.NOT_FOUND, "the message to be replaced is gone"));
         MessageChanges.remove(edit, email, replaced.mailbox());
     }

@@ -7,6 +7,7 @@ import dev.agora.core.model.OperationId;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.PositionRange;
 import dev.agora.core.model.Uid;
+import dev.agora.core.model.UidSet;
 import dev.agora.core.store.Applied;
 import dev.agora.core.store.Command;
 import dev.agora.core.store.EmailCodec;
@@ -14,6 +15,7 @@ import dev.agora.core.store.Job;
 import dev.agora.core.store.JobCodec;
 import dev.agora.core.store.JobProgress;
 import dev.agora.core.store.Keys;
+import dev.agora.core.store.LogFormats;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.MessageReads;
 import dev.agora.core.store.OperationResult;
@@ -73,14 +75,14 @@ final class Jobs {
         if (row == null) {
             return begun.orElseGet(() -> new Applied(new OperationResult.Done(), Position.NONE, index));
         }
+        Job job = JobCodec.job(row);
         WriteSet own = new WriteSet(writes);
         Applied applied;
         try {
-            applied = step(own, place, JobCodec.job(row), command.job(), index, moved);
+            applied = step(own, place, job, command.job(), index, moved);
             writes.merge(own);
         } catch (Refusal refusal) {
-            // A mailbox or the account went away meanwhile: what was done before stays.
-            applied = new Applied(refusal.result(), Position.NONE, index);
+            applied = new Applied(refused(writes, job, command.job(), refusal.result()), Position.NONE, index);
         }
         if (!(applied.result() instanceof OperationResult.Running)) {
             writes.delete(Table.JOBS, key);
@@ -93,6 +95,24 @@ final class Jobs {
         return applied;
     }
 
+    /** A COPY goes on as a job that removes its copies. Any other job ends, and its earlier steps stay (for MOVE, RFC 6851 §3.3). */
+    private static OperationResult refused(WriteSet writes, Job job, OperationId id, OperationResult.Refused refusal) {
+        if (job instanceof Job.Messages(Command.ChangeMessages command)
+                && command.change() instanceof Command.Change.CopyTo(MailboxId target)
+                && new MailReads(writes).logFormat() >= LogFormats.WHOLE_COPIES) {
+            UidSet copies = progress(writes, id).result().made();
+            begin(writes, id, new Job.UndoCopy(job.account(), target, copies, refusal));
+            writes.delete(Table.JOB_PROGRESS, Keys.operation(id));
+            return new OperationResult.Running();
+        }
+        return refusal;
+    }
+
+    private static JobProgress progress(WriteSet writes, OperationId id) {
+        byte[] row = writes.get(Table.JOB_PROGRESS, Keys.operation(id));
+        return row == null ? BEGIN : JobCodec.progress(row);
+    }
+
     /** Told of an account that a step moved. */
     interface StepListener {
         void moved(AccountId account, Effects.Move move);
@@ -103,15 +123,14 @@ final class Jobs {
             case Job.DropAccount(AccountId account) -> new Applied(drop(writes, account), Position.NONE, index);
             case Job.DropMailbox(AccountId account, MailboxId mailbox) ->
                 edit(AccountEdit.open(writes, account, place), index, moved, edit -> drop(edit, mailbox));
-            case Job.Messages(Command.ChangeMessages change) -> {
-                byte[] row = writes.get(Table.JOB_PROGRESS, Keys.operation(id));
-                JobProgress progress = row == null ? BEGIN : JobCodec.progress(row);
-                yield edit(
+            case Job.Messages(Command.ChangeMessages change) ->
+                edit(
                         AccountEdit.open(writes, change.account(), place),
                         index,
                         moved,
-                        edit -> step(edit, change, id, progress));
-            }
+                        edit -> step(edit, change, id, progress(writes, id)));
+            case Job.UndoCopy undo ->
+                edit(AccountEdit.open(writes, undo.account(), place), index, moved, edit -> undo(edit, undo, id));
         };
     }
 
@@ -145,6 +164,24 @@ final class Jobs {
         ranges.add(range.get());
         return new MessagesChanged(
                 result.uidValidity(), result.copied(), result.made(), result.modified(), ranges, result.count());
+    }
+
+    /** Removes some copies. The refusal comes in a step that changes nothing, because other nodes are not told of a refused operation. */
+    private static OperationResult undo(AccountEdit edit, Job.UndoCopy job, OperationId id) {
+        if (job.copies().isEmpty()) {
+            return job.refusal();
+        }
+        UidSet some = job.copies().first(MessageChanges.MOST_CHANGED);
+        MessageReads reads = new MessageReads(edit.writes(), edit.id());
+        for (Uid uid : some.toList()) {
+            // Another client may have expunged or moved a copy meanwhile.
+            reads.present(job.mailbox(), uid).ifPresent(copy -> MessageChanges.remove(edit, copy, job.mailbox()));
+        }
+        begin(
+                edit.writes(),
+                id,
+                new Job.UndoCopy(job.account(), job.mailbox(), job.copies().without(some), job.refusal()));
+        return new OperationResult.Running();
     }
 
     /** Removes messages of a mailbox without a name; then what else it had, and the mailbox. */

@@ -10,6 +10,7 @@ import dev.agora.core.store.Command.Change;
 import dev.agora.core.store.Flags;
 import dev.agora.core.store.JobProgress;
 import dev.agora.core.store.Keys;
+import dev.agora.core.store.LogFormats;
 import dev.agora.core.store.MessageReads;
 import dev.agora.core.store.OperationResult.MessagesChanged;
 import dev.agora.core.store.OperationResult.Reason;
@@ -40,6 +41,7 @@ final class MessageChanges {
     private final Map<SortedSet<String>, SortedSet<String>> combined = new HashMap<>();
 
     private final boolean isFirst;
+    private final boolean checksQuota;
     private long reached;
     private long count;
 
@@ -47,6 +49,7 @@ final class MessageChanges {
         this.edit = edit;
         this.command = command;
         this.isFirst = reached == 0;
+        this.checksQuota = isFirst || edit.reads().logFormat() >= LogFormats.WHOLE_COPIES;
         this.reached = reached;
     }
 
@@ -212,7 +215,7 @@ final class MessageChanges {
 
     /** A message of its own with the same bytes, for a mailbox that holds the message already. */
     private Uid twin(StoredEmail email, MailboxId target) {
-        if (isFirst) {
+        if (checksQuota) {
             edit.requireRoom(email.content().octets());
         }
         EmailId id = edit.nextEmail();

@@ -47,8 +47,9 @@ final class CopyCommand {
         if (result instanceof WriteResult.Done<CopiedUids> done) {
             // RFC 6851 §4.3: COPYUID comes before the EXPUNGEs.
             client.out.untagged("OK " + copyUid(done.value()) + "Moved");
-            client.news.tellAll(move.uid());
         }
+        // A long MOVE that is refused may have moved some messages (RFC 6851 §3.3).
+        client.news.tellAll(move.uid());
         client.answer(move.tag(), result, "TRYCREATE", _ -> mailbox.updates().highestModSeq() + "MOVE completed");
     }
 
