@@ -28,7 +28,7 @@ public final class DecodedText {
     }
 
     /** A parameter by its name, also one in pieces, in a charset (RFC 2231) or in encoded words; empty text when it is not there. */
-    static String ofParameter(FieldValue field, String name) {
+    public static String ofParameter(FieldValue field, String name) {
         FieldValue joined = new FieldValue(field.value(), field.joined());
         String extended = joined.parameter(name + "*");
         Matcher parts = EXTENDED_VALUE.matcher(extended);
@@ -46,6 +46,9 @@ public final class DecodedText {
      * within a character, spoil only themselves.
      */
     public static String ofBody(Slice octets, String charset) {
+        if (Utf7.isNamed(charset)) {
+            return Utf7.decode(ofBody(octets, ""));
+        }
         byte[] bytes = octets.toByteArray();
         Charset named = MailCharsets.named(charset).orElse(StandardCharsets.UTF_8);
         String text = new String(bytes, named);
@@ -55,9 +58,23 @@ public final class DecodedText {
 
     /** Whether the charset is known, and all octets are text in it. */
     public static boolean isClean(Slice octets, String charset) {
+        if (Utf7.isNamed(charset)) {
+            return isIn(StandardCharsets.US_ASCII, octets.toByteArray())
+                    && ofBody(octets, charset).indexOf(UNREADABLE) < 0;
+        }
         return MailCharsets.named(charset)
                 .filter(named -> isIn(named, octets.toByteArray()))
                 .isPresent();
+    }
+
+    /** Whether a text has only characters of US-ASCII. */
+    public static boolean isAscii(String octets) {
+        for (int at = 0; at < octets.length(); at++) {
+            if (octets.charAt(at) >= 0x80) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Of the characters beyond US-ASCII. */
@@ -74,15 +91,6 @@ public final class DecodedText {
         } catch (CharacterCodingException other) {
             return false;
         }
-    }
-
-    private static boolean isAscii(String octets) {
-        for (int at = 0; at < octets.length(); at++) {
-            if (octets.charAt(at) >= 0x80) {
-                return false;
-            }
-        }
-        return true;
     }
 
     private static Slice slice(String octets) {

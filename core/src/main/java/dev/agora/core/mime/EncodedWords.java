@@ -38,10 +38,12 @@ final class EncodedWords {
         Matcher word = WORD.matcher(field);
         int done = 0;
         while (word.find()) {
-            if (MailCharsets.named(word.group(CHARSET)).isPresent()) {
+            boolean isUtf7 = Utf7.isNamed(word.group(CHARSET));
+            if (isUtf7 || MailCharsets.named(word.group(CHARSET)).isPresent()) {
                 String between = field.substring(done, word.start());
                 boolean isNeighbour = done > 0 && between.isBlank(); // §6.2: blanks between two words are no text.
-                if (!isNeighbour || !charset.equalsIgnoreCase(word.group(CHARSET))) {
+                // The end of a word ends a run of UTF-7, so such words are not joined.
+                if (isUtf7 || !isNeighbour || !charset.equalsIgnoreCase(word.group(CHARSET))) {
                     flush();
                     decoded.append(isNeighbour ? "" : between);
                     charset = word.group(CHARSET);

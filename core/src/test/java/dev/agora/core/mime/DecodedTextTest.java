@@ -22,12 +22,31 @@ final class DecodedTextTest {
             =?utf-8?q?why??=                          | why?
             a =?utf-8?q??= b                          | a  b
             =?utf-8?q?a=00=0D=0Ab?=                   | ab
+            =?utf-7?q?+AOQ?= =?UTF-7?q?b+APY-?=       | äbö
             =?us-ascii?q?=C3=A4?=                     | ä
             =?iso-8859-8-i?q?=F9=EC=E5=ED?=           | שלום
             =?utf-8?q?a?= =?x-none?q?b?= =?utf-8?q?c?= | a =?x-none?q?b?= c
             """)
     void readsEncodedWords(String field, String text) {
         assertThat(DecodedText.ofHeader(field)).isEqualTo(text);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            utf-7             | Gr+APwA3w-e         | Grüße    | true
+            UNICODE-1-1-UTF-7 | +BBQEMA, +BBQEMA    | Да, Да   | true
+            utf-7             | 1 +- 1 +AD0 2+AOQ-- | 1 + 1 = 2ä- | true
+            utf-7             | +2D3eAA-+ACQ-1      | \uD83D\uDE00$1 | true
+            utf-7             | a + b               | a + b    | true
+            utf-7             | +AOQA-b             | ä\uFFFDb | false
+            utf-7             | +2D0-b              | \uFFFDb  | false
+            utf-7             | ä+APY-              | äö       | false
+            """)
+    void readsUtf7(String charset, String written, String text, boolean isClean) {
+        Slice octets = Slice.of(written.getBytes(StandardCharsets.UTF_8));
+
+        assertThat(DecodedText.ofBody(octets, charset)).isEqualTo(text);
+        assertThat(DecodedText.isClean(octets, charset)).isEqualTo(isClean);
     }
 
     @Test

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.mime.DecodedText;
 import dev.agora.core.mime.MimePart;
 import dev.agora.core.mime.Slice;
+import dev.agora.core.mime.Utf7;
 import dev.agora.core.wire.jmap.call.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -19,12 +20,14 @@ final class BodyValue {
         Optional<Slice> decoded = part.decoded(MOST_OCTETS);
         Slice octets = decoded.orElseGet(() -> part.body().first(MOST_OCTETS));
         String charset = part.type().parameters().parameter("charset");
-        String text = DecodedText.ofBody(octets, charset).replace("\r\n", "\n");
+        // RFC 8621 §9.1: UTF-7 can hide markup from the filter that checked the message.
+        boolean isWithheld = Utf7.isNamed(charset) && !part.type().subtype().equalsIgnoreCase("PLAIN");
+        String text = DecodedText.ofBody(octets, isWithheld ? "" : charset).replace("\r\n", "\n");
         int limit = (int) (most > 0 ? Math.min(most, MOST_OCTETS) : MOST_OCTETS);
         String cut = cut(text, limit, part.type().subtype().equalsIgnoreCase("HTML"));
         return Json.object()
                 .put("value", cut)
-                .put("isEncodingProblem", decoded.isEmpty() || !DecodedText.isClean(octets, charset))
+                .put("isEncodingProblem", decoded.isEmpty() || isWithheld || !DecodedText.isClean(octets, charset))
                 .put("isTruncated", cut.length() < text.length());
     }
 

@@ -1,0 +1,25 @@
+package dev.agora.core.wire.jmap.email;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.agora.core.mime.MessageBytes;
+import dev.agora.core.mime.MimePart;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The text that a JMAP client gets of a part. */
+final class BodyValueTest {
+    /** RFC 8621 §9.1: UTF-7 can hide markup from a filter. */
+    @ParameterizedTest
+    @CsvSource({"plain, <b>ä, false", "html, +ADw-b+AD4A5A-, true"})
+    void decodesUtf7InPlainTextOnly(String subtype, String value, boolean isProblem) {
+        String message = "Content-Type: text/" + subtype + "; charset=utf-7\r\n\r\n+ADw-b+AD4A5A-";
+
+        JsonNode body = BodyValue.of(MimePart.of(MessageBytes.of(message.getBytes(StandardCharsets.US_ASCII))), 0);
+
+        assertThat(body.path("value").asText()).isEqualTo(value);
+        assertThat(body.path("isEncodingProblem").asBoolean()).isEqualTo(isProblem);
+    }
+}
