@@ -51,6 +51,10 @@ public final class ImapWriter {
         utf8 = enabled;
     }
 
+    boolean isUtf8() {
+        return utf8;
+    }
+
     /** Octets written and not drained. */
     public long size() {
         return size;

@@ -12,13 +12,18 @@ import java.util.Optional;
 /** Writes ENVELOPE, BODY and BODYSTRUCTURE (RFC 9051 §7.5.2, §9 envelope, body). Confined to its connection. */
 final class StructureWriter {
     private final ImapWriter out;
+    private final Downgrade downgrade;
 
     StructureWriter(ImapWriter out) {
         this.out = out;
+        this.downgrade = new Downgrade(out::isUtf8);
     }
 
     void envelope(Envelope envelope) {
-        out.raw("(").nstring(envelope.date()).raw(" ").nstring(envelope.subject());
+        out.raw("(")
+                .nstring(envelope.date().map(downgrade::token))
+                .raw(" ")
+                .nstring(downgrade.text(envelope.subject()));
         Envelope.Participants who = envelope.participants();
         // RFC 9051 §7.5.2: Sender and Reply-To are From when absent or empty.
         List<Address> sender = who.sender().isEmpty() ? who.from() : who.sender();
@@ -28,9 +33,9 @@ final class StructureWriter {
             addresses(addresses);
         }
         out.raw(" ")
-                .nstring(envelope.inReplyTo())
+                .nstring(downgrade.identifier(envelope.inReplyTo()))
                 .raw(" ")
-                .nstring(envelope.messageId())
+                .nstring(downgrade.identifier(envelope.messageId()))
                 .raw(")");
     }
 
@@ -40,7 +45,8 @@ final class StructureWriter {
             return;
         }
         out.raw("(");
-        for (Address address : addresses) {
+        for (Address written : addresses) {
+            Address address = downgrade.address(written);
             out.raw("(")
                     .nstring(address.name())
                     .raw(" ")
@@ -67,7 +73,7 @@ final class StructureWriter {
         for (PartStructure child : part.children()) {
             body(child, extended);
         }
-        out.raw(" ").string(part.type().subtype());
+        out.raw(" ").string(downgrade.token(part.type().subtype()));
         if (extended) {
             out.raw(" ");
             parameters(part.type().parameters());
@@ -77,12 +83,17 @@ final class StructureWriter {
 
     private void single(PartStructure part, boolean extended) {
         MediaType type = part.type();
-        out.string(type.type()).raw(" ").string(type.subtype()).raw(" ");
+        out.string(downgrade.token(type.type()))
+                .raw(" ")
+                .string(downgrade.token(type.subtype()))
+                .raw(" ");
         parameters(type.parameters());
-        out.raw(" ").nstring(part.labels().id());
-        out.raw(" ").nstring(part.labels().description());
-        out.raw(" ").string(part.labels().encoding()).raw(" ").number(part.octets());
-        Optional<PartStructure.Embedded> embedded = part.embedded();
+        out.raw(" ").nstring(downgrade.identifier(part.labels().id()));
+        out.raw(" ").nstring(downgrade.text(part.labels().description()));
+        out.raw(" ").string(downgrade.token(part.labels().encoding())).raw(" ").number(part.octets());
+        // RFC 3501 §9 body-type-msg does not know message/global.
+        Optional<PartStructure.Embedded> embedded =
+                part.embedded().filter(_ -> out.isUtf8() || type.subtype().equalsIgnoreCase("RFC822"));
         if (embedded.isPresent()) {
             out.raw(" ");
             envelope(embedded.get().envelope());
@@ -93,7 +104,7 @@ final class StructureWriter {
             out.raw(" ").number(part.lines());
         }
         if (extended) {
-            out.raw(" ").nstring(part.labels().md5());
+            out.raw(" ").nstring(downgrade.identifier(part.labels().md5()));
             dispositionAndOn(part);
         }
     }
@@ -101,7 +112,7 @@ final class StructureWriter {
     private void dispositionAndOn(PartStructure part) {
         Optional<FieldValue> disposition = part.labels().disposition();
         if (disposition.isPresent()) {
-            out.raw(" (").string(disposition.get().value()).raw(" ");
+            out.raw(" (").string(downgrade.token(disposition.get().value())).raw(" ");
             parameters(disposition.get());
             out.raw(")");
         } else {
@@ -109,7 +120,7 @@ final class StructureWriter {
         }
         out.raw(" ");
         languages(part.labels().language().orElse(""));
-        out.raw(" ").nstring(part.labels().location());
+        out.raw(" ").nstring(downgrade.identifier(part.labels().location()));
     }
 
     private void languages(String field) {
@@ -120,14 +131,14 @@ final class StructureWriter {
         out.raw("(");
         String blank = "";
         for (String language : field.split(",", 16)) {
-            out.raw(blank).string(language.strip());
+            out.raw(blank).string(downgrade.token(language.strip()));
             blank = " ";
         }
         out.raw(")");
     }
 
     private void parameters(FieldValue field) {
-        Map<String, String> parameters = field.joined();
+        Map<String, String> parameters = downgrade.parameters(field);
         if (parameters.isEmpty()) {
             out.raw("NIL");
             return;

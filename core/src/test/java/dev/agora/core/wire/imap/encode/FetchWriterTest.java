@@ -2,6 +2,7 @@ package dev.agora.core.wire.imap.encode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agora.core.mime.DecodedText;
 import dev.agora.core.wire.imap.command.ImapCommand;
 import dev.agora.core.wire.imap.content.MessageContent;
 import dev.agora.core.wire.imap.decode.ImapParser;
@@ -10,8 +11,12 @@ import dev.agora.core.wire.imap.decode.RawCommand;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -131,8 +136,19 @@ class FetchWriterTest {
     }
 
     @Test
-    void writesEightBitHeadersAsLiterals() {
-        assertThat(fetch("Subject: \u00fc\r\n\r\n", "ENVELOPE")).startsWith("ENVELOPE (NIL {1}\r\n\u00fc NIL");
+    void writesOctetsThatAreNotUtf8AsALiteral() {
+        ImapWriter out = new ImapWriter();
+        out.utf8(true);
+
+        new StructureWriter(out)
+                .envelope(MessageContent.of(Samples.bytes("Subject: \u00fc\r\n\r\n"))
+                        .envelope());
+
+        assertThat(drained(out)).startsWith("(NIL {1}\r\n\u00fc NIL");
+    }
+
+    @Test
+    void escapesQuotesAndBackslashes() {
         assertThat(fetch("Subject: say \"x\\\"\r\n\r\n", "ENVELOPE"))
                 .startsWith("ENVELOPE (NIL \"say \\\"x\\\\\\\"\" NIL");
     }
@@ -154,6 +170,50 @@ class FetchWriterTest {
         assertThat(fetch(large, "BODY[]"))
                 .isEqualTo("BODY[] {" + large.length() + "}\r\n" + large.replace('\0', '\u0080'));
         assertThat(fetch(large, "BINARY[]")).isEqualTo("BINARY[] ~{" + large.length() + "}\r\n" + large);
+    }
+
+    /** RFC 6858 §2; the characters of these messages are octets. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            Subject: =?koi8-r?q?=E4?= Ã¤                          | "=?UTF-8?B?0JQgw6Q=?="
+            Subject: ä                                            | "=?UTF-8?B?w6Q=?="
+            Date: 1 Feb 2026 12:00 +0100 (ä)                      | ("1 Feb 2026 12:00 +0100 (?)"
+            To: ä: a@b;                                           | ((NIL NIL "=?UTF-8?B?w6Q=?=" NIL)(NIL NIL "a" "b")
+            To: a@faß.example                                     | "invalid" "internationalized-address.invalid"
+            To: a@ä..example                                      | "invalid" "internationalized-address.invalid"
+            To: <@ä:a@b>                                          | ((NIL NIL "a" "b"))
+            Content-Description: ä                                | NIL "=?UTF-8?B?w6Q=?=" "7BIT"
+            Content-Type: a/ä; ä=b                                | ("a" "?" NIL NIL
+            Content-Type: a/b; n*=koi8-r''ä%E4                    | ("n*" "utf-8''%D0%94%D0%94")
+            Content-Type: a/b; n=ä; n*=utf-8''%C3%B6              | ("n*" "utf-8''%C3%B6")
+            Content-Disposition: inline; filename*0=ä; filename*1=* | ("inline" ("filename*" "utf-8''%C3%A4%2A"))
+            """)
+    void downgradesFieldsThatAreNotAscii(String field, String expected) {
+        assertThat(fetch(field + "\r\n\r\n", "(ENVELOPE BODYSTRUCTURE)")).contains(expected);
+    }
+
+    @Test
+    void downgradesALongSubjectToWordsOfWholeCharacters() {
+        String subject = "a" + "\uD83D\uDE00ä".repeat(3000);
+        String octets = new String(subject.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+
+        String envelope = fetch("Subject: " + octets + "\r\n\r\n", "ENVELOPE");
+
+        List<String> words = Pattern.compile("=\\?\\S+")
+                .matcher(envelope)
+                .results()
+                .map(MatchResult::group)
+                .toList();
+        assertThat(words).allMatch(word -> word.length() <= 75);
+        assertThat(words.stream().map(DecodedText::ofHeader).collect(Collectors.joining()))
+                .isEqualTo(subject);
+    }
+
+    /** RFC 3501 §9 has an envelope in body-type-msg for message/rfc822 only. */
+    @Test
+    void describesAGlobalMessageAsAPlainPartWithoutUtf8() {
+        assertThat(fetch("Content-Type: message/global\r\n\r\nSubject: a\r\n\r\n", "BODY"))
+                .isEqualTo("BODY (\"message\" \"global\" NIL NIL NIL \"7BIT\" 14)");
     }
 
     @Test
@@ -199,6 +259,8 @@ class FetchWriterTest {
             int length = random.nextInt(changed.length + 1);
             assertThat(fetch(new String(changed, 0, length, StandardCharsets.ISO_8859_1), items))
                     .contains("ENVELOPE");
+            assertThat(fetch(new String(changed, StandardCharsets.ISO_8859_1), "(ENVELOPE BODYSTRUCTURE)"))
+                    .isASCII();
         }
     }
 }
