@@ -19,6 +19,9 @@ public interface Notifier {
      */
     Registration listen(AccountId account, Listener listener);
 
+    /** The last position of an account that any feed has brought; this node may not serve it yet. {@link Position#NONE} when none is remembered. */
+    Position heard(AccountId account);
+
     /**
      * Events may have been lost: compares the last position brought for each account that somebody listens to with what this node serves, and
      * tells where that is further. Returns at once.

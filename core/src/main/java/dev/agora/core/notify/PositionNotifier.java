@@ -3,6 +3,7 @@ package dev.agora.core.notify;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.Position;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -98,6 +99,13 @@ public final class PositionNotifier implements Notifier {
                 applied.whenApplied(account, position, () -> telling.tell(EnumSet.of(type), position));
             }
         });
+    }
+
+    @Override
+    public Position heard(AccountId account) {
+        return firstFeed.positions(account).values().stream()
+                .max(Comparator.naturalOrder())
+                .orElse(Position.NONE);
     }
 
     @Override

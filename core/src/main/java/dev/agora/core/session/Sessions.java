@@ -2,6 +2,7 @@ package dev.agora.core.session;
 
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
+import dev.agora.core.model.Position;
 import dev.agora.core.notify.Notifier;
 import java.net.InetAddress;
 import java.util.Collections;
@@ -82,6 +83,11 @@ public final class Sessions {
         public void end() {
             isEnded.set(true);
             onEnd.run();
+        }
+
+        /** The last position of the account that this node has heard of; its replica may still lack it. */
+        public Position heard() {
+            return notifier.heard(who.account());
         }
 
         /** Calls {@code changed}, which must not block, whenever the account's mailboxes or messages moved; {@link Watch#rearm} first. */

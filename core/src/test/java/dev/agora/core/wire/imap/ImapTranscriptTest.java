@@ -7,8 +7,11 @@ import dev.agora.core.mail.MailService;
 import dev.agora.core.mail.ReplicatedMail;
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.model.AccountId;
+import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.HostPort;
+import dev.agora.core.model.Position;
 import dev.agora.core.model.UidSet;
+import dev.agora.core.notify.Feed;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.runtime.WallClock;
@@ -163,6 +166,75 @@ final class ImapTranscriptTest {
 
             assertThat(readUntil(socket, "f OK")).contains("d OK", "e NO [UNAVAILABLE] this node is behind");
         }
+    }
+
+    /** ADR 59. */
+    @Test
+    void showsNoOldFlagsInReplyToAChangeThatItLacks() throws IOException {
+        startImpatient();
+        try (RocksStore leader = RocksStore.open(folder.resolve("leader"), (_, _, _) -> {});
+                Socket storing = connect();
+                Socket fetching = connect()) {
+            send(storing, "a LOGIN anna secret\r\nb APPEND INBOX {1+}\r\nx\r\nc SELECT INBOX\r\n");
+            readUntil(storing, "Selected\r\n");
+            awaitAnnounced();
+            send(fetching, "a LOGIN anna secret\r\nc SELECT INBOX\r\n");
+            readUntil(fetching, "Selected\r\n");
+            node.log.leaveBehind(leader);
+
+            send(storing, "d STORE 1 +FLAGS (\\Flagged)\r\n");
+            send(fetching, "d FETCH 1 BODY[]\r\ne FETCH 1 FLAGS\r\nf LOGOUT\r\n");
+
+            assertThat(readUntil(storing, "completed\r\n")).isEqualTo("d OK STORE completed\r\n");
+            assertThat(readUntil(fetching, "f OK"))
+                    .contains("d OK", "e NO [UNAVAILABLE] this node is behind")
+                    .doesNotContain("FLAGS");
+        }
+    }
+
+    @Test
+    void catchesUpInASelectedMailboxOnlyWithAChangeThatItHeardOf() throws IOException {
+        try (Socket socket = connect()) {
+            send(socket, "a LOGIN anna secret\r\nb APPEND INBOX {1+}\r\nx\r\nc EXAMINE INBOX\r\n");
+            readUntil(socket, "Examined\r\n");
+            flagElsewhere();
+            send(socket, "d SEARCH FLAGGED\r\n");
+            assertThat(readUntil(socket, "completed\r\n")).startsWith("* SEARCH\r\n");
+
+            hearOfAChange();
+            send(socket, "e SEARCH FLAGGED\r\n");
+
+            assertThat(readUntil(socket, "completed\r\n"))
+                    .startsWith("* 1 FETCH (FLAGS (\\Flagged \\Recent))\r\n* SEARCH 1\r\n");
+        }
+    }
+
+    @Test
+    void refusesToReadASelectedMailboxWhileItIsBehind() throws IOException {
+        startImpatient();
+        try (Socket socket = connect()) {
+            send(socket, "a LOGIN anna secret\r\nb APPEND INBOX {1+}\r\nx\r\nc EXAMINE INBOX\r\n");
+            readUntil(socket, "Examined\r\n");
+            node.log.unapplied = 1;
+            hearOfAChange();
+
+            send(socket, "d FETCH 1 FLAGS\r\n");
+            assertThat(readUntil(socket, "\r\n")).startsWith("d NO [UNAVAILABLE] this node is behind");
+
+            // The cluster confirms that nothing is missing, so the same position is not asked about again.
+            node.log.unapplied = 0;
+            send(socket, "e FETCH 1 FLAGS\r\n");
+            readUntil(socket, "e OK");
+            node.log.unapplied = 1;
+            send(socket, "f FETCH 1 FLAGS\r\ng LOGOUT\r\n");
+            assertThat(readUntil(socket, "g OK")).contains("f OK");
+        }
+    }
+
+    /** The bus brings a position of the account that this replica has not applied. */
+    private void hearOfAChange() {
+        Position next = new Position(node.mail.position(account).value() + 1);
+        node.notifier.advance(account, Set.of(ChangeType.EMAIL), next, Feed.BUS);
     }
 
     /** A mail program has several connections, and a balancer gives them to different nodes. */

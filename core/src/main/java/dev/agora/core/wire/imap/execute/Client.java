@@ -194,11 +194,21 @@ public final class Client {
         }
     }
 
+    /** Whether this node has applied a position of the account. */
+    boolean shows(Position position) {
+        return !position.isAfter(Position.NONE) || !position.isAfter(mail.position(account()));
+    }
+
+    /** Whether this node shows a change that the client has made. If it does not, the client's next command waits for the change. */
+    boolean showsOwn(WriteResult.Done<?> change) {
+        boolean isShown = shows(change.position());
+        written = isShown ? written : change.position();
+        return isShown;
+    }
+
     /** Whether a command may read or change mail here; if not, it is answered. A client is never shown less than it has written. */
     boolean mayTouchMail(String tag) {
-        if (written.isAfter(Position.NONE)
-                && written.isAfter(mail.position(account()))
-                && mail.catchUp() != Freshness.NEWEST) {
+        if (!shows(written) && mail.catchUp() != Freshness.NEWEST) {
             return mayRead(tag, Freshness.BEHIND);
         }
         written = Position.NONE;
@@ -229,7 +239,8 @@ public final class Client {
         return mayRead(tag, mail.catchUp());
     }
 
-    private boolean mayRead(String tag, Freshness freshness) {
+    /** Whether rows of this freshness may be read; if not, the command is answered. */
+    boolean mayRead(String tag, Freshness freshness) {
         return switch (freshness) {
             case NEWEST -> true;
             case UNCONFIRMED ->

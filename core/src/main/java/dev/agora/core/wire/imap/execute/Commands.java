@@ -124,8 +124,9 @@ public final class Commands {
             case ImapCommand.Copy copy -> new CopyCommand(client).copy(copy);
             case ImapCommand.Move move -> new CopyCommand(client).move(move);
             case ImapCommand.OfMessages messages -> {
-                client.news.tell(messages.uid(), messages.uid());
-                ofMessages(messages);
+                if (client.news.tellBefore(messages)) {
+                    ofMessages(messages);
+                }
             }
         }
     }

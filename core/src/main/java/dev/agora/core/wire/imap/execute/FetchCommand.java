@@ -75,8 +75,9 @@ final class FetchCommand {
         FlagChange seen = new FlagChange(FlagChange.Mode.ADD, Set.of("\\Seen"));
         if (!unseen.isEmpty()
                 && client.mail.store(client.account(), mailbox.id(), unseen, seen, Optional.empty())
-                        instanceof WriteResult.Done<FlagsStored>(FlagsStored stored, var _)) {
-            mailbox.view().know(stored.own());
+                        instanceof WriteResult.Done<FlagsStored> done
+                && client.showsOwn(done)) {
+            mailbox.view().know(done.value().own());
             return unseen;
         }
         return UidSet.EMPTY;

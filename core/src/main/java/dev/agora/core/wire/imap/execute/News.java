@@ -23,6 +23,9 @@ final class News {
     private @Nullable Notifications notifications;
     private boolean isIdling;
 
+    /** A position that the node had heard of, and that no command needs to wait for any more. */
+    private Position awaited = Position.NONE;
+
     News(Client client) {
         this.client = client;
     }
@@ -57,9 +60,28 @@ final class News {
             boolean isDelayed = ofSelected()
                     .filter(group -> group.scope() instanceof EventGroup.Scope.Selected(boolean waits) && waits)
                     .isPresent();
-            tell(isIdling || !isDelayed, false);
+            tell(arrived(), isIdling || !isDelayed, false);
             client.drain();
         }
+    }
+
+    /**
+     * Tells what changed before a command reads messages. Waits first when the replica lacks a change of the account that the node has heard of (ADR 59).
+     *
+     * @return false when the node is behind, and the command was answered
+     */
+    boolean tellBefore(ImapCommand.OfMessages command) {
+        Position heard = client.session().heard();
+        boolean isHeard = heard.isAfter(awaited);
+        if (isHeard) {
+            Freshness freshness = client.shows(heard) ? Freshness.NEWEST : client.mail.catchUp();
+            if (!client.mayRead(command.tag(), freshness)) {
+                return false;
+            }
+            awaited = freshness == Freshness.NEWEST ? heard : awaited;
+        }
+        tell(arrived() || isHeard, command.uid(), command.uid());
+        return true;
     }
 
     /**
@@ -68,8 +90,7 @@ final class News {
      * @param mayExpunge false during FETCH, STORE and SEARCH by number (RFC 9051 §7.5.1)
      * @param withUid whether messages are named by UID too, as a UID command wants it
      */
-    void tell(boolean mayExpunge, boolean withUid) {
-        boolean isNews = arrived();
+    private void tell(boolean isNews, boolean mayExpunge, boolean withUid) {
         if (client.hasSelected() && wantsMessages()) {
             SelectedMailbox mailbox = client.selected();
             if (isNews

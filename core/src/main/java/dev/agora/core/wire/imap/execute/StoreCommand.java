@@ -15,6 +15,9 @@ final class StoreCommand {
     private final Client client;
     private final SelectedMailbox mailbox;
 
+    /** Whether the replica has applied the change. If not, its rows have the old flags, and the client hears of the new ones later. */
+    private boolean isShown = true;
+
     StoreCommand(Client client) {
         this.client = client;
         this.mailbox = client.selected();
@@ -50,7 +53,7 @@ final class StoreCommand {
             raced = stored.modified();
             result = change(store, raced, unchangedSince);
         }
-        if (result instanceof WriteResult.Done<FlagsStored>(FlagsStored stored, Position position)) {
+        if (isShown && result instanceof WriteResult.Done<FlagsStored>(FlagsStored stored, Position position)) {
             mailbox.updates().learn(store.change().flags());
             UidSet changed = there(uids, position).without(stored.modified());
             UidSet silent = store.silent() ? changed.without(raced) : UidSet.EMPTY;
@@ -73,8 +76,9 @@ final class StoreCommand {
         }
         WriteResult<FlagsStored> result =
                 client.mail.store(client.account(), mailbox.id(), uids, store.change(), unchangedSince);
-        if (result instanceof WriteResult.Done<FlagsStored>(FlagsStored stored, var _)) {
-            mailbox.view().know(stored.own());
+        if (result instanceof WriteResult.Done<FlagsStored> done) {
+            isShown = client.showsOwn(done);
+            mailbox.view().know(isShown ? done.value().own() : List.of());
         }
         return result;
     }
