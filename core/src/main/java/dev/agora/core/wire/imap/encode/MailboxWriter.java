@@ -119,12 +119,13 @@ public final class MailboxWriter {
         out.raw("* QUOTA \"\" (" + limits + ")").end();
     }
 
-    /** A SORT line, in the order found. */
-    public void sort(List<Long> numbers) {
+    /** A SORT line, in the order found; with the highest MODSEQ of the messages when the search asked by MODSEQ. */
+    public void sort(List<Long> numbers, OptionalLong highestModSeq) {
         out.raw("* SORT");
         for (long number : numbers) {
             out.raw(" ").number(number);
         }
+        highestModSeq.ifPresent(modSeq -> out.raw(" (MODSEQ " + modSeq + ")"));
         out.end();
     }
 

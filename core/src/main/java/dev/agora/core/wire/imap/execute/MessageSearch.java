@@ -27,6 +27,9 @@ final class MessageSearch {
 
     /** What matches; empty when the command was answered with a reason, or nobody waits any more. */
     Optional<UidSet> find(String tag, SearchKey key) {
+        if (SearchKey.asksModSeq(key)) {
+            client.useCondstore();
+        }
         TextHints hints = new TextHints(client.services.search(), client.account());
         SearchScope scope = SearchScope.of(key, mailbox, hints);
         if (scope.isExact()) {

@@ -22,8 +22,9 @@ final class QuotaCommand {
         }
     }
 
+    /** RFC 9208 §4.1.2: the mailbox need not exist. */
     void quotaRoot(ImapCommand.GetQuotaRoot get) {
-        if (client.mailbox(get.tag(), get.mailbox(), "NONEXISTENT").isPresent()) {
+        if (client.catchUp(get.tag())) {
             writer.quotaRoot(get.mailbox());
             writer.quota(client.mail.storage(client.account()));
             client.ok(get.tag(), "GETQUOTAROOT");

@@ -22,10 +22,6 @@ final class SearchCommand {
     }
 
     void search(ImapCommand.Search search) {
-        boolean asksModSeq = SearchKey.asksModSeq(search.key());
-        if (asksModSeq) {
-            client.useCondstore();
-        }
         Optional<UidSet> found = new MessageSearch(client).find(search.tag(), search.key());
         if (found.isEmpty()) {
             return;
@@ -33,7 +29,9 @@ final class SearchCommand {
         if (search.returns().contains(SearchReturn.SAVE)) {
             mailbox.save(toSave(search, found.get()));
         }
-        OptionalLong modSeq = asksModSeq ? highestModSeq(found.get(), search.returns()) : OptionalLong.empty();
+        OptionalLong modSeq = SearchKey.asksModSeq(search.key())
+                ? highestModSeq(found.get(), search.returns())
+                : OptionalLong.empty();
         UidSet numbers = search.uid() ? found.get() : numbers(found.get());
         MailboxWriter writer = new MailboxWriter(client.out);
         if (!search.extended() && !client.enabled.isRev2) {
@@ -79,10 +77,6 @@ final class SearchCommand {
     private OptionalLong highestModSeq(UidSet found, Set<SearchReturn> returns) {
         boolean isOfEnds = !returns.isEmpty()
                 && EnumSet.of(SearchReturn.MIN, SearchReturn.MAX).containsAll(returns);
-        UidSet named = isOfEnds && !found.isEmpty() ? ends(found, returns) : found;
-        long[] highest = {0};
-        mailbox.messages(
-                named, row -> highest[0] = Math.max(highest[0], row.modSeq().value()));
-        return named.isEmpty() ? OptionalLong.empty() : OptionalLong.of(highest[0]);
+        return mailbox.highestModSeq(isOfEnds && !found.isEmpty() ? ends(found, returns) : found);
     }
 }

@@ -14,6 +14,7 @@ import dev.agora.core.wire.imap.command.SequenceSet;
 import dev.agora.core.wire.imap.content.MessageContent;
 import java.lang.ref.SoftReference;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /** The mailbox that a client has selected, and what belongs to it: recent messages, the saved search result, the message that was read last. Confined to its connection. */
@@ -82,6 +83,13 @@ final class SelectedMailbox {
             client.out.tagged(tag, "NO [CANNOT] The mailbox was opened by EXAMINE: read only");
         }
         return view.isReadOnly();
+    }
+
+    /** The highest MODSEQ of these messages; empty when there are none. */
+    OptionalLong highestModSeq(UidSet uids) {
+        long[] highest = {0};
+        messages(uids, row -> highest[0] = Math.max(highest[0], row.modSeq().value()));
+        return uids.isEmpty() ? OptionalLong.empty() : OptionalLong.of(highest[0]);
     }
 
     /** The messages that a command names, as far as the client numbers them. */

@@ -6,6 +6,7 @@ import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.mime.Summary;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.wire.imap.command.ImapCommand;
+import dev.agora.core.wire.imap.command.SearchKey;
 import dev.agora.core.wire.imap.command.SortKey;
 import dev.agora.core.wire.imap.content.SortFields;
 import dev.agora.core.wire.imap.content.ThreadNode;
@@ -16,6 +17,7 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
 
@@ -45,7 +47,10 @@ final class SortCommand {
             mailbox.withSummaries(
                     found.get(),
                     (row, summary) -> all.add(new Compared(number(row, sort.uid()), values(row, summary, keys))));
-            writer.sort(all.stream().sorted(order(keys)).map(Compared::number).toList());
+            // RFC 7162 §3.1.9.
+            OptionalLong modSeq =
+                    SearchKey.asksModSeq(sort.key()) ? mailbox.highestModSeq(found.get()) : OptionalLong.empty();
+            writer.sort(all.stream().sorted(order(keys)).map(Compared::number).toList(), modSeq);
             client.ok(sort.tag(), "SORT");
         }
     }
