@@ -3,13 +3,13 @@ package dev.agora.core.wire.imap.encode;
 import dev.agora.core.mime.Address;
 import dev.agora.core.mime.DecodedText;
 import dev.agora.core.mime.FieldValue;
-import java.net.IDN;
-import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 import org.apache.james.mime4j.codec.EncoderUtil;
 
 /**
@@ -19,6 +19,8 @@ import org.apache.james.mime4j.codec.EncoderUtil;
 final class Downgrade {
     private static final Optional<String> NO_MAILBOX = Optional.of("invalid");
     private static final Optional<String> NO_HOST = Optional.of("internationalized-address.invalid");
+    private static final Pattern ESCAPED = Pattern.compile("[^A-Za-z0-9._-]");
+    private static final HexFormat HEX = HexFormat.of().withUpperCase();
 
     private final BooleanSupplier isUtf8;
 
@@ -46,31 +48,14 @@ final class Downgrade {
         if (address.isGroupStart()) {
             return new Address(address.name(), address.route(), text(address.mailbox()), address.host());
         }
-        Optional<String> host = address.host().flatMap(this::domain);
-        if (fits(address.mailbox().orElse(""))
-                && host.isPresent() == address.host().isPresent()) {
-            return new Address(text(address.name()), identifier(address.route()), address.mailbox(), host);
+        if (fits(address.mailbox().orElse("")) && fits(address.host().orElse(""))) {
+            return new Address(text(address.name()), identifier(address.route()), address.mailbox(), address.host());
         }
         String written = DecodedText.ofHeader(address.addrSpec());
         String shown = address.name()
                 .map(name -> DecodedText.ofHeader(name) + " (" + written + ")")
                 .orElse(written);
         return new Address(Optional.of(words(shown)), Optional.empty(), NO_MAILBOX, NO_HOST);
-    }
-
-    /** A domain in A-labels (RFC 5890); empty when it has none. */
-    private Optional<String> domain(String octets) {
-        if (fits(octets)) {
-            return Optional.of(octets);
-        }
-        String domain = DecodedText.ofHeader(octets);
-        try {
-            // Java follows IDNA2003, which maps some letters to others: "faß" would become somebody else's "fass".
-            return Optional.of(IDN.toASCII(domain))
-                    .filter(ascii -> IDN.toUnicode(ascii).equalsIgnoreCase(domain));
-        } catch (IllegalArgumentException noDomain) {
-            return Optional.empty();
-        }
     }
 
     /** The parameters of a field. §2.2 would drop a value that does not fit; the form of RFC 2231 §4 lets a file keep its name. */
@@ -97,9 +82,10 @@ final class Downgrade {
     }
 
     private static String extended(String text) {
+        String octets = new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
         return "utf-8''"
-                + URLEncoder.encode(text, StandardCharsets.UTF_8)
-                        .replace("+", "%20")
-                        .replace("*", "%2A");
+                + ESCAPED.matcher(octets)
+                        .replaceAll(octet ->
+                                "%" + HEX.toHexDigits((byte) octet.group().charAt(0)));
     }
 }

@@ -180,7 +180,6 @@ class FetchWriterTest {
             Date: 1 Feb 2026 12:00 +0100 (ä)                      | ("1 Feb 2026 12:00 +0100 (?)"
             To: ä: a@b;                                           | ((NIL NIL "=?UTF-8?B?w6Q=?=" NIL)(NIL NIL "a" "b")
             To: a@faß.example                                     | "invalid" "internationalized-address.invalid"
-            To: a@ä..example                                      | "invalid" "internationalized-address.invalid"
             To: <@ä:a@b>                                          | ((NIL NIL "a" "b"))
             Content-Description: ä                                | NIL "=?UTF-8?B?w6Q=?=" "7BIT"
             Content-Type: a/ä; ä=b                                | ("a" "?" NIL NIL
