@@ -156,6 +156,9 @@ final class HistoryClient implements Runnable {
         record(id, flag, () -> {
             List<String> answers = session.command(
                     "UID STORE " + uid + " " + (flag.isSet() ? "+" : "-") + "FLAGS (" + flag.flag() + ")");
+            if (answers.stream().anyMatch(answer -> answer.startsWith("* OK This node lacks the change"))) {
+                throw new IOException("the node cannot tell whether the message was still there");
+            }
             boolean isDone =
                     answers.stream().anyMatch(answer -> shown.matcher(answer).find());
             return isDone ? flag : new Action.Missed();

@@ -185,7 +185,9 @@ final class ImapTranscriptTest {
             send(storing, "d STORE 1 +FLAGS (\\Flagged)\r\n");
             send(fetching, "d FETCH 1 BODY[]\r\ne FETCH 1 FLAGS\r\nf LOGOUT\r\n");
 
-            assertThat(readUntil(storing, "completed\r\n")).isEqualTo("d OK STORE completed\r\n");
+            assertThat(readUntil(storing, "completed\r\n"))
+                    .isEqualTo(
+                            "* OK This node lacks the change as yet, and tells the flags later\r\nd OK STORE completed\r\n");
             assertThat(readUntil(fetching, "f OK"))
                     .contains("d OK", "e NO [UNAVAILABLE] this node is behind")
                     .doesNotContain("FLAGS");

@@ -53,7 +53,9 @@ final class StoreCommand {
             raced = stored.modified();
             result = change(store, raced, unchangedSince);
         }
-        if (isShown && result instanceof WriteResult.Done<FlagsStored>(FlagsStored stored, Position position)) {
+        if (!isShown) {
+            client.out.untagged("OK This node lacks the change as yet, and tells the flags later");
+        } else if (result instanceof WriteResult.Done<FlagsStored>(FlagsStored stored, Position position)) {
             mailbox.updates().learn(store.change().flags());
             UidSet changed = there(uids, position).without(stored.modified());
             UidSet silent = store.silent() ? changed.without(raced) : UidSet.EMPTY;
