@@ -25,6 +25,7 @@ class NativeStampTest {
             "rust-toolchain.toml",
             "src/lib.rs",
             "zenoh-link-tls/exclusive.rs",
+            "zenoh-link-tls/handshakes.rs",
             "zenoh-link-tls/link.patch");
 
     @Test

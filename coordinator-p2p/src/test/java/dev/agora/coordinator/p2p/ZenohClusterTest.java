@@ -15,6 +15,7 @@ import dev.agora.spi.tck.TestContext;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +28,8 @@ import org.junit.jupiter.api.Test;
 /** Mutual TLS, foreign certificates, restarts, late members and ports in use. */
 class ZenohClusterTest {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final int MOST_HANDSHAKES_OF_A_SOURCE = 64;
+    private static final int BEFORE_ITS_DEADLINE_MILLIS = 8_000;
 
     private final ZenohProvider provider = new ZenohProvider();
     private final List<AutoCloseable> opened = new ArrayList<>();
@@ -99,6 +102,37 @@ class ZenohClusterTest {
             first.publish(payload);
             return taken.contains(payload);
         });
+    }
+
+    /** As published, Zenoh pauses for 100 ms after each handshake that fails: a minute for these. */
+    @Test
+    void takesAMemberInWhileStrangersAbandonHandshakes() throws Exception {
+        TestAuthority ours = new TestAuthority("ours");
+        TestContext one = context(1).useTls(ours.issue("one"));
+        TestContext two = context(2).useTls(ours.issue("two"));
+        two.addPeer(one.localAddress());
+        start(one);
+        Socket oldestSilent = stranger(one);
+        for (int silent = 0; silent < MOST_HANDSHAKES_OF_A_SOURCE; silent++) {
+            stranger(one);
+        }
+        for (int abandoned = 0; abandoned < 600; abandoned++) {
+            stranger(one).close();
+        }
+
+        Coordinator second = start(two);
+
+        oldestSilent.setSoTimeout(BEFORE_ITS_DEADLINE_MILLIS);
+        assertThat(oldestSilent.getInputStream().read()).isEqualTo(-1);
+        await().atMost(PATIENCE).until(() -> two.reporter().gaps().contains("connected to node 1"));
+        awaitHealth(second, Up.class);
+    }
+
+    private Socket stranger(TestContext node) throws IOException {
+        Socket socket =
+                new Socket(InetAddress.getLoopbackAddress(), node.localAddress().port());
+        opened.add(socket);
+        return socket;
     }
 
     @Test
