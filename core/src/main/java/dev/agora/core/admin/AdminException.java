@@ -4,18 +4,35 @@ package dev.agora.core.admin;
 public final class AdminException extends Exception {
     private static final long serialVersionUID = 1L;
 
+    private final String type;
     private final String reason;
 
     /** Says why and what to do. */
     public AdminException(String reason) {
+        this("refused", reason);
+    }
+
+    private AdminException(String type, String reason) {
         super(reason);
+        this.type = type;
         this.reason = reason;
     }
 
     /** Says why and what to do, and keeps the cause. */
     public AdminException(String reason, Throwable cause) {
         super(reason, cause);
+        this.type = "refused";
         this.reason = reason;
+    }
+
+    /** The caller decided on a state that is not the present one (RFC 8620 §5.3). */
+    static AdminException stateMismatch(String reason) {
+        return new AdminException("stateMismatch", reason);
+    }
+
+    /** The type of the error in the API. */
+    public String type() {
+        return type;
     }
 
     /** Why, and what to do. */

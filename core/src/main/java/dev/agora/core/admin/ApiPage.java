@@ -28,11 +28,36 @@ public final class ApiPage {
             |---|---|---|---|
             """;
 
+    private static final String STATES = """
+
+            ## When somebody else changed it meanwhile
+
+            `x:Coordinator/get` and each account of `x:Account/get` have a `state`. Give it as `ifInState` to a method that changes the same thing, as the forms of the web
+            interface do. When the state is another one by then, nothing is changed, and the error has the type `stateMismatch`: read again, and decide again. Without
+            `ifInState` the last change wins. An account's state covers its password, aliases, quota, role and whether it is disabled; mail does not change it.
+
+            These methods take `ifInState`, and the others refuse it: %s.
+
+            The check is not part of the replicated write. The node first catches up with the cluster, then compares, then writes. So:
+
+            - Every change that was acknowledged before the call began is noticed, on whichever node it was made.
+            - Of two calls with `ifInState` for the same thing on the same node, the second is refused.
+            - A change that commits between the comparison and the write is not noticed, if it comes from another node or has no `ifInState`. Both are then carried out, in the
+              order of the log. That window is as long as one commit; for a password, add the time to hash it.
+            - Two switches of the coordinator never overlap: the log refuses one that begins while another is under way.
+            """;
+
     private ApiPage() {}
 
     /** The text of the page. */
     public static String render() {
-        return HEAD + Arrays.stream(AdminMethod.values()).map(ApiPage::row).collect(Collectors.joining());
+        String checked = Arrays.stream(StateCheck.Subject.values())
+                .flatMap(subject -> subject.methods().stream())
+                .map(method -> "`" + method.wireName() + "`")
+                .collect(Collectors.joining(", "));
+        return HEAD
+                + Arrays.stream(AdminMethod.values()).map(ApiPage::row).collect(Collectors.joining())
+                + STATES.replace("%s", checked);
     }
 
     private static String row(AdminMethod method) {

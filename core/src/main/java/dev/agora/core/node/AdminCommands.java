@@ -204,7 +204,8 @@ final class AdminCommands {
                     .put("disabled", account.isDisabled())
                     .put("octets", account.octets())
                     .put("quota", account.quota())
-                    .put("role", account.role().word());
+                    .put("role", account.role().word())
+                    .put("state", account.state());
             account.aliases().forEach(row.putArray("aliases")::add);
         });
         return list;

@@ -8,6 +8,7 @@ import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.AdminHandler;
 import dev.agora.core.admin.AdminServer;
 import dev.agora.core.admin.AdminTransfer;
+import dev.agora.core.admin.StateCheck;
 import dev.agora.core.admin.web.AdminApi;
 import dev.agora.core.admin.web.AdminSite;
 import dev.agora.core.admin.web.HealthService;
@@ -125,7 +126,8 @@ final class Administration {
                 .handlers());
         Map<String, AdminTransfer> transfers = transfers(imports);
         replication.rows().refuse(handlers, transfers);
-        return commands.all(handlers, verification(sources), transfers);
+        return new StateCheck(new AdminStates(parts.accounts, replication.served(), parts.writer::catchUp))
+                .guard(commands.all(handlers, verification(sources), transfers));
     }
 
     /** Lets other nodes verify this node's replica; returns the command that verifies all replicas. */

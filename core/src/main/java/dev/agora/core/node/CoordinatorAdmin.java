@@ -48,6 +48,7 @@ final class CoordinatorAdmin {
         stored.ifPresent(row -> {
             answer.put("@type", row.value().type());
             answer.put("epoch", row.epoch());
+            answer.put("state", AdminStates.of(row));
             Optional<Map<String, String>> fields = coordinator.follower().presentFields();
             answer.set(
                     "fields",

@@ -58,6 +58,7 @@ public interface AccountService {
      * @param octets what its messages take
      * @param quota most octets; 0 for no bound
      * @param role what it may do in the administration
+     * @param state differs after a change of its password or of the settings above
      */
     record Account(
             AccountId id,
@@ -66,7 +67,8 @@ public interface AccountService {
             boolean isDisabled,
             long octets,
             long quota,
-            AdminRole role) {
+            AdminRole role,
+            String state) {
         /** Copies the list. */
         public Account {
             aliases = List.copyOf(aliases);

@@ -27,6 +27,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -197,16 +198,32 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
     public Optional<List<Account>> list() {
         return writer.catchUp()
                 ? Optional.of(store.read(reads -> reads.accounts().stream()
-                        .map(account -> new Account(
-                                account.id(),
-                                account.address(),
-                                account.aliases(),
-                                account.isDisabled(),
-                                account.storage().octets(),
-                                account.storage().quota(),
-                                role(reads, account.id())))
+                        .map(account -> listed(account, role(reads, account.id())))
                         .toList()))
                 : Optional.empty();
+    }
+
+    private static Account listed(StoredAccount account, AdminRole role) {
+        long quota = account.storage().quota();
+        // The state tells nothing of the password: the hash has a salt that no reader of the state knows.
+        String settings = List.of(
+                        account.id().value(),
+                        account.aliases(),
+                        account.isDisabled(),
+                        quota,
+                        role,
+                        account.passwordHash())
+                .toString();
+        return new Account(
+                account.id(),
+                account.address(),
+                account.aliases(),
+                account.isDisabled(),
+                account.storage().octets(),
+                quota,
+                role,
+                UUID.nameUUIDFromBytes(settings.getBytes(StandardCharsets.UTF_8))
+                        .toString());
     }
 
     @Override

@@ -98,7 +98,7 @@ public final class AdminApi {
                 return Json.object().set(result.isArray() ? "list" : "value", result);
             } catch (AdminException refused) {
                 tell(arguments, context, Optional.of(refused.reason()));
-                throw new MethodError("refused", refused.reason());
+                throw new MethodError(refused.type(), refused.reason());
             } catch (InterruptedException stopping) {
                 Thread.currentThread().interrupt();
                 throw new MethodError("serverPartialFail", "the node stops; whether it was done is not known");

@@ -8,6 +8,7 @@ const GB = 1_000_000_000;
 let open; // The address whose row is open.
 let wanted = '';
 let shown; // The app password or token that was just made; forgotten when its row closes.
+let basis; // The open account as it was when typing began: the forms keep showing it, and send its state.
 
 /** The app passwords of the open account, and the forms that make one or a token. */
 function keys(address, passwords, { act, mayChange }) {
@@ -40,12 +41,16 @@ function keys(address, passwords, { act, mayChange }) {
 }
 
 function editor(account, passwords, context) {
-  const { act } = context;
-  const { address } = account;
-  const send = (method, args, done) => act(`x:Account/${method}`, { address, ...args }, () => done);
+  const { act, draw } = context;
+  const { address, state } = account;
+  const send = async (method, args, done, form) => {
+    await act(`x:Account/${method}`, { address, ifInState: state, ...args }, () => done, form);
+    basis = undefined;
+    draw();
+  };
   const on = (method, read, done) => event => {
     event.preventDefault();
-    act(`x:Account/${method}`, { address, ...read(event.target.elements) }, () => done, event.target);
+    send(method, read(event.target.elements), done, event.target);
   };
   const remove = event => {
     event.preventDefault();
@@ -78,6 +83,7 @@ export default {
   },
   leave() {
     shown = undefined;
+    basis = undefined;
   },
   view([{ list }, passwords], context) {
     const { act, draw, refresh, mayChange } = context;
@@ -90,6 +96,7 @@ export default {
     const toggle = address => {
       open = open === address ? undefined : address;
       shown = undefined;
+      basis = undefined;
       draw();
       refresh();
     };
@@ -111,8 +118,8 @@ export default {
           <td>${account.address}</td><td>${account.disabled ? html`<b class="warn">not log in</b>` : { none: 'read mail', viewer: 'see this interface', admin: 'administer' }[account.role]}</td>
           <td class="num">${size(account.octets)}</td><td class="num">${account.quota === 0 ? 'none' : size(account.quota)}</td><td>${account.aliases.join(', ')}</td>
           <td class="do"><button aria-expanded=${open === account.address} @click=${() => toggle(account.address)}>${mayChange ? 'Change' : 'App passwords'}</button></td></tr>
-          ${open === account.address ? html`<tr class="open"><td colspan="6"><div class="tools">
-            ${mayChange ? editor(account, passwords.get(open), context) : keys(open, passwords.get(open), context)}</div></td></tr>` : nothing}`)}</tbody>
+          ${open === account.address ? html`<tr class="open"><td colspan="6"><div class="tools" @input=${() => { basis ??= account; }}>
+            ${mayChange ? editor(basis ?? account, passwords.get(open), context) : keys(open, passwords.get(open), context)}</div></td></tr>` : nothing}`)}</tbody>
       </table></div>`;
   },
 };

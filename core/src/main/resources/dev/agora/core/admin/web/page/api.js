@@ -1,4 +1,5 @@
 // Speaks to the node that served this page: calls of the API (docs/api.md), and the session.
+import { capital } from './words.js';
 
 /** Nobody is signed in, or no longer. */
 export class SignedOut extends Error {}
@@ -25,7 +26,7 @@ export async function callAll(...calls) {
   const methodCalls = calls.map(([method, args], index) => [method, args ?? {}, String(index)]);
   const answer = await ask('api', 'POST', { using: ['urn:ietf:params:jmap:core'], methodCalls });
   return answer.methodResponses.map(([name, result]) =>
-    name === 'error' ? new Error(result.description) : result);
+    name === 'error' ? new Error(result.type === 'stateMismatch' ? `${capital(result.description)}.` : result.description) : result);
 }
 
 /** Makes one call; throws when it is refused. */

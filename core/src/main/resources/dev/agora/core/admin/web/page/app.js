@@ -38,6 +38,7 @@ const context = {
       outcome = { text: refused.message, isRefused: true };
     }
     await refresh();
+    if (outcome?.isRefused) document.querySelector('.notice.bad')?.scrollIntoView({ block: 'center' });
   },
 };
 

@@ -20,6 +20,7 @@ const LONG_TEXT = 10_000;
 let chosen; // The type that the form shows; none before the first answer.
 let said = nothing; // What came of the last trial or switch.
 let progress; // How far the nodes are while a switch is under way.
+let basis; // The coordinator as it was when editing began: the form keeps showing it, and sends its state.
 
 const place = type => (ORDER.indexOf(type) < 0 ? ORDER.length : ORDER.indexOf(type));
 const words = key => capital(key.replace(/[A-Z]/g, letter => ` ${letter.toLowerCase()}`).replace(/\b(tls|url|urls|id|ca)\b/gi, word => word.toUpperCase()));
@@ -84,7 +85,7 @@ async function test(form, type, fields, draw) {
   draw();
 }
 
-async function change(form, type, fields, draw) {
+async function change(form, type, fields, ifInState, { draw, refresh }) {
   said = html`<span>Switching; nothing is lost meanwhile.</span>`;
   progress = [];
   draw();
@@ -96,7 +97,7 @@ async function change(form, type, fields, draw) {
     }
   }, 500);
   try {
-    const result = await call('x:Coordinator/set', given(form, type, fields));
+    const result = await call('x:Coordinator/set', { ...given(form, type, fields), ifInState });
     said = {
       switched: html`<b>Done.</b> All nodes use it.`,
       unchanged: html`It is in use like that already.`,
@@ -108,6 +109,8 @@ async function change(form, type, fields, draw) {
     clearInterval(watch);
     progress = undefined;
   }
+  await refresh();
+  basis = undefined;
   draw();
 }
 
@@ -120,7 +123,12 @@ export default {
   name: 'Coordinator',
   every: 5000,
   load: () => callAll(['x:Coordinator/list'], ['x:Coordinator/get'], ['x:Cluster/get']),
-  view([types, now, status], { draw, mayChange }) {
+  leave() {
+    basis = undefined;
+  },
+  view([types, latest, status], context) {
+    const { draw, mayChange } = context;
+    const now = basis ?? latest;
     const names = nodeNames(status.members);
     const usable = types.list.filter(type => type.type).toSorted((one, other) => place(one.type) - place(other.type));
     const inUse = usable.find(type => type.active)?.type ?? 'Default';
@@ -137,12 +145,13 @@ export default {
     };
     const submit = event => {
       event.preventDefault();
-      (event.submitter.value === 'test' ? test : change)(event.target, type, fields, draw);
+      if (event.submitter.value === 'test') test(event.target, type, fields, draw);
+      else change(event.target, type, fields, now.state, context);
     };
     return html`<h1>Coordinator</h1>
       <p class="lead">Carries what happens on one node to all others, on the topic <code>stwt.agora</code>. Without it nodes tell each other directly, a little slower.
         In use: ${KINDS[inUse]?.[0] ?? inUse}, ${status.coordinator.state}.</p>
-      <form @submit=${submit}>
+      <form @submit=${submit} @input=${() => { if (mayChange) basis ??= latest; }}>
         <fieldset class="kinds"><legend>Kind</legend>${usable.map(each => html`<label><input type="radio" name="@type" value=${each.type}
           .checked=${each.type === type.type} @change=${choose}>${KINDS[each.type]?.[0] ?? each.type}
           <small>${each.active ? 'in use' : KINDS[each.type]?.[1] ?? each.jar.split('/').at(-1)}</small></label>`)}</fieldset>
