@@ -165,7 +165,7 @@ public enum AdminMethod {
     ACCOUNT_SIGN_IN(
             "x:Account/signIn",
             Access.LOCAL,
-            "Makes a token that signs an administrator in to the web interface once, within a minute.",
+            "Makes a token that signs an administrator in to the web interface of this node, once, within a minute.",
             "{\"address\":\"ada@example.org\"}",
             "made a sign-in link for {address}"),
     /** Deletion. */

@@ -9,7 +9,8 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "ui",
         mixinStandardHelpOptions = true,
-        description = "Prints a link that opens the web interface and signs in; it works once, within a minute.")
+        description =
+                "Prints a link that opens the web interface of this node and signs in; it works once, within a minute.")
 final class UiCommand extends NodeCommand implements Runnable {
     @Parameters(
             arity = "0..1",

@@ -32,6 +32,7 @@ final class AdminCommands {
 
     private final AccountService accounts;
     private final AccessTokens tokens;
+    private final SignIn signIn;
     private final CoordinatorAdmin coordinator;
     private final EventsTail tail;
     private final Departure departure;
@@ -41,12 +42,14 @@ final class AdminCommands {
     AdminCommands(
             AccountService accounts,
             AccessTokens tokens,
+            SignIn signIn,
             CoordinatorAdmin coordinator,
             EventsTail tail,
             Departure departure,
             Supplier<Optional<String>> webUrl) {
         this.accounts = accounts;
         this.tokens = tokens;
+        this.signIn = signIn;
         this.coordinator = coordinator;
         this.tail = tail;
         this.departure = departure;
@@ -141,7 +144,8 @@ final class AdminCommands {
         if (!validity.isPositive() || validity.compareTo(LONGEST_TOKEN) > 0) {
             throw new AdminException("a token is good for 1 to " + LONGEST_TOKEN.toDays() + " days");
         }
-        return token(AdminHandler.required(arguments, "address"), AccessTokens.Use.PROGRAM, validity);
+        LoginOutcome.Accepted user = vouch(AdminHandler.required(arguments, "address"));
+        return JSON.textNode(tokens.issue(user.account(), user.credential(), AccessTokens.Use.PROGRAM, validity));
     }
 
     /** A link that signs in to the web interface once: the account that is named, else the first administrator. */
@@ -159,15 +163,14 @@ final class AdminCommands {
                         .orElseThrow(() -> new AdminException("no account is an administrator yet:"
                                 + " make one with 'agora account role ADDRESS admin'"))
                 : named;
-        String token =
-                token(address, AccessTokens.Use.SIGN_IN, SignIn.LINK_VALIDITY).asText();
+        LoginOutcome.Accepted user = vouch(address);
+        String token = signIn.link(user.account(), user.credential());
         return JSON.objectNode().put("address", address).put("url", url + "#sign-in=" + token);
     }
 
-    private JsonNode token(String address, AccessTokens.Use use, Duration validity) throws AdminException {
+    private LoginOutcome.Accepted vouch(String address) throws AdminException {
         return switch (accounts.vouch(address)) {
-            case LoginOutcome.Accepted(AccountId account, String _, String credential) ->
-                JSON.textNode(tokens.issue(account, credential, use, validity));
+            case LoginOutcome.Accepted accepted -> accepted;
             case LoginOutcome.Denied _ ->
                 throw new AdminException("there is no account " + address
                         + " that may log in; 'agora account list' shows all, and which are disabled");

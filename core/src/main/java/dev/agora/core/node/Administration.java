@@ -79,27 +79,26 @@ final class Administration {
                 "audit trail",
                 new AuditTrail(
                         parts.replication.served(), parts.writer, parts.replication.node(), parts.replication.clock()));
-        AdminServer.Commands commands = commands(trail, sources);
+        SignIn signIn = new SignIn(
+                parts.security.authenticator(), parts.security.tokens(), parts.accounts::role, this::cluster);
+        AdminServer.Commands commands = commands(trail, signIn, sources);
         Health health = parts.status.vitals().health();
         HttpService open = new MetricsService(
                 MetricsSetup.start(config, closing, parts, health),
                 config.metrics().readers(),
                 new HealthService(health));
         AdminSite site = new AdminSite(
-                open,
-                new SignIn(
-                        parts.security.authenticator(), parts.security.tokens(), parts.accounts::role, this::cluster),
-                new AdminApi(parts.services.objects(), commands, trail),
-                parts.tail::stream);
+                open, signIn, new AdminApi(parts.services.objects(), commands, trail), parts.tail::stream);
         web = Optional.of(AdminListener.start(config.admin(), closing, parts.security, site, sources));
         closing.add("admin socket", AdminServer.start(config.dataPath(), commands, trail));
     }
 
-    private AdminServer.Commands commands(AuditTrail trail, Sources sources) throws IOException {
+    private AdminServer.Commands commands(AuditTrail trail, SignIn signIn, Sources sources) throws IOException {
         Replication replication = parts.replication;
         AdminCommands commands = new AdminCommands(
                 parts.accounts,
                 parts.security.tokens(),
+                signIn,
                 parts.coordinator,
                 parts.tail,
                 new Departure(replication.membership(), replication.raft(), parts.node),

@@ -29,7 +29,7 @@ import java.util.function.Supplier;
  */
 public final class SignIn {
     /** How long a link of the command line is good. */
-    public static final Duration LINK_VALIDITY = Duration.ofMinutes(1);
+    static final Duration LINK_VALIDITY = Duration.ofMinutes(1);
 
     private static final Duration VALIDITY = Duration.ofHours(12);
     private static final int MOST_LINKS = 1000;
@@ -39,8 +39,8 @@ public final class SignIn {
     private final Function<AccountId, AdminRole> roles;
     private final Supplier<String> cluster;
     private final Login login;
-    /** Links that were used, as long as they would be good. */
-    private final Cache<String, Boolean> used = Caffeine.newBuilder()
+    /** The links that this process made and nobody has used. No other node knows them, so a link works once in the cluster. */
+    private final Cache<String, Boolean> unused = Caffeine.newBuilder()
             .maximumSize(MOST_LINKS)
             .expireAfterWrite(LINK_VALIDITY)
             .build();
@@ -56,6 +56,13 @@ public final class SignIn {
         this.roles = roles;
         this.cluster = cluster;
         this.login = new Login(authenticator, tokens);
+    }
+
+    /** Makes the secret of a link that signs an account in once, on this node alone. */
+    public String link(AccountId account, String credential) {
+        String link = tokens.issue(account, credential, Use.SIGN_IN, LINK_VALIDITY);
+        unused.put(link, true);
+        return link;
     }
 
     /** Who asks. @throws RequestError when nobody is signed in, the account has no role, or another page made the browser ask */
@@ -100,9 +107,9 @@ public final class SignIn {
     }
 
     private User byLink(String link) throws RequestError {
-        String old = "this link was used, or is older than a minute: 'agora ui' makes a new one";
+        String old = "this link was used, is older than a minute, or is for another node: 'agora ui' makes a new one";
         User user = Login.user(tokens.verify(link, Use.SIGN_IN), old);
-        if (used.asMap().putIfAbsent(link, true) != null) {
+        if (unused.asMap().remove(link) == null) {
             throw RequestError.http(401, old);
         }
         return user;

@@ -63,6 +63,7 @@ final class AdminSiteTest {
     private final HttpClient client = HttpClient.newHttpClient();
     private SingleNodeMail node;
     private AccessTokens tokens;
+    private SignIn signIn;
     private HttpServer server;
     private String site;
     private volatile boolean isTailEndless;
@@ -83,9 +84,10 @@ final class AdminSiteTest {
         handlers.put("x:Account/add", _ -> {
             throw new AdminException("the account exists already");
         });
+        signIn = new SignIn(node.accounts, tokens, node.accounts::role, () -> "test");
         AdminSite service = new AdminSite(
                 new HealthService(List::of),
-                new SignIn(node.accounts, tokens, node.accounts::role, () -> "test"),
+                signIn,
                 new AdminApi(
                         node.objects,
                         new AdminServer.Commands(handlers, Map.of(), Map.of()),
@@ -220,11 +222,22 @@ final class AdminSiteTest {
     void signsInByALinkOnce() throws Exception {
         LoginOutcome.Accepted ada = (LoginOutcome.Accepted) node.accounts.vouch(ADMIN);
         AccountId account = ada.account();
-        String link = "{\"link\":\""
-                + tokens.issue(account, ada.credential(), AccessTokens.Use.SIGN_IN, SignIn.LINK_VALIDITY) + "\"}";
+        String link = "{\"link\":\"" + signIn.link(account, ada.credential()) + "\"}";
 
         assertThat(send("POST", "/session", link, "Origin", site).statusCode()).isEqualTo(200);
         assertThat(send("POST", "/session", link, "Origin", site).statusCode()).isEqualTo(401);
+    }
+
+    @Test
+    void refusesTheLinkOfAnotherNodeOrAnEarlierStart() throws Exception {
+        LoginOutcome.Accepted ada = (LoginOutcome.Accepted) node.accounts.vouch(ADMIN);
+        SignIn other = new SignIn(node.accounts, tokens, node.accounts::role, () -> "test");
+        String link = "{\"link\":\"" + other.link(ada.account(), ada.credential()) + "\"}";
+
+        HttpResponse<String> answer = send("POST", "/session", link, "Origin", site);
+
+        assertThat(answer.statusCode()).isEqualTo(401);
+        assertThat(answer.body()).contains("for another node");
     }
 
     @Test
@@ -235,7 +248,7 @@ final class AdminSiteTest {
         Function<AccessTokens.Use, String> token =
                 use -> tokens.issue(ada.account(), ada.credential(), use, SignIn.LINK_VALIDITY);
         String form = "{\"name\":\"" + ADMIN + "\",\"password\":\"" + password + "\"}";
-        String link = "{\"link\":\"" + token.apply(AccessTokens.Use.SIGN_IN) + "\"}";
+        String link = "{\"link\":\"" + signIn.link(ada.account(), ada.credential()) + "\"}";
         String basic = Base64.getEncoder().encodeToString((ADMIN + ":" + password).getBytes(StandardCharsets.UTF_8));
         String call = calling("x:Cluster/get");
 
