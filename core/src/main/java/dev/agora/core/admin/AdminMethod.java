@@ -212,6 +212,13 @@ public enum AdminMethod {
             "Lifts a block.",
             "{\"address\":\"198.51.100.0/28\"}",
             "admitted {address} again"),
+    /** What leads to blocks. */
+    FAILURE_GET(
+            "x:Failure/get",
+            Access.READ,
+            "Failed logins and protocol errors by address, counted over all nodes within security.window: the 100 addresses with the most, and the limits at which this node blocks.",
+            "{}",
+            ""),
     /** Certificates. */
     CERTIFICATE_GET(
             "x:Certificate/get",

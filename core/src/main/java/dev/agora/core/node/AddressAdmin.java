@@ -9,9 +9,11 @@ import dev.agora.core.admin.AdminHandler;
 import dev.agora.core.security.AddressBlocking;
 import dev.agora.core.security.AddressRange;
 import dev.agora.core.security.BlockAnswer;
+import dev.agora.core.security.FailureCount;
 import dev.agora.core.store.BlockChange;
 import java.net.InetAddress;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -25,6 +27,8 @@ record AddressAdmin(AddressBlocking blocking, MemberAddresses members) {
     /** Longest block in words of time; a longer one is one without an end. */
     private static final Duration LONGEST = Duration.ofDays(3650);
 
+    private static final int MOST_LISTED = 100;
+
     Map<String, AdminHandler> handlers() {
         return Map.of(
                 "x:BlockedAddress/block",
@@ -32,7 +36,9 @@ record AddressAdmin(AddressBlocking blocking, MemberAddresses members) {
                 "x:BlockedAddress/unblock",
                 this::unblock,
                 "x:BlockedAddress/get",
-                _ -> list());
+                _ -> list(),
+                "x:Failure/get",
+                _ -> failures());
     }
 
     private JsonNode block(JsonNode arguments) throws AdminException {
@@ -68,6 +74,23 @@ record AddressAdmin(AddressBlocking blocking, MemberAddresses members) {
         ArrayNode list = JSON.arrayNode();
         blocking.list().forEach(change -> list.add(row(change, blocking.isStored(change))));
         return list;
+    }
+
+    private JsonNode failures() {
+        List<FailureCount> counts = blocking.failures();
+        ObjectNode answer = JSON.objectNode()
+                .put("windowMillis", blocking.policy().window().toMillis())
+                .put("loginLimit", blocking.policy().failedLogins())
+                .put("protocolErrorLimit", blocking.policy().protocolErrors())
+                .put("total", counts.size());
+        ArrayNode list = answer.putArray("list");
+        counts.stream()
+                .limit(MOST_LISTED)
+                .forEach(count -> list.addObject()
+                        .put("address", count.client())
+                        .put("logins", count.logins())
+                        .put("protocolErrors", count.protocolErrors()));
+        return answer;
     }
 
     private void warn(ObjectNode result, AddressRange range) {

@@ -20,6 +20,7 @@ import java.net.InetAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -147,6 +148,19 @@ public final class AddressBlocking implements BusListener, AutoCloseable {
     /** The blocks in force. */
     public List<BlockChange> list() {
         return table.inForce();
+    }
+
+    /** The clients whose failures count now, the one with the most first. A block clears the count of its client. */
+    public List<FailureCount> failures() {
+        return failures.counts().stream()
+                .sorted(Comparator.comparingLong((FailureCount count) -> -count.logins() - count.protocolErrors())
+                        .thenComparing(FailureCount::client))
+                .toList();
+    }
+
+    /** When addresses are blocked without an administrator. */
+    public AddressPolicy policy() {
+        return policy;
     }
 
     /** Number of blocks in force. */

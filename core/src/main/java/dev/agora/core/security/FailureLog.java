@@ -7,11 +7,13 @@ import java.time.Instant;
 import java.util.EnumMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -72,6 +74,18 @@ final class FailureLog {
             counts.putAll(keys(next.getKey(), named.counters.counts(named.client, now)));
         }
         return counts;
+    }
+
+    /** The clients that have failures in the window, in no order. */
+    synchronized List<FailureCount> counts() {
+        long now = clock.millis();
+        FailureCounters logins = counters(FailureKind.LOGIN);
+        FailureCounters errors = counters(FailureKind.PROTOCOL);
+        return Stream.concat(logins.clients().stream(), errors.clients().stream())
+                .distinct()
+                .map(client -> new FailureCount(client, logins.total(client, now), errors.total(client, now)))
+                .filter(count -> count.logins() + count.protocolErrors() > 0)
+                .toList();
     }
 
     /** Forgets the failures of a client. */

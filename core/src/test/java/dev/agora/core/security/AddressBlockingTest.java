@@ -76,6 +76,20 @@ class AddressBlockingTest {
     }
 
     @Test
+    void listsTheFailuresOfAllNodesUntilTheClientIsBlocked() {
+        two.blocking.protocolBroken(OTHER_RANGE.first());
+        one.blocking.loginFailed(CLIENT, "anna");
+        two.blocking.loginFailed(CLIENT, "bert");
+        two.blocking.protocolBroken(CLIENT);
+        FailureCount other = new FailureCount(OTHER_RANGE.toString(), 0, 1);
+
+        assertThat(one.blocking.failures()).containsExactly(new FailureCount(RANGE.toString(), 2, 1), other);
+
+        one.blocking.block(RANGE, Optional.empty(), "guessing");
+        assertThat(two.blocking.failures()).containsExactly(other);
+    }
+
+    @Test
     void failedLoginsNeverKeepMailOutAndAnAdministratorDoes() {
         for (int failure = 0; failure < 10; failure++) {
             one.blocking.loginFailed(CLIENT, "anna");

@@ -1,17 +1,31 @@
 // Addresses that no node admits.
 import { html, nothing } from './lit-html.js';
 import { callAll } from './api.js';
-import { moment, plural, capital } from './words.js';
+import { capital, moment, number, plural, span } from './words.js';
 
 const HOUR = 3_600_000;
 const TIMES = [['an hour', HOUR], ['a day', 24 * HOUR], ['30 days', 720 * HOUR], ['until lifted', 0]];
 const ALLOWED = [['security.allowed-ips', 'Never blocked'], ['security.trusted-ips', 'Never blocked automatically']];
 
+/** A count beside the limit at which it blocks; a limit of 0 never blocks. */
+const tally = (value, limit) => (value === 0 ? '–'
+  : html`${limit > 0 && 2 * value >= limit ? html`<b class="warn">${number(value)}</b>` : number(value)}${limit > 0 ? html` <small>of ${number(limit)}</small>` : nothing}`);
+
+function failures({ list, total, windowMillis, loginLimit, protocolErrorLimit }) {
+  return html`<h2>Failures in the last ${span(0, windowMillis)}, on all nodes together</h2>
+    ${total === 0 ? html`<p class="soft">None. Loopback addresses and those of the allow list are not counted.</p>` : html`<table class="brief">
+      <thead><tr><th>Address</th><th class="num">Failed logins</th><th class="num">Protocol errors</th></tr></thead>
+      <tbody>${list.map(row => html`<tr><td><code>${row.address}</code></td>
+        <td class="num">${tally(row.logins, loginLimit)}</td><td class="num">${tally(row.protocolErrors, protocolErrorLimit)}</td></tr>`)}</tbody>
+    </table>`}
+    ${total > list.length ? html`<p class="soft">And ${plural(total - list.length, 'more address', 'more addresses')}.</p>` : nothing}`;
+}
+
 export default {
   name: 'Blocked addresses',
   every: 3000,
-  load: () => callAll(['x:BlockedAddress/get'], ['x:Setting/get']),
-  view([{ list }, settings], { act, mayChange }) {
+  load: () => callAll(['x:BlockedAddress/get'], ['x:Setting/get'], ['x:Failure/get']),
+  view([{ list }, settings, failed], { act, mayChange }) {
     const blocked = list.filter(row => row.blocked);
     const block = event => {
       event.preventDefault();
@@ -34,6 +48,7 @@ export default {
         <tbody>${blocked.map(row => html`<tr><td><code>${row.address}</code></td><td>${row.until === null ? 'lifted' : moment(row.until)}</td><td>${row.reason}</td>
           <td class="do">${mayChange ? html`<button @click=${() => lift(row.address)}>Admit</button>` : nothing}</td></tr>`)}</tbody>
       </table></div>`}
+      ${failures(failed)}
       <h2>Allow list of this node</h2>
       ${ALLOWED.map(([key, meaning]) => html`<p>${meaning} (<code>${key}</code>): ${settings.list.find(row => row.key === key).value || 'none'}</p>`)}`;
   },
