@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import javax.net.ssl.SSLSocket;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -48,6 +49,11 @@ class CertificateIT {
             for (NodeProcess node : cluster.nodes()) {
                 awaitShown(node, fingerprint);
             }
+            Awaitility.await().atMost(LIMIT).untilAsserted(() -> assertThat(cluster.node(2).run("certificate", "list").lines())
+                    .hasSize(2)
+                    .last(InstanceOfAssertFactories.STRING)
+                    .startsWith("mail.agora.example")
+                    .endsWith("1, 2, 3"));
             open.write("a NOOP");
             assertThat(open.read()).startsWith("a OK");
 

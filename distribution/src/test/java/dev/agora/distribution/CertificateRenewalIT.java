@@ -54,7 +54,7 @@ class CertificateRenewalIT {
                     .atMost(LISTED)
                     .until(
                             () -> cluster.node(3).ask("x:Certificate/get", JsonNodeFactory.instance.objectNode()),
-                            list -> list.path(0).path("source").asText().equals("acme"));
+                            list -> list.path(0).path("source").asText().equals("acme") && list.size() == 1);
             assertThat(listed).as(listed.toString()).hasSize(1);
             assertThat(listed.path(0).path("fingerprint").asText()).isEqualTo(byDns);
             assertThat(listed.path(0).path("names")).hasSize(2);

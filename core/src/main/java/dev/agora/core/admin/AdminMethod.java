@@ -223,7 +223,7 @@ public enum AdminMethod {
     CERTIFICATE_GET(
             "x:Certificate/get",
             Access.READ,
-            "The certificates that clients are shown, until when, and when the cluster renews the one that it orders.",
+            "The certificates that clients are shown, by which nodes, until when, and when the cluster renews the one that it orders. Of other nodes it gives their last answer; with fresh they are asked first.",
             "{}",
             ""),
     /** A certificate. */

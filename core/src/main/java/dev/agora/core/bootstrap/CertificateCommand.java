@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -100,7 +101,7 @@ final class CertificateCommand implements Runnable {
     @Command(
             name = "list",
             mixinStandardHelpOptions = true,
-            description = "Lists what this node shows and what is stored.")
+            description = "Lists what is stored, and which live node shows which certificate.")
     static final class ListAll extends NodeCommand implements Runnable {
         private static final int FINGERPRINT_LETTERS = 16;
 
@@ -110,11 +111,13 @@ final class CertificateCommand implements Runnable {
 
         @Override
         public void run() {
-            node.call(environment, "x:Certificate/get", NodeOptions.noArguments(), ListAll::words);
+            node.call(
+                    environment, "x:Certificate/get", NodeOptions.noArguments().put("fresh", true), ListAll::words);
         }
 
         private static String words(JsonNode result) {
-            TextTable table = new TextTable("NAMES", "EXPIRES", "RENEWED", "FINGERPRINT", "FROM", "SHOWN");
+            TextTable table =
+                    new TextTable("NAMES", "EXPIRES", "RENEWED", "FINGERPRINT", "FROM", "SHOWN HERE", "NODES");
             StringBuilder problems = new StringBuilder();
             for (JsonNode certificate : result) {
                 if (certificate.has("problem")) {
@@ -127,9 +130,16 @@ final class CertificateCommand implements Runnable {
                         certificate.path("renews").asText("-"),
                         certificate.path("fingerprint").asText().substring(0, FINGERPRINT_LETTERS),
                         certificate.path("source").asText(),
-                        shown(certificate));
+                        shown(certificate),
+                        nodes(certificate.path("nodes")));
             }
             return table.text() + problems;
+        }
+
+        private static String nodes(JsonNode ids) {
+            return ids.isEmpty()
+                    ? "none"
+                    : ids.valueStream().map(JsonNode::asText).collect(Collectors.joining(", "));
         }
 
         private static String shown(JsonNode certificate) {

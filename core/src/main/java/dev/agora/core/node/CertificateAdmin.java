@@ -10,25 +10,31 @@ import dev.agora.core.certificate.KeyedChain;
 import dev.agora.core.certificate.StoredCertificate;
 import dev.agora.core.certificate.StoredCertificates;
 import dev.agora.core.certificate.acme.AcmeMemory.Outlook;
+import dev.agora.core.model.NodeId;
 import dev.agora.core.node.ClientCertificates.Shown;
 import dev.agora.core.runtime.WallClock;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.SortedMap;
 
 /**
  * {@code agora certificate}: stores certificates for all nodes, has one ordered, and lists what there is.
  *
+ * @param nodes what each node shows, as {@link #shownBy} says it
  * @param hasClusterKey whether the nodes share a key, with which private keys are sealed
  */
 record CertificateAdmin(
         ClientCertificates certificates,
         StoredCertificates stored,
         CertificateRenewal renewal,
+        LastAnswers nodes,
         WallClock clock,
         boolean hasClusterKey) {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
+    private static final String SHOWN = "shown";
 
     /** Letters of a fingerprint that name a certificate well enough. */
     private static final int LEAST_LETTERS = 8;
@@ -38,7 +44,7 @@ record CertificateAdmin(
                 "x:Certificate/add",
                 this::add,
                 "x:Certificate/get",
-                _ -> list(),
+                this::list,
                 "x:Certificate/remove",
                 this::remove,
                 "x:Certificate/renew",
@@ -93,13 +99,39 @@ record CertificateAdmin(
                         .isPresent();
     }
 
-    private JsonNode list() {
+    /** What a node tells the others of the certificates that it shows. */
+    static ObjectNode shownBy(ClientCertificates certificates) {
+        ObjectNode answer = JSON.objectNode();
+        ArrayNode list = answer.putArray(SHOWN);
+        certificates
+                .shown()
+                .forEach(one -> list.add(row(one.chain(), one.source().word())));
+        return answer;
+    }
+
+    /** Names in each row the nodes that show its certificate, and adds rows for those that only other nodes have. */
+    static void addNodes(ArrayNode list, SortedMap<NodeId, JsonNode> answers) {
+        Map<String, ArrayNode> showing = new HashMap<>();
+        list.forEach(row -> showing.put(row.path("fingerprint").asText(), row.withArrayProperty("nodes")));
+        answers.forEach((node, answer) -> answer.path(SHOWN)
+                .forEach(told -> showing.computeIfAbsent(
+                                told.path("fingerprint").asText(),
+                                _ -> list.addObject()
+                                        .<ObjectNode>setAll((ObjectNode) told)
+                                        .put("shownHere", false)
+                                        .putArray("nodes"))
+                        .add(node.value())));
+    }
+
+    private JsonNode list(JsonNode arguments) {
+        if (arguments.path("fresh").asBoolean()) {
+            nodes.refresh();
+        }
         ArrayNode list = JSON.arrayNode();
         Outlook outlook = renewal.outlook();
         List<Shown> shown = certificates.shown();
         for (Shown one : shown) {
-            String source = one.source().name().toLowerCase(Locale.ROOT).replace('_', '-');
-            list.add(row(one.chain(), source, outlook)
+            list.add(row(one.chain(), one.source().word(), outlook)
                     .put("shownHere", true)
                     .put("isDefault", one.equals(shown.getFirst())));
         }
@@ -107,10 +139,12 @@ record CertificateAdmin(
             if (row.chain().isEmpty()) {
                 list.add(problem("stored", row.problem()));
             } else if (shown.stream()
-                    .noneMatch(one -> one.chain().equals(row.chain().get()))) {
+                    .noneMatch(one ->
+                            one.chain().fingerprint().equals(row.chain().get().fingerprint()))) {
                 list.add(row(row.chain().get(), "stored", outlook).put("shownHere", false));
             }
         }
+        addNodes(list, nodes.ofLive());
         certificates.fileProblem().ifPresent(words -> list.add(problem("files", words)));
         outlook.problem().ifPresent(words -> list.add(problem("acme", words)));
         return list;

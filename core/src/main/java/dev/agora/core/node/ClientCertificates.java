@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.function.Consumer;
@@ -307,7 +308,12 @@ final class ClientCertificates implements BusListener, AutoCloseable {
         /** The replicated store. */
         STORED,
         /** Made by this node for itself. */
-        SELF_SIGNED
+        SELF_SIGNED;
+
+        /** Its name in the API. */
+        String word() {
+            return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        }
     }
 
     /** A certificate in use. */

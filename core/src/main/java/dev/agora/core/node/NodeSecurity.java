@@ -145,6 +145,12 @@ final class NodeSecurity implements ChangeListener {
                 certificates,
                 stored,
                 new CertificateRenewal(config.acme(), orders, parts.writer, relay::publish),
+                new LastAnswers(
+                        "certificates",
+                        () -> CertificateAdmin.shownBy(certificates),
+                        parts.rpc,
+                        parts.membership,
+                        sources.ticker()),
                 sources.clock(),
                 config.cluster().key().isPresent());
         NodeSecurity security = new NodeSecurity(

@@ -1,10 +1,11 @@
 // What clients are shown when they connect, and until when.
 import { html, nothing } from './lit-html.js';
 import { callAll } from './api.js';
-import { moment, span } from './words.js';
+import { moment, nodeNames, plural, span } from './words.js';
 
 const DAY = 86_400_000;
 const SOON = 14 * DAY;
+const SOURCES = { files: 'from files', stored: 'stored', acme: 'ordered by ACME', 'self-signed': 'self-signed' };
 
 function state(certificate) {
   const left = new Date(certificate.ends) - Date.now();
@@ -14,26 +15,33 @@ function state(certificate) {
 
 export default {
   name: 'Certificates',
-  every: 5000,
-  load: () => callAll(['x:Certificate/get']),
-  view([{ list }], { act, mayChange }) {
-    const isSelfSigned = list.some(certificate => certificate.shownHere && certificate.source === 'self-signed');
+  every: 2000,
+  load: () => callAll(['x:Certificate/get'], ['x:Cluster/get']),
+  view([{ list }, { members }], { act, mayChange }) {
+    const names = nodeNames(members);
+    const isSelfSigned = list.some(certificate => certificate.source === 'self-signed');
+    const unheard = members.filter(({ id, state }) => state !== 'left' && !list.some(row => row.nodes?.includes(id)));
+    const shownBy = ({ nodes }) => {
+      if (nodes.length === 0) return html`<span class="soft">no node</span>`;
+      return nodes.length > 1 && nodes.length === members.length ? `all ${plural(nodes.length, 'node')}` : nodes.map(id => html`<div>${names.get(id) ?? `node ${id}`}</div>`);
+    };
     const add = event => {
       event.preventDefault();
       const { chain, key } = event.target.elements;
       act('x:Certificate/add', { chain: chain.value, key: key.value }, () => 'Stored. All nodes show it to new connections.', event.target);
     };
     const renew = row => (mayChange && row.source === 'acme'
-      ? html`<button @click=${() => act('x:Certificate/renew', {}, names => `A certificate for ${names.names.join(', ')} is being ordered.`)}>Renew now</button>` : nothing);
+      ? html`<button @click=${() => act('x:Certificate/renew', {}, order => `A certificate for ${order.names.join(', ')} is being ordered.`)}>Renew now</button>` : nothing);
     return html`<h1>${isSelfSigned ? 'Clients see a self-signed certificate' : 'Certificates'}</h1>
       <p class="lead">${isSelfSigned ? 'Mail programs will warn of it. ' : ''}A certificate that is stored here is shown by all nodes at once, without a restart.</p>
       <div class="wide"><table>
-        <thead><tr><th>Names</th><th>Valid</th><th>Until</th><th>From</th><th>Fingerprint</th><th></th></tr></thead>
+        <thead><tr><th>Names and fingerprint</th><th>Shown by</th><th>Valid</th><td></td></tr></thead>
         <tbody>${list.map(row => (row.problem
-          ? html`<tr><td colspan="5"><b class="bad">${row.problem}</b></td><td class="do">${renew(row)}</td></tr>`
-          : html`<tr><td>${row.names.join(', ')}${row.shownHere ? nothing : html` <small>not shown by this node</small>`}</td><td>${state(row)}</td>
-              <td>${moment(row.ends)}${row.renews ? html`<br><small>renewed by the cluster after ${moment(row.renews)}</small>` : nothing}</td><td>${row.source}</td><td><code>${row.fingerprint.slice(0, 16)}</code></td><td class="do">${renew(row)}</td></tr>`))}</tbody>
+          ? html`<tr><td colspan="3"><b class="bad">${row.problem}</b></td><td class="do">${renew(row)}</td></tr>`
+          : html`<tr><td>${row.names.join(', ')}<br><small><code>${row.fingerprint.slice(0, 16)}</code>, ${SOURCES[row.source]}</small></td><td>${shownBy(row)}</td>
+              <td>${state(row)}<br><small>until ${moment(row.ends)}</small>${row.renews ? html`<br><small>renewed by the cluster after ${moment(row.renews)}</small>` : nothing}</td><td class="do">${renew(row)}</td></tr>`))}</tbody>
       </table></div>
+      ${unheard.length === 0 ? nothing : html`<p class="soft">No answer from ${unheard.map(({ id }) => names.get(id)).join(', ')}.</p>`}
       ${mayChange ? html`<h2>Add one</h2>
         <form @submit=${add}>
           <label>Certificate chain, PEM<textarea name="chain" rows="5" required spellcheck="false" placeholder="-----BEGIN CERTIFICATE-----"></textarea></label>
