@@ -4,16 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.agora.core.certificate.KeyedChain;
 import dev.agora.core.crypto.SelfSigned;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.spi.TlsMaterial;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import javax.net.ssl.SSLSocket;
@@ -49,11 +52,14 @@ class CertificateIT {
             for (NodeProcess node : cluster.nodes()) {
                 awaitShown(node, fingerprint);
             }
-            Awaitility.await().atMost(LIMIT).untilAsserted(() -> assertThat(cluster.node(2).run("certificate", "list").lines())
-                    .hasSize(2)
-                    .last(InstanceOfAssertFactories.STRING)
-                    .startsWith("mail.agora.example")
-                    .endsWith("1, 2, 3"));
+            Awaitility.await()
+                    .atMost(LIMIT)
+                    .untilAsserted(() -> assertThat(
+                                    cluster.node(2).run("certificate", "list").lines())
+                            .hasSize(2)
+                            .last(InstanceOfAssertFactories.STRING)
+                            .startsWith("mail.agora.example")
+                            .endsWith("1, 2, 3"));
             open.write("a NOOP");
             assertThat(open.read()).startsWith("a OK");
 
@@ -61,7 +67,38 @@ class CertificateIT {
             cluster.node(2).start();
             cluster.awaitCaughtUp(cluster.node(2));
             awaitShown(cluster.node(2), fingerprint);
+
+            assertAllShowTheFilesOfOneNode(cluster, folder);
         }
+    }
+
+    /** Node 2 starts with files that are older than the stored certificate, and then they are renewed. */
+    private static void assertAllShowTheFilesOfOneNode(ProcessCluster cluster, Path folder) throws Exception {
+        NodeProcess node = cluster.node(2);
+        String stored = shown(node);
+        Path chain = folder.resolve("chain.pem");
+        Path key = folder.resolve("key.pem");
+        write(chain, key, () -> Instant.now().minus(Duration.ofDays(30)));
+        node.kill();
+        node.environment("AGORA_TLS_CERT_PATH", chain.toString());
+        node.environment("AGORA_TLS_KEY_PATH", key.toString());
+        node.start();
+        cluster.awaitCaughtUp(node);
+        awaitShown(node, stored);
+
+        String renewed = write(chain, key, WallClock.system());
+
+        for (NodeProcess each : cluster.nodes()) {
+            awaitShown(each, renewed);
+        }
+    }
+
+    /** Writes a certificate that is issued by that clock; returns its fingerprint. */
+    private static String write(Path chain, Path key, WallClock clock) throws IOException {
+        TlsMaterial made = SelfSigned.certificate(List.of("mail.agora.example"), clock, RandomSource.secure());
+        Files.writeString(chain, made.chainPem());
+        Files.writeString(key, made.privateKeyPem());
+        return KeyedChain.of(made.chainPem(), made.privateKeyPem()).fingerprint();
     }
 
     private static void awaitShown(NodeProcess node, String fingerprint) {

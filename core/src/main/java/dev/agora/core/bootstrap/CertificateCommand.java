@@ -42,7 +42,7 @@ final class CertificateCommand implements Runnable {
             mixinStandardHelpOptions = true,
             description =
                     "Stores a certificate for all nodes, in place of those whose names it has too; they show it at once."
-                            + " A node with tls.cert-path goes on to show its own files.")
+                            + " A node with tls.cert-path goes on to show its own files while they are newer.")
     static final class Add extends NodeCommand implements Runnable {
         private static final long MOST_BYTES = 32 * 1024;
 

@@ -74,6 +74,17 @@ public record KeyedChain(
         return other.names.stream().allMatch(this::isFor);
     }
 
+    /** Whether it is valid at that time. */
+    public boolean isValid(Instant now) {
+        return !now.isBefore(begins) && now.isBefore(ends);
+    }
+
+    /** Whether its issuer is another than its subject, so that it is not self-signed. */
+    boolean hasAuthority() {
+        X509Certificate own = own(chainPem);
+        return !own.getIssuerX500Principal().equals(own.getSubjectX500Principal());
+    }
+
     /** Whether it should have been renewed by now: two weeks are left, or a sixth of a short life. */
     public boolean endsSoon(Instant now) {
         Duration late = Duration.between(begins, ends).dividedBy(LATE_SHARE);

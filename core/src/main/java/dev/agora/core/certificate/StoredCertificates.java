@@ -27,6 +27,9 @@ public final class StoredCertificates {
     /** Begins the key of each settings object that holds one. */
     public static final String OBJECT = "Certificate";
 
+    /** Begins the key of each settings object that says: no file brings the certificate of this fingerprint again. Its value is the end of that certificate. */
+    private static final String SEEN = "SeenCertificate/";
+
     private static final int MOST = 100;
 
     private final Store store;
@@ -49,9 +52,57 @@ public final class StoredCertificates {
         }
     }
 
+    /**
+     * Stores the certificate of a watched file, unless the cluster has a better one for one of its names. Each certificate has this chance once, so a file never
+     * undoes what an administrator did afterwards. Returns whether it was stored.
+     *
+     * @throws IOException when that cannot be decided now, or is not known to be stored; to be tried again
+     */
+    public boolean offer(KeyedChain file) throws IOException {
+        Instant now = clock.instant();
+        if (!now.isBefore(file.ends())) {
+            return false;
+        }
+        if (now.isBefore(file.begins())) {
+            throw new IOException("it is not valid before " + file.begins());
+        }
+        if (!catchUp()) {
+            throw new IOException("this node cannot confirm which certificates the cluster has");
+        }
+        if (store.read(reads -> reads.setting(SEEN + file.fingerprint())).isPresent()) {
+            return false;
+        }
+        List<StoredCertificate> all = all();
+        boolean isNews = CertificateRank.isNews(
+                file, all.stream().flatMap(row -> row.chain().stream()).toList(), now);
+        if (isNews) {
+            // In a row of its own, it cannot overwrite a better one that another node stores at this moment.
+            for (Command command : placing(file, OBJECT + "/" + file.fingerprint(), all)) {
+                write(command);
+            }
+        }
+        markSeen(file);
+        return isNews;
+    }
+
+    /** Marks a certificate, and removes the marks of those that have expired. */
+    private void markSeen(KeyedChain chain) throws IOException {
+        for (var mark : store.read(reads -> reads.settings(SEEN)).entrySet()) {
+            if (Instant.parse(new String(mark.getValue(), StandardCharsets.US_ASCII))
+                    .isBefore(clock.instant())) {
+                write(new Command.PutSetting(mark.getKey(), new byte[0]));
+            }
+        }
+        write(new Command.PutSetting(
+                SEEN + chain.fingerprint(), chain.ends().toString().getBytes(StandardCharsets.US_ASCII)));
+    }
+
     /** The commands by which somebody else stores a certificate in place of those that it covers. */
     public List<Command> placing(KeyedChain chain) throws IOException {
-        List<StoredCertificate> all = all();
+        return placing(chain, key(chain), all());
+    }
+
+    private List<Command> placing(KeyedChain chain, String key, List<StoredCertificate> all) throws IOException {
         List<StoredCertificate> covered = all.stream()
                 .filter(row -> row.chain().filter(chain::covers).isPresent())
                 .toList();
@@ -59,7 +110,6 @@ public final class StoredCertificates {
             throw new IOException(
                     MOST + " certificates are stored already: remove one with 'agora certificate remove'");
         }
-        String key = key(chain);
         Instant since = covered.stream()
                 .map(StoredCertificate::since)
                 .min(Comparator.naturalOrder())
@@ -83,8 +133,11 @@ public final class StoredCertificates {
         return OBJECT + "/" + UUID.nameUUIDFromBytes(names.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Removes one. @throws IOException when it is not known to be removed; says what to do */
+    /** Removes one; no watched file brings it back. @throws IOException when it is not known to be removed; says what to do */
     public void remove(StoredCertificate certificate) throws IOException {
+        if (certificate.chain().isPresent()) {
+            markSeen(certificate.chain().get());
+        }
         write(new Command.PutSetting(certificate.key(), new byte[0]));
     }
 

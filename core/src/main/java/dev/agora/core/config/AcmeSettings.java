@@ -27,7 +27,7 @@ final class AcmeSettings {
             check(config, values);
             if (hasFiles) {
                 warnings.add(ConfigProblem.general(
-                        "acme.names is set, and clients of this node are shown the files of tls.cert-path or jmap.cert-path all the same;"
+                        "acme.names is set, and clients of this node may be shown the files of tls.cert-path or jmap.cert-path all the same;"
                                 + " leave those out for the certificate that the cluster orders"));
             }
         }

@@ -83,7 +83,7 @@ final class ClientKeys {
                         "tls.cert-path",
                         KeyType.PATH,
                         "",
-                        "Certificate chain of the other client listeners, PEM; that of JMAP when absent, self-signed when both are."),
+                        "Certificate chain of the other client listeners, PEM; that of JMAP when absent, self-signed when both are. A renewed one is stored for all nodes."),
                 row("tls.key-path", KeyType.PATH, "", "Private key of tls.cert-path, PEM."));
     }
 

@@ -64,7 +64,7 @@ record CertificateAdmin(
                 throw new AdminException("the certificate expired at " + chain.ends() + ": bring one that is valid");
             }
             certificates.add(chain);
-            return row(chain, "stored").put("shownHere", !certificates.showsFiles());
+            return row(chain, "stored").put("shownHere", certificates.wouldShow(chain));
         } catch (IllegalArgumentException | IOException refused) {
             throw new AdminException(String.valueOf(refused.getMessage()), refused);
         }

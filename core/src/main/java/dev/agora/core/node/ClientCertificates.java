@@ -2,6 +2,7 @@ package dev.agora.core.node;
 
 import dev.agora.core.bus.BusListener;
 import dev.agora.core.bus.EventPlace;
+import dev.agora.core.certificate.CertificateRank;
 import dev.agora.core.certificate.KeyedChain;
 import dev.agora.core.certificate.StoredCertificate;
 import dev.agora.core.certificate.StoredCertificates;
@@ -28,7 +29,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The certificates that this node's client listeners show: the operator's files where the node was given some, else the stored ones, else a
+ * The certificates that this node's client listeners show: those of the operator's files and the stored ones, as {@link CertificateRank} orders them; without either a
  * self-signed one. Files are looked at every five seconds; the stored ones are read again when the log or the bus tells of them. New handshakes
  * get the new chain, open connections go on. Its lane owns what is looked at; {@link #shown} is for all threads.
  */
@@ -39,14 +40,16 @@ final class ClientCertificates implements BusListener, AutoCloseable {
     private final StoredCertificates stored;
     private final TlsFiles paths;
     private final WatchedFiles files;
+    private final FileUse use;
     private final boolean isOperatorsFiles;
+    private final FileSharing sharing;
     private final WallClock clock;
     private final Consumer<ClusterEvent> publish;
     private final PemTlsContext context;
     private final Lane lane = new Lane("certificates");
 
-    /** What the files held last; confined to the lane, or to the start before it. */
-    private List<KeyedChain> filed = List.of();
+    /** What the files held last. Published to those who add a certificate. */
+    private volatile List<KeyedChain> filed = List.of();
 
     /** Those that were stored at the last look, also expired ones. Published to those who ask what is wrong. */
     private volatile List<KeyedChain> known = List.of();
@@ -60,14 +63,16 @@ final class ClientCertificates implements BusListener, AutoCloseable {
     /** What was said last of a failure, so that it is said once; confined to the lane, or to the start before it. */
     private String lastProblem = "";
 
-    private ClientCertificates(Sources sources, TlsFiles files, boolean isOperatorsFiles) {
+    private ClientCertificates(Sources sources, TlsFiles files, FileUse use) {
         this.stored = sources.stored;
         this.clock = sources.clock;
         this.publish = sources.publish;
         this.context = new PemTlsContext(sources.proofs);
         this.paths = files;
         this.files = new WatchedFiles(files.certificate(), files.key());
-        this.isOperatorsFiles = isOperatorsFiles;
+        this.use = use;
+        this.isOperatorsFiles = use != FileUse.SELF_SIGNED;
+        this.sharing = new FileSharing(stored, this::announce);
     }
 
     /**
@@ -85,11 +90,10 @@ final class ClientCertificates implements BusListener, AutoCloseable {
     /**
      * Loads the certificates and begins to watch.
      *
-     * @param isOperatorsFiles whether the files come from the settings; otherwise they are self-signed and give way to a stored one
      * @throws IOException when the files cannot be used; the message says what to mend
      */
-    static ClientCertificates start(Sources sources, TlsFiles files, boolean isOperatorsFiles) throws IOException {
-        ClientCertificates certificates = new ClientCertificates(sources, files, isOperatorsFiles);
+    static ClientCertificates start(Sources sources, TlsFiles files, FileUse use) throws IOException {
+        ClientCertificates certificates = new ClientCertificates(sources, files, use);
         try {
             certificates.lookAtFiles();
         } catch (IOException | IllegalArgumentException unusable) {
@@ -133,7 +137,7 @@ final class ClientCertificates implements BusListener, AutoCloseable {
     /** When the first of the certificates ends that clients may need. */
     Optional<Instant> firstEnd() {
         List<KeyedChain> all = known;
-        return (all.isEmpty() ? shown.stream().map(Shown::chain) : all.stream())
+        return (isOperatorsFiles || all.isEmpty() ? shown.stream().map(Shown::chain) : all.stream())
                 .map(KeyedChain::ends)
                 .min(Instant::compareTo);
     }
@@ -155,15 +159,21 @@ final class ClientCertificates implements BusListener, AutoCloseable {
                 .map(chain -> "the certificate for " + String.join(", ", chain.names())
                         + (now.isBefore(chain.ends()) ? " expires at " : " expired at ") + chain.ends()
                         + ": bring a new one"
-                        + (isOperatorsFiles
+                        + (isOperatorsFiles && filed.contains(chain)
                                 ? ""
                                 : ", or remove it with 'agora certificate remove' when nobody needs it"))
                 .toList();
     }
 
-    /** Whether this node shows the operator's files whatever is stored. */
-    boolean showsFiles() {
-        return isOperatorsFiles;
+    /** Whether this node shows a certificate once it is stored; its own files may be better. */
+    boolean wouldShow(KeyedChain chain) {
+        return switch (use) {
+            case SELF_SIGNED -> true;
+            case SHARED ->
+                CertificateRank.beside(filed.getFirst(), List.of(chain), clock.instant()).stream()
+                        .anyMatch(one -> one.fingerprint().equals(chain.fingerprint()));
+            case ALONE -> false;
+        };
     }
 
     /** Stores a certificate and tells all nodes. Blocks. @throws IOException when it is not known to be stored */
@@ -233,17 +243,17 @@ final class ClientCertificates implements BusListener, AutoCloseable {
 
     private void lookAtFiles() throws IOException {
         if (isOperatorsFiles || known.isEmpty()) {
-            files.changed().ifPresent(chain -> filed = List.of(chain));
+            Optional<KeyedChain> changed = files.changed();
+            changed.ifPresent(chain -> filed = List.of(chain));
+            changed.filter(_ -> use == FileUse.SHARED).ifPresent(sharing::offer);
         }
     }
 
     private void lookAtStored() {
-        if (!isOperatorsFiles) {
+        if (use != FileUse.ALONE) {
             List<StoredCertificate> all = stored.all();
-            known = all.stream()
-                    .map(StoredCertificate::chain)
-                    .flatMap(Optional::stream)
-                    .toList();
+            known = CertificateRank.best(
+                    all.stream().flatMap(one -> one.chain().stream()).toList());
             all.stream().filter(one -> one.chain().isEmpty()).forEach(one -> say(one.problem()));
         }
         arrange();
@@ -254,20 +264,22 @@ final class ClientCertificates implements BusListener, AutoCloseable {
         List<KeyedChain> valid =
                 known.stream().filter(chain -> now.isBefore(chain.ends())).toList();
         try {
-            if (known.isEmpty()) {
-                show(filed, isOperatorsFiles ? Source.FILES : Source.SELF_SIGNED);
+            if (isOperatorsFiles || known.isEmpty()) {
+                show(CertificateRank.beside(filed.getFirst(), known, now));
             } else {
-                show(valid.isEmpty() ? known : valid, Source.STORED);
+                show(valid.isEmpty() ? known : valid);
             }
         } catch (IllegalArgumentException unusable) {
             say("the certificate before stays: " + unusable.getMessage());
         }
     }
 
-    private void show(List<KeyedChain> chains, Source source) {
+    private void show(List<KeyedChain> chains) {
+        Source own = isOperatorsFiles ? Source.FILES : Source.SELF_SIGNED;
         List<Shown> before = shown;
-        List<Shown> next =
-                chains.stream().map(chain -> new Shown(chain, source)).toList();
+        List<Shown> next = chains.stream()
+                .map(chain -> new Shown(chain, filed.contains(chain) ? own : Source.STORED))
+                .toList();
         if (next.equals(before)) {
             return;
         }
@@ -299,6 +311,17 @@ final class ClientCertificates implements BusListener, AutoCloseable {
     @Override
     public void close() {
         lane.close();
+        sharing.close();
+    }
+
+    /** How the files stand to the stored certificates. */
+    enum FileUse {
+        /** The node made them for itself: they are never stored, and give way to any stored one. */
+        SELF_SIGNED,
+        /** The operator's: they are offered to the cluster, and give way to a better one for the same names. */
+        SHARED,
+        /** The operator's, for one listener or on a node without a cluster key: nothing else is shown, and they are not stored. */
+        ALONE
     }
 
     /** Where a certificate came from. */

@@ -16,6 +16,7 @@ import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.ReplicaKind;
+import dev.agora.core.node.ClientCertificates.FileUse;
 import dev.agora.core.node.metrics.LoginCounts;
 import dev.agora.core.role.Roles;
 import dev.agora.core.rpc.NodeRpc;
@@ -132,9 +133,7 @@ final class NodeSecurity implements ChangeListener {
         ClientCertificates certificates = closing.add(
                 "certificates",
                 ClientCertificates.start(
-                        shown,
-                        ClientTls.files(config, sources.clock(), sources.random()),
-                        config.clientTls().isPresent()));
+                        shown, ClientTls.files(config, sources.clock(), sources.random()), fileUse(config)));
         AcmeRenewal.Parts orders = new AcmeRenewal.Parts(
                 stored,
                 new AcmeMemory(parts.store, parts.secrets),
@@ -145,12 +144,7 @@ final class NodeSecurity implements ChangeListener {
                 certificates,
                 stored,
                 new CertificateRenewal(config.acme(), orders, parts.writer, relay::publish),
-                new LastAnswers(
-                        "certificates",
-                        () -> CertificateAdmin.shownBy(certificates),
-                        parts.rpc,
-                        parts.membership,
-                        sources.ticker()),
+                shownByNodes(certificates, parts, sources),
                 sources.clock(),
                 config.cluster().key().isPresent());
         NodeSecurity security = new NodeSecurity(
@@ -168,6 +162,18 @@ final class NodeSecurity implements ChangeListener {
         return security;
     }
 
+    private static LastAnswers shownByNodes(ClientCertificates own, Parts parts, Sources sources) {
+        return new LastAnswers(
+                "certificates", () -> CertificateAdmin.shownBy(own), parts.rpc, parts.membership, sources.ticker());
+    }
+
+    private static FileUse fileUse(AgoraConfig config) {
+        if (config.clientTls().isEmpty()) {
+            return FileUse.SELF_SIGNED;
+        }
+        return config.cluster().key().isPresent() ? FileUse.SHARED : FileUse.ALONE;
+    }
+
     /** JMAP shows what the other listeners show, unless it was given files of its own. */
     private static ClientCertificates jmapCertificates(
             AgoraConfig config, Closing closing, ClientCertificates.Sources sources, ClientCertificates shared)
@@ -176,7 +182,7 @@ final class NodeSecurity implements ChangeListener {
         if (own.isEmpty() || own.equals(config.clientTls())) {
             return shared;
         }
-        return closing.add("certificate of JMAP", ClientCertificates.start(sources, own.get(), true));
+        return closing.add("certificate of JMAP", ClientCertificates.start(sources, own.get(), FileUse.ALONE));
     }
 
     /** Who may log in; failures are held against the address. */

@@ -15,6 +15,7 @@ import dev.agora.core.crypto.TestKeys;
 import dev.agora.core.event.ClusterEvent;
 import dev.agora.core.event.ClusterEvent.CertificateChanged;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.node.ClientCertificates.FileUse;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.WallClock;
@@ -80,8 +81,8 @@ class ClientCertificatesTest {
 
     @Test
     void aStoredCertificateTakesThePlaceOfTheSelfSignedOneHereAndOnOtherNodes() throws IOException {
-        try (ClientCertificates here = start(false, "secret");
-                ClientCertificates other = start(false, "secret")) {
+        try (ClientCertificates here = start(FileUse.SELF_SIGNED, "secret");
+                ClientCertificates other = start(FileUse.SELF_SIGNED, "secret")) {
             assertThat(here.shown().getFirst().source()).isEqualTo(ClientCertificates.Source.SELF_SIGNED);
 
             here.add(UPLOADED);
@@ -91,7 +92,7 @@ class ClientCertificatesTest {
             other.event(new EventPlace(new NodeId(2), 0, 0), published.getFirst());
             awaitShown(other, UPLOADED);
         }
-        try (ClientCertificates restarted = start(false, "secret")) {
+        try (ClientCertificates restarted = start(FileUse.SELF_SIGNED, "secret")) {
             assertThat(restarted.shown().getFirst().chain()).isEqualTo(UPLOADED);
         }
     }
@@ -100,7 +101,7 @@ class ClientCertificatesTest {
     void severalStoredOnesAreShownTheOldestFirstAndTheSelfSignedOneWhenNoneIsLeft() throws IOException {
         KeyedChain more = make(3, "mail.example.org", "mail.example.net");
         KeyedChain other = make(4, "other.example.com");
-        try (ClientCertificates here = start(false, "secret")) {
+        try (ClientCertificates here = start(FileUse.SELF_SIGNED, "secret")) {
             here.add(UPLOADED);
             here.add(other);
             here.add(more);
@@ -120,7 +121,7 @@ class ClientCertificatesTest {
 
     @Test
     void theKeyIsNotReadableInTheLogAndOnlyWithTheClusterKey() throws IOException {
-        try (ClientCertificates here = start(false, "secret")) {
+        try (ClientCertificates here = start(FileUse.SELF_SIGNED, "secret")) {
             here.add(UPLOADED);
         }
 
@@ -133,15 +134,15 @@ class ClientCertificatesTest {
                 .extracting(StoredCertificate::problem)
                 .asString()
                 .contains("another cluster key", "agora certificate remove Certificate/");
-        try (ClientCertificates other = start(false, "another")) {
+        try (ClientCertificates other = start(FileUse.SELF_SIGNED, "another")) {
             assertThat(other.shown().getFirst().source()).isEqualTo(ClientCertificates.Source.SELF_SIGNED);
         }
     }
 
     @Test
-    void theOperatorsFilesStayWhateverIsStoredAndAreReadAgainWhenTheyChange() throws IOException {
+    void keepsFilesThatAreNotSharedWhateverIsStored() throws IOException {
         KeyedChain renewed = make(3, "renewed.example.org");
-        try (ClientCertificates here = start(true, "secret")) {
+        try (ClientCertificates here = start(FileUse.ALONE, "secret")) {
             here.add(UPLOADED);
             write(renewed);
 
@@ -151,8 +152,74 @@ class ClientCertificatesTest {
     }
 
     @Test
+    void showsAFileRenewedOnOneNodeOnAllNodes() throws IOException {
+        KeyedChain renewed = issued(1, "mail.example.org");
+        TlsFiles neverRenewed = new TlsFiles(folder.resolve("old-chain.pem"), folder.resolve("old-key.pem"));
+        try (ClientCertificates plain = start(FileUse.SELF_SIGNED, "secret")) {
+            write(issued(60, "mail.example.org"));
+            Files.copy(files.certificate(), neverRenewed.certificate());
+            Files.copy(files.key(), neverRenewed.key());
+            try (ClientCertificates here = start(FileUse.SHARED, "secret");
+                    ClientCertificates old =
+                            ClientCertificates.start(sources("secret"), neverRenewed, FileUse.SHARED)) {
+                write(renewed);
+
+                ClusterEvent told = new CertificateChanged(renewed.names(), renewed.fingerprint());
+                Awaitility.await().atMost(LIMIT).until(() -> published.contains(told));
+                for (ClientCertificates node : List.of(here, old, plain)) {
+                    node.event(new EventPlace(new NodeId(2), 0, 0), told);
+                    awaitShown(node, renewed);
+                    assertThat(node.shown()).hasSize(1);
+                }
+                assertThat(storedChains()).containsExactly(renewed);
+            }
+        }
+    }
+
+    @Test
+    void storesNoFileThatIsOlderOrExpired() throws IOException {
+        StoredCertificates stored = stored("secret");
+        KeyedChain newer = issued(10, "mail.example.org");
+        stored.put(newer);
+
+        assertThat(stored.offer(issued(20, "mail.example.org"))).isFalse();
+        assertThat(stored.offer(issued(30, "*.example.org", "example.net"))).isFalse();
+        assertThat(stored.offer(issued(500, "other.example.com"))).isFalse();
+        assertThatThrownBy(() -> stored.offer(issued(-5, "mail.example.org"))).hasMessageContaining("not valid before");
+        assertThat(storedChains()).containsExactly(newer);
+    }
+
+    @Test
+    void letsNoFileUndoWhatAnAdministratorDid() throws IOException {
+        StoredCertificates stored = stored("secret");
+        KeyedChain file = issued(10, "mail.example.org");
+        KeyedChain older = issued(20, "mail.example.org");
+        assertThat(stored.offer(file)).isTrue();
+
+        stored.put(older);
+        assertThat(stored.offer(file)).as("replaced").isFalse();
+        assertThat(storedChains()).containsExactly(older);
+
+        stored.remove(stored.all().getFirst());
+        assertThat(stored.offer(older)).as("removed").isFalse();
+        assertThat(storedChains()).isEmpty();
+    }
+
+    private List<KeyedChain> storedChains() {
+        return stored("secret").all().stream()
+                .flatMap(row -> row.chain().stream())
+                .toList();
+    }
+
+    private static KeyedChain issued(int daysAgo, String... names) {
+        TlsMaterial made = SelfSigned.certificate(
+                List.of(names), () -> NOW.minus(Duration.ofDays(daysAgo)), RandomSource.seeded(daysAgo));
+        return KeyedChain.of(made.chainPem(), made.privateKeyPem());
+    }
+
+    @Test
     void warnsOfBrokenFilesUntilTheyAreMended() throws IOException {
-        try (ClientCertificates here = start(true, "secret")) {
+        try (ClientCertificates here = start(FileUse.ALONE, "secret")) {
             List<ClientCertificates.Shown> before = here.shown();
             Files.writeString(files.key(), "nothing");
 
@@ -170,7 +237,7 @@ class ClientCertificatesTest {
     void filesThatCannotBeUsedFailTheStartAndAreNamed() throws IOException {
         Files.writeString(files.key(), "nothing");
 
-        assertThatThrownBy(() -> start(true, "secret").close())
+        assertThatThrownBy(() -> start(FileUse.ALONE, "secret").close())
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining(files.key().toString())
                 .hasMessageContaining("PKCS #8");
@@ -182,10 +249,13 @@ class ClientCertificatesTest {
                 .until(() -> certificates.shown().getFirst().chain().equals(chain));
     }
 
-    private ClientCertificates start(boolean isOperatorsFiles, String secret) throws IOException {
-        ClientCertificates.Sources sources = new ClientCertificates.Sources(
+    private ClientCertificates start(FileUse use, String secret) throws IOException {
+        return ClientCertificates.start(sources(secret), files, use);
+    }
+
+    private ClientCertificates.Sources sources(String secret) {
+        return new ClientCertificates.Sources(
                 stored(secret), WallClock.system(), published::add, host -> Optional.empty());
-        return ClientCertificates.start(sources, files, isOperatorsFiles);
     }
 
     private StoredCertificates stored(String secret) {

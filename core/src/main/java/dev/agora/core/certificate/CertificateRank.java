@@ -1,0 +1,53 @@
+package dev.agora.core.certificate;
+
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Which of two certificates is the better one: that of an authority before a self-signed one, then the one issued later. The order is total and needs no clock, so
+ * all nodes agree on it (ADR 60). Pure.
+ */
+public final class CertificateRank {
+    private static final Comparator<KeyedChain> ORDER = Comparator.comparing(KeyedChain::hasAuthority)
+            .thenComparing(KeyedChain::begins)
+            .thenComparing(KeyedChain::ends)
+            .thenComparing(KeyedChain::fingerprint);
+
+    private CertificateRank() {}
+
+    /** Whether a file's certificate is better than each stored one that has not expired and has a name in common with it. */
+    static boolean isNews(KeyedChain file, List<KeyedChain> stored, Instant now) {
+        return stored.stream()
+                .filter(other -> now.isBefore(other.ends()))
+                .filter(other -> other.names().stream().anyMatch(file::isFor)
+                        || file.names().stream().anyMatch(other::isFor))
+                .allMatch(other -> ORDER.compare(file, other) > 0);
+    }
+
+    /** The stored ones, and of several for the same names the best alone: two nodes may have stored their files at the same moment. */
+    public static List<KeyedChain> best(List<KeyedChain> stored) {
+        return stored.stream()
+                .filter(one -> stored.stream().noneMatch(other -> one.covers(other) && replaces(other, one)))
+                .toList();
+    }
+
+    /** What a node with a file shows: first its certificate, or the stored one that replaces it; then the other valid stored ones. */
+    public static List<KeyedChain> beside(KeyedChain file, List<KeyedChain> stored, Instant now) {
+        boolean isValid = file.isValid(now);
+        List<KeyedChain> others = stored.stream()
+                .filter(one -> one.isValid(now) && !one.fingerprint().equals(file.fingerprint()))
+                .filter(one -> !(isValid && replaces(file, one)))
+                .toList();
+        KeyedChain first = others.stream()
+                .filter(one -> isValid ? replaces(one, file) : one.covers(file))
+                .max(ORDER)
+                .orElse(file);
+        return Stream.concat(Stream.of(first), others.stream()).distinct().toList();
+    }
+
+    private static boolean replaces(KeyedChain better, KeyedChain worse) {
+        return better.covers(worse) && ORDER.compare(better, worse) > 0;
+    }
+}

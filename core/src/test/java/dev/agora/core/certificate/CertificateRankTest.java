@@ -1,0 +1,72 @@
+package dev.agora.core.certificate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.agora.core.crypto.ClusterAuthority;
+import dev.agora.core.crypto.KeyRing;
+import dev.agora.core.crypto.SelfSigned;
+import dev.agora.core.crypto.TestKeys;
+import dev.agora.core.model.NodeId;
+import dev.agora.core.runtime.RandomSource;
+import dev.agora.spi.TlsMaterial;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Which of a file's certificate and the stored ones is the better one. */
+class CertificateRankTest {
+    private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
+    private static final KeyedChain OLD = selfSigned(1, 60, List.of("mail.example.org"));
+    private static final KeyedChain NEW = selfSigned(2, 1, List.of("mail.example.org"));
+    private static final KeyedChain OTHER = selfSigned(3, 5, List.of("other.example.com"));
+
+    @Test
+    void prefersAnAuthorityToANewerSelfSignedFile() {
+        TlsMaterial made = new ClusterAuthority(
+                        KeyRing.of(TestKeys.named("the key of an authority of tests")), RandomSource.seeded(1))
+                .issue(new NodeId(1), List.of("mail.example.org"));
+        KeyedChain trusted = KeyedChain.of(made.chainPem(), made.privateKeyPem());
+        KeyedChain file = selfSigned(4, 0, trusted.names());
+
+        assertThat(file.begins()).isAfter(trusted.begins());
+        assertThat(CertificateRank.isNews(file, List.of(trusted), NOW)).isFalse();
+        assertThat(CertificateRank.beside(file, List.of(trusted), NOW)).containsExactly(trusted);
+    }
+
+    @Test
+    void letsExactlyOneWinOfTwoIssuedAtOnce() {
+        KeyedChain twin = selfSigned(5, 1, NEW.names());
+
+        assertThat(CertificateRank.isNews(twin, List.of(NEW), NOW))
+                .isNotEqualTo(CertificateRank.isNews(NEW, List.of(twin), NOW));
+        assertThat(CertificateRank.best(List.of(twin, NEW)))
+                .hasSize(1)
+                .isEqualTo(CertificateRank.best(List.of(NEW, twin)));
+    }
+
+    @Test
+    void keepsTheBestOfThoseStoredForTheSameNames() {
+        assertThat(CertificateRank.best(List.of(OLD, OTHER, NEW))).containsExactly(OTHER, NEW);
+    }
+
+    @Test
+    void showsTheFileOrItsSuccessorFirst() {
+        assertThat(CertificateRank.beside(NEW, List.of(OTHER, OLD), NOW)).containsExactly(NEW, OTHER);
+        assertThat(CertificateRank.beside(OLD, List.of(OTHER, NEW), NOW)).containsExactly(NEW, OTHER);
+    }
+
+    @Test
+    void showsWhicheverIsValidNow() {
+        KeyedChain early = selfSigned(6, -9, NEW.names());
+
+        assertThat(CertificateRank.beside(OLD, List.of(early), NOW)).containsExactly(OLD);
+        assertThat(CertificateRank.beside(early, List.of(OLD), NOW)).containsExactly(OLD);
+    }
+
+    private static KeyedChain selfSigned(int seed, int daysAgo, List<String> names) {
+        TlsMaterial made =
+                SelfSigned.certificate(names, () -> NOW.minus(Duration.ofDays(daysAgo)), RandomSource.seeded(seed));
+        return KeyedChain.of(made.chainPem(), made.privateKeyPem());
+    }
+}
