@@ -112,16 +112,18 @@ final class CertificateCommand implements Runnable {
         @Override
         public void run() {
             node.call(
-                    environment, "x:Certificate/get", NodeOptions.noArguments().put("fresh", true), ListAll::words);
+                    environment, "x:Certificate/get", NodeOptions.noArguments().put("fresh", true), this::words);
         }
 
-        private static String words(JsonNode result) {
+        private String words(JsonNode result) {
             TextTable table =
                     new TextTable("NAMES", "EXPIRES", "RENEWED", "FINGERPRINT", "FROM", "SHOWN HERE", "NODES");
             StringBuilder problems = new StringBuilder();
             for (JsonNode certificate : result) {
                 if (certificate.has("problem")) {
-                    problems.append(certificate.path("problem").asText()).append('\n');
+                    problems.append(Colours.of(environment)
+                                    .bad(certificate.path("problem").asText()))
+                            .append('\n');
                     continue;
                 }
                 table.row(

@@ -57,7 +57,10 @@ final class ClusterCommand implements Runnable {
         public Integer call() {
             var request = new NodeOptions.Request(
                     "x:Cluster/get", NodeOptions.noArguments().put("fresh", true), LIMIT);
-            JsonNode status = node.call(environment, request, answer -> StatusText.of(answer, ZoneId.systemDefault()));
+            JsonNode status = node.call(
+                    environment,
+                    request,
+                    answer -> StatusText.of(answer, ZoneId.systemDefault(), Colours.of(environment)));
             return StatusSummary.takesMail(status) ? ExitCode.OK : ExitCode.NO_MAIL;
         }
     }

@@ -98,7 +98,7 @@ final class CoordinatorCommand implements Runnable {
             boolean works = node.call(
                             environment,
                             new Request("x:Coordinator/test", value.arguments(environment), TEST_LIMIT),
-                            CoordinatorText::test)
+                            result -> CoordinatorText.test(result, Colours.of(environment)))
                     .path("works")
                     .asBoolean();
             return works ? ExitCode.OK : ExitCode.FAILURE;

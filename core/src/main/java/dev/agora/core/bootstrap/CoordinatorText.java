@@ -85,13 +85,13 @@ final class CoordinatorText {
         };
     }
 
-    static String test(JsonNode result) {
+    static String test(JsonNode result, Colours colours) {
         TextTable steps = new TextTable("STEP", "RESULT", "MS", "WHAT IS WRONG");
         for (JsonNode step : result.path("steps")) {
             String trouble = step.path("trouble").asText();
             steps.row(
                     step.path("step").asText(),
-                    trouble.isEmpty() ? "ok" : "failed",
+                    trouble.isEmpty() ? colours.good("ok") : colours.bad("failed"),
                     step.path("millis").asText(),
                     trouble);
         }

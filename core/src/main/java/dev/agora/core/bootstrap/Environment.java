@@ -1,15 +1,26 @@
 package dev.agora.core.bootstrap;
 
+import java.io.Console;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 
-/** What a command sees of the world outside: variables, working directory and the three streams. */
+/** What a command sees of the world outside: variables, working directory and the three streams, and whether input and output are a terminal. */
 public record Environment(
-        Map<String, String> variables, Path workingDirectory, InputStream in, PrintStream out, PrintStream err) {
+        Map<String, String> variables,
+        Path workingDirectory,
+        InputStream in,
+        PrintStream out,
+        PrintStream err,
+        boolean isTerminal) {
     /** This process's own. */
     public static Environment ofProcess() {
-        return new Environment(System.getenv(), Path.of("").toAbsolutePath(), System.in, System.out, System.err);
+        boolean isTerminal = Optional.ofNullable(System.console())
+                .filter(Console::isTerminal)
+                .isPresent();
+        return new Environment(
+                System.getenv(), Path.of("").toAbsolutePath(), System.in, System.out, System.err, isTerminal);
     }
 }

@@ -39,22 +39,22 @@ final class ExplainCommand extends NodeCommand implements Callable<Integer> {
     public Integer call() {
         var request = new NodeOptions.Request(
                 "x:Cluster/get", NodeOptions.noArguments().put("fresh", true), LIMIT);
-        JsonNode status = node.call(environment, request, answer -> words(answer, only));
+        JsonNode status = node.call(environment, request, answer -> words(answer, only, Colours.of(environment)));
         return troubles(status, only).isEmpty() ? ExitCode.OK : ExitCode.TROUBLE;
     }
 
     /** One line for each cause, with all nodes that have it. */
-    static String words(JsonNode status, String only) {
+    static String words(JsonNode status, String only, Colours colours) {
         Map<String, String> nodes = new LinkedHashMap<>();
         for (JsonNode trouble : troubles(status, only)) {
             String node = "node " + trouble.path("node").asText();
             nodes.merge(trouble.path("reason").asText(), node, (before, one) -> before + ", " + one);
         }
         if (nodes.isEmpty()) {
-            return "Nothing is wrong" + (only.isEmpty() ? "" : " on node " + only) + ".\n";
+            return colours.good("Nothing is wrong") + (only.isEmpty() ? "" : " on node " + only) + ".\n";
         }
         return nodes.entrySet().stream()
-                .map(cause -> cause.getValue() + ": " + cause.getKey() + "\n")
+                .map(cause -> colours.bad(cause.getValue()) + ": " + cause.getKey() + "\n")
                 .collect(Collectors.joining());
     }
 

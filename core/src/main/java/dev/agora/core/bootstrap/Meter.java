@@ -1,10 +1,8 @@
 package dev.agora.core.bootstrap;
 
 import dev.agora.core.runtime.Ticker;
-import java.io.Console;
 import java.io.PrintStream;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -45,11 +43,7 @@ final class Meter {
 
     /** One on the standard error of a command. */
     static Meter of(Environment environment, String noun, long units) {
-        return new Meter(environment.err(), isTerminal(), Ticker.system(), noun, units);
-    }
-
-    private static boolean isTerminal() {
-        return Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
+        return new Meter(environment.err(), environment.isTerminal(), Ticker.system(), noun, units);
     }
 
     /** So many things are done. */

@@ -16,15 +16,17 @@ final class StatusSummary {
 
     private final JsonNode status;
     private final ZoneId zone;
+    private final Colours colours;
 
-    private StatusSummary(JsonNode status, ZoneId zone) {
+    private StatusSummary(JsonNode status, ZoneId zone, Colours colours) {
         this.status = status;
         this.zone = zone;
+        this.colours = colours;
     }
 
     /** Two or three lines; times are those of {@code zone}. */
-    static String of(JsonNode status, ZoneId zone) {
-        StatusSummary summary = new StatusSummary(status, zone);
+    static String of(JsonNode status, ZoneId zone, Colours colours) {
+        StatusSummary summary = new StatusSummary(status, zone, colours);
         return "Mail: " + summary.mail() + summary.otherCluster() + " Notifications: " + summary.notifications() + "\n"
                 + summary.reads()
                 + summary.leader() + " " + summary.quorum() + "\n";
@@ -37,14 +39,16 @@ final class StatusSummary {
 
     private String mail() {
         if (takesMail(status)) {
-            return "OK.";
+            return colours.good("OK") + ".";
         }
         JsonNode mail = status.path("mail");
         JsonNode causes = mail.path("causes");
         String reasons =
                 causes.valueStream().map(cause -> cause.path("reason").asText()).collect(Collectors.joining("; "));
-        return (isJoining() ? "not taken yet, joining since " : "refused since ") + time(mail.path("since")) + ": "
-                + reasons + ".";
+        return (isJoining()
+                        ? colours.warning("not taken yet") + ", joining since "
+                        : colours.bad("refused") + " since ")
+                + time(mail.path("since")) + ": " + reasons + ".";
     }
 
     private String otherCluster() {
@@ -57,9 +61,10 @@ final class StatusSummary {
         String type = coordinator.path("type").asText();
         String since = time(coordinator.path("since"));
         return switch (coordinator.path("state").asText()) {
-            case "up" -> "OK.";
-            case "degraded" -> "in part by node calls, " + type + " is degraded since " + since + ".";
-            default -> "by node calls, " + type + " is down since " + since + ".";
+            case "up" -> colours.good("OK") + ".";
+            case "degraded" ->
+                "in part by node calls, " + type + " is " + colours.warning("degraded") + " since " + since + ".";
+            default -> "by node calls, " + type + " is " + colours.bad("down") + " since " + since + ".";
         };
     }
 
@@ -81,7 +86,7 @@ final class StatusSummary {
 
     private String leader() {
         JsonNode leader = status.path("leader");
-        return leader.isNumber() ? "Node " + leader.asText() + " leads." : "No node leads.";
+        return leader.isNumber() ? "Node " + leader.asText() + " leads." : colours.bad("No node leads.");
     }
 
     private String quorum() {

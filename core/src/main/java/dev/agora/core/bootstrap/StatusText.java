@@ -14,12 +14,14 @@ final class StatusText {
     /** Ends words that gossip cut. */
     private static final String CUT = "\u2026";
 
+    private static final int NAME_COLUMNS = 13;
+
     private StatusText() {}
 
-    static String of(JsonNode status, ZoneId zone) {
+    static String of(JsonNode status, ZoneId zone, Colours colours) {
         JsonNode coordinator = status.path("coordinator");
         JsonNode feeds = status.path("feeds");
-        String text = StatusSummary.of(status, zone) + "\n"
+        String text = StatusSummary.of(status, zone, colours) + "\n"
                 + line(
                         "node",
                         status.path("node").asText() + ", "
@@ -34,7 +36,7 @@ final class StatusText {
                                 + status.path("appliedIndex").asText())
                 + line("voters", list(status.path("voters")))
                 + (status.path("listeners").isEmpty() ? "" : line("without vote", list(status.path("listeners"))))
-                + line("coordinator", coordinator(coordinator))
+                + line("coordinator", coordinator(coordinator, colours))
                 + line(
                         "changes",
                         feeds.path("logFirst").asText("0") + " heard first by the log, "
@@ -45,19 +47,19 @@ final class StatusText {
                                 .map(port ->
                                         port.getKey() + " " + port.getValue().asText())
                                 .collect(Collectors.joining(", ")));
-        return text + warnings(status.path("warnings")) + "\n" + members(status.path("members"))
+        return text + warnings(status.path("warnings"), colours) + "\n" + members(status.path("members"), colours)
                 + peers(status.path("peers"));
     }
 
     /** What an operator should mend. */
-    private static String warnings(JsonNode warnings) {
+    private static String warnings(JsonNode warnings, Colours colours) {
         return warnings.valueStream()
-                .map(warning -> line("WARNING", warning.asText()))
+                .map(warning -> line(colours.warning("WARNING"), warning.asText()))
                 .collect(Collectors.joining());
     }
 
     /** The members, and below them why a coordinator is not up, each reason once: it is a sentence, too long for a column. */
-    private static String members(JsonNode members) {
+    private static String members(JsonNode members, Colours colours) {
         TextTable table = new TextTable("MEMBER", "STATE", "ADDRESS", "COORDINATOR", "APPLIED");
         Map<String, String> reasons = new LinkedHashMap<>();
         for (JsonNode member : members) {
@@ -66,7 +68,7 @@ final class StatusText {
             Optional<CoordinatorWords> coordinator = CoordinatorWords.parse(words);
             table.row(
                     id,
-                    member.path("state").asText(),
+                    colours.state(member.path("state").asText()),
                     member.path("rpc").asText(),
                     coordinator.map(CoordinatorWords::brief).orElse(words),
                     member.path("appliedIndex").asText("no data"));
@@ -111,13 +113,13 @@ final class StatusText {
         return micros.isNumber() ? String.format(Locale.ROOT, "%.1f ms", micros.asLong() / 1000.0) : "unknown";
     }
 
-    private static String coordinator(JsonNode coordinator) {
+    private static String coordinator(JsonNode coordinator, Colours colours) {
         return coordinator.path("type").asText() + " "
-                + coordinator.path("state").asText();
+                + colours.state(coordinator.path("state").asText());
     }
 
     private static String line(String name, String value) {
-        return String.format("%-12s %s", name, value).stripTrailing() + "\n";
+        return (name + " ".repeat(NAME_COLUMNS - Colours.width(name)) + value).stripTrailing() + "\n";
     }
 
     private static String shown(JsonNode value) {

@@ -19,14 +19,14 @@ final class TextTable {
         int[] widths = new int[rows.getFirst().length];
         for (String[] row : rows) {
             for (int column = 0; column < widths.length; column++) {
-                widths[column] = Math.max(widths[column], row[column].length());
+                widths[column] = Math.max(widths[column], Colours.width(row[column]));
             }
         }
         StringBuilder text = new StringBuilder();
         for (String[] row : rows) {
             StringBuilder line = new StringBuilder();
             for (int column = 0; column < widths.length; column++) {
-                line.append(row[column]).repeat(' ', widths[column] - row[column].length() + 2);
+                line.append(row[column]).repeat(' ', widths[column] - Colours.width(row[column]) + 2);
             }
             text.append(line.toString().stripTrailing()).append('\n');
         }

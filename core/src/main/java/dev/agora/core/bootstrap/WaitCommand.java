@@ -54,7 +54,7 @@ final class WaitCommand extends NodeCommand implements Callable<Integer> {
             JsonNode status = node.ask(environment, "x:Cluster/get", NodeOptions.noArguments());
             return !isForMail || StatusSummary.takesMail(status)
                     ? ""
-                    : StatusSummary.of(status, ZoneId.systemDefault())
+                    : StatusSummary.of(status, ZoneId.systemDefault(), Colours.NONE)
                             .lines()
                             .findFirst()
                             .orElse("");

@@ -21,22 +21,22 @@ final class ExplainCommandTest {
                 {"node":1,"reason":"the coordinator Nats is down"},{"node":3,"reason":"it is down"},
                 {"node":2,"reason":"the coordinator Nats is down"}""");
 
-        assertThat(ExplainCommand.words(status, "")).isEqualTo("""
+        assertThat(ExplainCommand.words(status, "", Colours.NONE)).isEqualTo("""
                 node 1, node 2: the coordinator Nats is down
                 node 3: it is down
                 """);
-        assertThat(ExplainCommand.words(status, "3")).isEqualTo("node 3: it is down\n");
+        assertThat(ExplainCommand.words(status, "3", Colours.NONE)).isEqualTo("node 3: it is down\n");
     }
 
     @Test
     void saysThatNothingIsWrong() throws IOException {
-        assertThat(ExplainCommand.words(status(""), "")).isEqualTo("Nothing is wrong.\n");
-        assertThat(ExplainCommand.words(status(""), "2")).isEqualTo("Nothing is wrong on node 2.\n");
+        assertThat(ExplainCommand.words(status(""), "", Colours.NONE)).isEqualTo("Nothing is wrong.\n");
+        assertThat(ExplainCommand.words(status(""), "2", Colours.NONE)).isEqualTo("Nothing is wrong on node 2.\n");
     }
 
     @Test
     void refusesANodeThatIsNone() {
-        assertThatThrownBy(() -> ExplainCommand.words(status(""), "9"))
+        assertThatThrownBy(() -> ExplainCommand.words(status(""), "9", Colours.NONE))
                 .isInstanceOf(CommandFailure.class)
                 .hasMessageContaining("there is no node 9; there are 1, 2, 3");
     }

@@ -54,7 +54,8 @@ class MainTest {
                 directory,
                 new ByteArrayInputStream("pa55 word\n".getBytes(StandardCharsets.UTF_8)),
                 new PrintStream(output, true, StandardCharsets.UTF_8),
-                new PrintStream(err, true, StandardCharsets.UTF_8));
+                new PrintStream(err, true, StandardCharsets.UTF_8),
+                false);
         return Main.run(arguments, environment, config -> {
             started.add(config);
             return new StoppedNode();

@@ -20,7 +20,7 @@ class StatusSummaryTest {
     }
 
     private static String text(JsonNode status) {
-        return StatusSummary.of(status, ZoneOffset.UTC);
+        return StatusSummary.of(status, ZoneOffset.UTC, Colours.NONE);
     }
 
     @Test

@@ -29,7 +29,7 @@ class StatusTextTest {
                "words":"node 1 does not hear node 3"}]}""".formatted(REASON);
 
     private static String text(String status) throws JsonProcessingException {
-        return StatusText.of(new ObjectMapper().readTree(status), ZoneOffset.UTC);
+        return StatusText.of(new ObjectMapper().readTree(status), ZoneOffset.UTC, Colours.NONE);
     }
 
     @Test
@@ -70,6 +70,16 @@ class StatusTextTest {
         String warned = STATUS.replaceFirst("\\{", "{\"warnings\":[\"the clock is 3600 s ahead of node 3; set NTP\"],");
 
         assertThat(text(warned)).contains("\nWARNING      the clock is 3600 s ahead of node 3; set NTP\n\nMEMBER");
+    }
+
+    @Test
+    void coloursStatesAndKeepsWordsAndColumns() throws JsonProcessingException {
+        String warned = STATUS.replaceFirst("\\{", "{\"warnings\":[\"set NTP\"],");
+
+        String coloured = StatusText.of(new ObjectMapper().readTree(warned), ZoneOffset.UTC, Colours.TERMINAL);
+
+        assertThat(coloured).contains("\033[32malive\033[0m", "\033[31mdown\033[0m", "\033[33mWARNING\033[0m");
+        assertThat(coloured.replaceAll("\033\\[\\d+m", "")).isEqualTo(text(warned));
     }
 
     @Test

@@ -23,7 +23,8 @@ final class CommandLine {
                 directory,
                 InputStream.nullInputStream(),
                 new PrintStream(out, true, StandardCharsets.UTF_8),
-                new PrintStream(err, true, StandardCharsets.UTF_8));
+                new PrintStream(err, true, StandardCharsets.UTF_8),
+                false);
         return Main.run(arguments, environment, config -> {
             throw new IllegalStateException("no node is started here");
         });
