@@ -1,32 +1,74 @@
 // What the nodes tell each other on stwt.agora, as it comes.
 import { html, nothing } from './lit-html.js';
-import { callAll } from './api.js';
+import { call, callAll } from './api.js';
 import { moment, nodeNames, number } from './words.js';
 
 const KEPT = 500;
 const SHOWN = 200;
+const DRAW_MILLIS = 100;
+const ASK_MILLIS = 5000;
+const RATE_MILLIS = 10_000;
+const ACCOUNT = /^account (\d+)/;
 
 let source;
 let events = [];
 let isPaused = false;
-let wanted = '';
+let drawing; // The timer of the next drawing: a busy cluster has more events than a browser has frames.
+let samples = []; // The statuses of the last seconds, the oldest first.
+let addresses = new Map(); // By the id of the account, as events name it.
+let asked = 0;
+const kinds = new Set();
+const wanted = { kind: '', node: '', words: '' };
 
-/** Follows the events while the page is open. */
+/** Asks for the addresses, beside the page: the answer needs a majority, and the events do not. */
+async function learnAddresses(draw) {
+  if (Date.now() - asked < ASK_MILLIS) return;
+  asked = Date.now();
+  try {
+    addresses = new Map((await call('x:Account/get')).list.map(({ id, address }) => [String(id), address]));
+    draw();
+  } catch (refused) {
+    console.info(`Accounts are shown by their ids: ${refused.message}`);
+  }
+}
+
+const text = event => event.text.replace(ACCOUNT, (whole, id) => addresses.get(id) ?? whole);
+
+const fits = event => [event.kind, ''].includes(wanted.kind) && [String(event.origin), ''].includes(wanted.node)
+  && text(event).toLowerCase().includes(wanted.words.trim().toLowerCase());
+
+/** Follows the events while the page is open. Those that fit the filter stay longer, so that the others do not push them out. */
 function follow(draw) {
   source ??= new EventSource('events');
   source.onmessage = message => {
     if (isPaused) return;
-    events = [JSON.parse(message.data), ...events].slice(0, KEPT);
-    draw();
+    const event = JSON.parse(message.data);
+    events.unshift(event);
+    kinds.add(event.kind);
+    if (ACCOUNT.test(text(event))) learnAddresses(draw);
+    drawing ??= setTimeout(() => {
+      drawing = undefined;
+      events = [...events.slice(0, KEPT), ...events.slice(KEPT).filter(fits).slice(0, SHOWN)];
+      draw();
+    }, DRAW_MILLIS);
   };
 }
 
-const nodeRow = (peer, names) => html`<tr>
-  <td>${names.get(peer.id) ?? peer.id}</td>
-  <td class="num">${number(peer.delivered)}</td><td class="num">${number(peer.lag)}</td><td class="num">${number(peer.repaired)}</td>
-  <td class="num">${number(peer.duplicates)}</td><td class="num">${number(peer.resyncs)}</td><td class="num">${number(peer.forged)}</td>
+/** Events a second from a peer over the last ten seconds; a dash until there are two counts of one start. */
+function rate(peer, status) {
+  const seconds = (new Date(status.time) - new Date(samples[0].time)) / 1000;
+  const more = peer.delivered - samples[0].peers.find(({ id }) => id === peer.id)?.delivered;
+  return seconds > 0 && more >= 0 ? (more / seconds).toFixed(1) : '–';
+}
+
+const nodeRow = (peer, status, names) => html`<tr>
+  <td>${names.get(peer.id) ?? peer.id}</td><td class="num">${rate(peer, status)}</td>
+  ${[peer.delivered, peer.lag, peer.repaired, peer.duplicates, peer.resyncs, peer.forged].map(value => html`<td class="num">${number(value)}</td>`)}
   <td class="num">${peer.roundTripMicros === null ? '–' : `${(peer.roundTripMicros / 1000).toFixed(1)} ms`}</td>
 </tr>`;
+
+const choice = (label, name, options) => html`<label>${label}<select name=${name}>
+  ${[['', 'all'], ...options].map(([value, words]) => html`<option value=${value} .selected=${String(value) === wanted[name]}>${words}</option>`)}</select></label>`;
 
 export default {
   name: 'Events',
@@ -38,30 +80,32 @@ export default {
   },
   view([status], { draw }) {
     follow(draw);
+    if (samples.at(-1) !== status) samples = [...samples.filter(({ time }) => new Date(status.time) - new Date(time) <= RATE_MILLIS), status];
     const names = nodeNames(status.members);
-    const text = event => `${event.kind} ${names.get(event.origin) ?? event.origin} ${event.text}`.toLowerCase();
-    const found = events.filter(event => text(event).includes(wanted.toLowerCase())).slice(0, SHOWN);
+    const found = events.filter(fits).slice(0, SHOWN);
     const toggle = () => {
       isPaused = !isPaused;
       draw();
     };
-    const filter = event => {
-      wanted = event.target.value;
+    const filter = ({ target }) => {
+      wanted[target.name] = target.value;
       draw();
     };
     return html`<h1>Events</h1>
       <p class="lead">What the nodes tell each other on <code>stwt.agora</code>, as this one publishes and hears it.</p>
-      <div class="wide"><table>
-        <thead><tr><th>Heard from</th><th class="num">events</th><th class="num">on their way</th><th class="num">repaired</th><th class="num">duplicates</th>
-          <th class="num">read again</th><th class="num">forged</th><th class="num">round trip</th></tr></thead>
-        <tbody>${status.peers.map(peer => nodeRow(peer, names))}</tbody>
+      <div class="wide" tabindex="0" role="region" aria-label="Counts by node"><table>
+        <thead><tr><th>Heard from</th><th class="num">a second</th><th class="num">events</th><th class="num">on their way</th><th class="num">repaired</th>
+          <th class="num">duplicates</th><th class="num">read again</th><th class="num">refused as forged</th><th class="num">round trip</th></tr></thead>
+        <tbody>${status.peers.map(peer => nodeRow(peer, status, names))}</tbody>
       </table></div>
-      <div class="row bar">
-        <input type="search" placeholder="Kind, node or account" aria-label="Filter" .value=${wanted} @input=${filter}>
-        <button @click=${toggle} aria-pressed=${isPaused}>${isPaused ? 'Go on' : 'Pause'}</button>
-      </div>
+      <form class="line bar" role="search" @input=${filter} @submit=${event => event.preventDefault()}>
+        ${choice('Kind', 'kind', [...kinds].toSorted().map(kind => [kind, kind]))}
+        ${choice('Node', 'node', names)}
+        <label>Account or words<input type="search" name="words" placeholder="ada@example.org" spellcheck="false" .value=${wanted.words}></label>
+        <button type="button" @click=${toggle} aria-pressed=${isPaused}>Pause</button>
+      </form>
       ${found.length === 0 ? html`<p class="soft">${events.length === 0 ? 'Nothing yet. Deliver a mail, and it shows here.' : 'None of the last events fits.'}</p>` : nothing}
-      <table class="log"><tbody>${found.map(event => html`<tr>
-        <td><time>${moment(event.at)}</time></td><td>${names.get(event.origin) ?? event.origin}</td><td>${event.kind}</td><td>${event.text}</td></tr>`)}</tbody></table>`;
+      <table class="log events"><tbody>${found.map(event => html`<tr>
+        <td><time>${moment(event.at)}</time></td><td>${names.get(event.origin) ?? event.origin}</td><td>${event.kind}</td><td>${text(event)}</td></tr>`)}</tbody></table>`;
   },
 };
