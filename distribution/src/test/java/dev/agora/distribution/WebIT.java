@@ -2,6 +2,10 @@ package dev.agora.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.admin.AdminException;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The web interface of a real node in a real browser. */
 class WebIT {
+    private static final String OTHER = "grace@agora.example";
+
     /** Each page by its link, and words that stand on it. */
     private static final Map<String, String> PAGES = Map.of(
             "Events", "What the nodes tell each other",
@@ -40,9 +46,15 @@ class WebIT {
 
                 page.go("Blocked addresses");
                 page.awaitText("Never blocked (security.allowed-ips): none");
+                page.awaitText("on all nodes together");
                 page.fill("Address or range", "198.51.100.0/28");
                 page.press("Block");
                 page.awaitText("198.51.100.0/28 is blocked on all nodes.");
+
+                showsTheCertificateOfEachNode(page);
+                filtersEvents(page, cluster);
+                findsByKeyboard(page);
+                refusesAStaleForm(page, cluster);
 
                 page.go("Cluster › Coordinator");
                 page.awaitText("agora-coordinator-nats");
@@ -50,6 +62,11 @@ class WebIT {
                 page.fill("Addresses", "127.0.0.1:" + broker.port());
                 page.press("Test connection");
                 page.awaitText("Works.");
+                cluster.node(2).run("coordinator", "set", "--type", "Disabled");
+                page.awaitText("In use: None");
+                page.press("Switch all nodes");
+                page.awaitText("Somebody else has changed the coordinator meanwhile");
+
                 page.press("Switch all nodes");
                 page.awaitText("All nodes use it.");
 
@@ -59,5 +76,64 @@ class WebIT {
                 assertThat(page.faults()).isEqualTo(List.of());
             }
         }
+    }
+
+    /** Each node has made its own. */
+    private static void showsTheCertificateOfEachNode(WebPage page) {
+        page.go("Certificates");
+        page.await("tbody tr:nth-child(3) td:nth-child(2):has-text('127.0.0.1')");
+    }
+
+    private static void filtersEvents(WebPage page, ProcessCluster cluster) throws AdminException {
+        page.go("Events");
+        page.await("td:nth-child(2):text-matches('^[0-9]+[.][0-9]$')");
+        page.fill("Account or words", ProcessCluster.ADDRESS);
+        ObjectNode account =
+                JsonNodeFactory.instance.objectNode().put("address", OTHER).put("password", ProcessCluster.PASSWORD);
+        cluster.node(2).ask("x:Account/add", account);
+        cluster.node(2).ask("x:Account/disable", account);
+        page.awaitText("None of the last events fits.");
+        page.fill("Account or words", OTHER);
+        page.select("Kind", "CredentialRevoked");
+        page.select("Node", "2");
+        page.await(".log tr:has-text('CredentialRevoked'):has-text('" + OTHER + "')");
+        page.select("Node", "3");
+        page.awaitText("None of the last events fits.");
+    }
+
+    /** Ends with the other account open. */
+    private static void findsByKeyboard(WebPage page) throws IOException {
+        page.key("Control+k");
+        page.type("node");
+        page.awaitText("Three results.");
+        assertThat(page.barriers()).isEmpty();
+        page.key("ArrowUp");
+        page.key("Enter");
+        page.await("article:focus:has-text('node 3')");
+
+        page.key("Control+k");
+        page.type("grace");
+        page.awaitText("One result.");
+        page.key("Enter");
+        page.await("tr:has-text('" + OTHER + "') button[aria-expanded=true]:focus");
+    }
+
+    /** The page has heard of the other change before the form is sent, and still sends the state in which typing began. */
+    private static void refusesAStaleForm(WebPage page, ProcessCluster cluster) throws AdminException {
+        page.fill("Quota in GB", "5");
+        cluster.node(2)
+                .ask(
+                        "x:Account/setQuota",
+                        JsonNodeFactory.instance
+                                .objectNode()
+                                .put("address", OTHER)
+                                .put("octets", 1L << 30));
+        page.awaitText("1.0 GiB");
+        page.press("Set");
+        page.awaitText("Somebody else has changed the account " + OTHER + " meanwhile");
+
+        page.fill("Quota in GB", "5");
+        page.press("Set");
+        page.awaitText("4.7 GiB");
     }
 }

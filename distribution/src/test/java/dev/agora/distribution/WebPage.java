@@ -107,11 +107,34 @@ public final class WebPage implements AutoCloseable {
 
     /** Waits until a text shows. */
     void awaitText(String text) {
-        page.getByText(text).first().waitFor();
+        page.getByText(text)
+                .filter(new Locator.FilterOptions().setVisible(true))
+                .first()
+                .waitFor();
     }
 
     void fill(String label, String value) {
         page.getByLabel(label).first().fill(value);
+    }
+
+    void select(String name, String option) {
+        page.getByRole(AriaRole.COMBOBOX, new Page.GetByRoleOptions().setName(name))
+                .selectOption(option);
+    }
+
+    /** Presses a key where the focus is, such as {@code Control+k}. */
+    void key(String key) {
+        page.keyboard().press(key);
+    }
+
+    /** Types where the focus is. */
+    void type(String text) {
+        page.keyboard().type(text);
+    }
+
+    /** Waits until an element that fits a selector shows. */
+    void await(String selector) {
+        page.locator(selector).first().waitFor();
     }
 
     void choose(String label) {

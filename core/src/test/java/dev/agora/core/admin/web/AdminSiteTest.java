@@ -309,6 +309,21 @@ final class AdminSiteTest {
     }
 
     @Test
+    void sendsAllItsFilesInFewerThan50000Bytes() throws Exception {
+        long bytes = 0;
+        try (Stream<Path> files = Files.list(Path.of("target/classes/dev/agora/core/admin/web/page"))) {
+            for (Path file : files.toList()) {
+                bytes += send("GET", "/" + file.getFileName(), "")
+                        .headers()
+                        .firstValueAsLong("Content-Length")
+                        .orElseThrow();
+            }
+        }
+
+        assertThat(bytes).isBetween(10_000L, 50_000L);
+    }
+
+    @Test
     void isDocumentedAsItIs() throws Exception {
         assertThat(Path.of("../docs/api.md"))
                 .as("write it anew: bin/agora api > docs/api.md")

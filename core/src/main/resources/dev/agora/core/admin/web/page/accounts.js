@@ -81,6 +81,10 @@ export default {
     const [accounts, passwords] = await callAll(['x:Account/get'], ...(address ? [['x:AppPassword/get', { address }]] : []));
     return [accounts, new Map([[address, passwords]])];
   },
+  seek(thing) {
+    open = new URLSearchParams(`address=${thing}`).get('address'); // Decodes, and takes a malformed escape as it is.
+    wanted = '';
+  },
   leave() {
     shown = undefined;
     basis = undefined;
@@ -117,7 +121,7 @@ export default {
         <tbody>${found.map(account => html`<tr>
           <td>${account.address}</td><td>${account.disabled ? html`<b class="warn">not log in</b>` : { none: 'read mail', viewer: 'see this interface', admin: 'administer' }[account.role]}</td>
           <td class="num">${size(account.octets)}</td><td class="num">${account.quota === 0 ? 'none' : size(account.quota)}</td><td>${account.aliases.join(', ')}</td>
-          <td class="do"><button aria-expanded=${open === account.address} @click=${() => toggle(account.address)}>${mayChange ? 'Change' : 'App passwords'}</button></td></tr>
+          <td class="do"><button id="thing-${encodeURIComponent(account.address)}" aria-expanded=${open === account.address} @click=${() => toggle(account.address)}>${mayChange ? 'Change' : 'App passwords'}</button></td></tr>
           ${open === account.address ? html`<tr class="open"><td colspan="6"><div class="tools" @input=${() => { basis ??= account; }}>
             ${mayChange ? editor(basis ?? account, passwords.get(open), context) : keys(open, passwords.get(open), context)}</div></td></tr>` : nothing}`)}</tbody>
       </table></div>`;

@@ -1,6 +1,7 @@
 // The frame of all pages: who is signed in, which page is open, and its data, asked for again and again while somebody looks.
 import { html, nothing, render } from './lit-html.js';
 import { SignedOut, call, session, signIn, signOut } from './api.js';
+import { find, finder } from './finder.js';
 import overview from './overview.js';
 import events from './events.js';
 import blocked from './blocked.js';
@@ -21,6 +22,7 @@ let problem = ''; // Why nobody is signed in, or the page is not up to date.
 let outcome; // What the last act came to: text, and whether it was refused.
 let round = 0; // Grows with each page that is opened: answers for another one are dropped.
 let timer;
+let sought; // What gets the focus once the page has its data: the thing that the hash names, or the heading.
 
 /** What pages may do beside showing. */
 const context = {
@@ -73,9 +75,13 @@ function open() {
     history.replaceState(null, '', location.pathname);
     return;
   }
-  const next = PAGES[location.hash.slice(2)] ?? overview;
+  const [, name, thing = ''] = location.hash.split('/');
   page.leave?.();
-  page = next;
+  page = Object.hasOwn(PAGES, name) ? PAGES[name] : overview;
+  if (thing) {
+    sought = thing;
+    page.seek?.(thing);
+  }
   round += 1;
   data = undefined;
   problem = '';
@@ -83,6 +89,13 @@ function open() {
   document.title = `${page.name} · Agora`;
   if (who) refresh();
   draw();
+}
+
+/** Opens what was found, also when the hash names it already. */
+function go(hash) {
+  history.pushState(null, '', hash);
+  sought = '';
+  open();
 }
 
 async function enter(credentials) {
@@ -107,13 +120,16 @@ async function leave() {
 const link = ([name, target]) => html`<a href="#/${name}" class=${target === coordinator ? 'sub' : ''}
   aria-current=${target === page ? 'page' : nothing}>${target === coordinator ? 'Cluster › Coordinator' : target.name}</a>`;
 
-const frame = () => html`<nav aria-label="Pages"><b>Agora</b>${Object.entries(PAGES).map(link)}
+const frame = () => html`<nav aria-label="Pages"><b>Agora</b>
+    <button class="find" aria-haspopup="dialog" aria-keyshortcuts="Control+K Meta+K" @click=${() => find(draw)}>Find <kbd aria-hidden="true">Ctrl K</kbd></button>
+    ${Object.entries(PAGES).map(link)}
     <small>${who.name}${who.role === 'viewer' ? ', who changes nothing' : ''}<br><button class="quiet" @click=${leave}>Sign out</button></small></nav>
   <main>
     <div aria-live="polite">${problem ? html`<p class="notice bad">${problem}</p>` : nothing}${
       outcome ? html`<p class="notice ${outcome.isRefused ? 'bad' : 'good'}">${outcome.text}</p>` : nothing}</div>
     ${data ? page.view(data, context) : nothing}
-  </main>`;
+  </main>
+  ${finder(PAGES, go, draw)}`;
 
 function door() {
   const submit = event => {
@@ -133,10 +149,22 @@ function door() {
 
 function draw() {
   render(who ? frame() : door(), document.body);
+  if (who && data && sought !== undefined) {
+    const target = document.getElementById(`thing-${sought}`) ?? document.querySelector('h1');
+    sought = undefined;
+    if (target.tabIndex < 0) target.tabIndex = -1;
+    target.focus();
+  }
 }
 
 async function begin() {
   window.addEventListener('hashchange', open);
+  window.addEventListener('keydown', event => {
+    if (who && (event.ctrlKey || event.metaKey) && !event.altKey && event.key.toLowerCase() === 'k') {
+      event.preventDefault();
+      find(draw);
+    }
+  });
   if (!location.hash.startsWith(LINK)) {
     try {
       who = await session();

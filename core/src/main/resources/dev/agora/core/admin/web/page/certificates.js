@@ -34,11 +34,11 @@ export default {
       ? html`<button @click=${() => act('x:Certificate/renew', {}, order => `A certificate for ${order.names.join(', ')} is being ordered.`)}>Renew now</button>` : nothing);
     return html`<h1>${isSelfSigned ? 'Clients see a self-signed certificate' : 'Certificates'}</h1>
       <p class="lead">${isSelfSigned ? 'Mail programs will warn of it. ' : ''}A certificate that is stored here is shown by all nodes at once, without a restart.</p>
-      <div class="wide"><table>
+      <div class="wide"><table class="stacked">
         <thead><tr><th>Names and fingerprint</th><th>Shown by</th><th>Valid</th><td></td></tr></thead>
         <tbody>${list.map(row => (row.problem
           ? html`<tr><td colspan="3"><b class="bad">${row.problem}</b></td><td class="do">${renew(row)}</td></tr>`
-          : html`<tr><td>${row.names.join(', ')}<br><small><code>${row.fingerprint.slice(0, 16)}</code>, ${SOURCES[row.source]}</small></td><td>${shownBy(row)}</td>
+          : html`<tr><td>${row.names.join(', ')}<br><small><code>${row.fingerprint.slice(0, 16)}</code>, ${SOURCES[row.source]}</small></td><td data-name="Shown by">${shownBy(row)}</td>
               <td>${state(row)}<br><small>until ${moment(row.ends)}</small>${row.renews ? html`<br><small>renewed by the cluster after ${moment(row.renews)}</small>` : nothing}</td><td class="do">${renew(row)}</td></tr>`))}</tbody>
       </table></div>
       ${unheard.length === 0 ? nothing : html`<p class="soft">No answer from ${unheard.map(({ id }) => names.get(id)).join(', ')}.</p>`}

@@ -96,20 +96,22 @@ async function change(form, type, fields, ifInState, { draw, refresh }) {
       draw();
     }
   }, 500);
+  let outcome;
   try {
     const result = await call('x:Coordinator/set', { ...given(form, type, fields), ifInState });
-    said = {
+    outcome = {
       switched: html`<b>Done.</b> All nodes use it.`,
       unchanged: html`It is in use like that already.`,
       'rolled back': html`<b class="bad">Rolled back;</b> everything is as before. ${Object.entries(result.reasons ?? {}).map(([node, reason]) => `Node ${node}: ${reason}. `)}`,
     }[result.outcome];
   } catch (refused) {
-    said = html`<b class="bad">Not switched.</b> ${refused.message}`;
+    outcome = html`<b class="bad">Not switched.</b> ${refused.message}`;
   } finally {
     clearInterval(watch);
     progress = undefined;
   }
   await refresh();
+  said = outcome;
   basis = undefined;
   draw();
 }

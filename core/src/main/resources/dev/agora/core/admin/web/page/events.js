@@ -45,7 +45,6 @@ function follow(draw) {
     const event = JSON.parse(message.data);
     events.unshift(event);
     kinds.add(event.kind);
-    if (ACCOUNT.test(text(event))) learnAddresses(draw);
     drawing ??= setTimeout(() => {
       drawing = undefined;
       events = [...events.slice(0, KEPT), ...events.slice(KEPT).filter(fits).slice(0, SHOWN)];
@@ -80,6 +79,7 @@ export default {
   },
   view([status], { draw }) {
     follow(draw);
+    if (events.some(event => ACCOUNT.test(text(event)))) learnAddresses(draw);
     if (samples.at(-1) !== status) samples = [...samples.filter(({ time }) => new Date(status.time) - new Date(time) <= RATE_MILLIS), status];
     const names = nodeNames(status.members);
     const found = events.filter(fits).slice(0, SHOWN);
@@ -94,7 +94,7 @@ export default {
     return html`<h1>Events</h1>
       <p class="lead">What the nodes tell each other on <code>stwt.agora</code>, as this one publishes and hears it.</p>
       <div class="wide" tabindex="0" role="region" aria-label="Counts by node"><table>
-        <thead><tr><th>Heard from</th><th class="num">a second</th><th class="num">events</th><th class="num">on their way</th><th class="num">repaired</th>
+        <thead><tr><th>Heard from</th><th class="num">per second</th><th class="num">events</th><th class="num">on their way</th><th class="num">repaired</th>
           <th class="num">duplicates</th><th class="num">read again</th><th class="num">refused as forged</th><th class="num">round trip</th></tr></thead>
         <tbody>${status.peers.map(peer => nodeRow(peer, status, names))}</tbody>
       </table></div>
@@ -105,7 +105,7 @@ export default {
         <button type="button" @click=${toggle} aria-pressed=${isPaused}>Pause</button>
       </form>
       ${found.length === 0 ? html`<p class="soft">${events.length === 0 ? 'Nothing yet. Deliver a mail, and it shows here.' : 'None of the last events fits.'}</p>` : nothing}
-      <table class="log events"><tbody>${found.map(event => html`<tr>
+      <table class="log stacked"><tbody>${found.map(event => html`<tr>
         <td><time>${moment(event.at)}</time></td><td>${names.get(event.origin) ?? event.origin}</td><td>${event.kind}</td><td>${text(event)}</td></tr>`)}</tbody></table>`;
   },
 };

@@ -57,7 +57,7 @@ function card(member, status, names) {
     member.state === 'alive' && vitals && ['Runs for', span(vitals.started, status.time)],
     ['Version', member.version],
   ].filter(Boolean);
-  return html`<article class="card ${tone}">
+  return html`<article class="card ${tone}" id="thing-${member.id}">
     <header><i class="dot"></i><h3>${names.get(member.id)}</h3><span>${part(member, status)}</span></header>
     <p class="id">node ${member.id}${member.id === status.node ? ', this one' : ''}</p>
     ${tone && member.reason ? html`<p class="why">${capital(named(member.reason, names))}.</p>` : nothing}
