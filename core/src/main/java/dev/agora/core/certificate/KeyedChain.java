@@ -80,7 +80,7 @@ public record KeyedChain(
     }
 
     /** Whether its issuer is another than its subject, so that it is not self-signed. */
-    boolean hasAuthority() {
+    public boolean hasAuthority() {
         X509Certificate own = own(chainPem);
         return !own.getIssuerX500Principal().equals(own.getSubjectX500Principal());
     }

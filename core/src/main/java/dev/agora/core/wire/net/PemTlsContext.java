@@ -29,7 +29,7 @@ public final class PemTlsContext implements TlsContextSource {
     private volatile List<Served> served = List.of();
 
     /** A certificate, and TLS with it. */
-    private record Served(KeyedChain chain, SslContext context) {}
+    private record Served(KeyedChain chain, boolean hasAuthority, SslContext context) {}
 
     /**
      * Without a certificate until {@link #load}.
@@ -52,7 +52,8 @@ public final class PemTlsContext implements TlsContextSource {
             next.add(before.stream()
                     .filter(old -> old.chain.equals(chain))
                     .findFirst()
-                    .orElseGet(() -> new Served(chain, context(chain, ApplicationProtocolConfig.DISABLED))));
+                    .orElseGet(() -> new Served(
+                            chain, chain.hasAuthority(), context(chain, ApplicationProtocolConfig.DISABLED))));
         }
         served = List.copyOf(next);
     }
@@ -81,12 +82,13 @@ public final class PemTlsContext implements TlsContextSource {
         return present.isEmpty() ? Optional.empty() : Optional.of(present.getFirst().context);
     }
 
-    /** Of several for the host, one that names it comes before one with a wildcard, and then the one that was issued last. */
+    /** Of several for the host, one of an authority comes before a self-signed one, then one that names it before one with a wildcard, and then the one that was issued last. */
     @Override
     public Optional<SslContext> forHost(String host) {
         return served.stream()
                 .filter(one -> one.chain.isFor(host))
-                .max(Comparator.comparing((Served one) -> one.chain.names().contains(host))
+                .max(Comparator.comparing(Served::hasAuthority)
+                        .thenComparing(one -> one.chain.names().contains(host))
                         .thenComparing(one -> one.chain.begins()))
                 .map(Served::context)
                 .or(this::current);

@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.agora.core.certificate.KeyedChain;
+import dev.agora.core.crypto.ClusterAuthority;
+import dev.agora.core.crypto.KeyRing;
 import dev.agora.core.crypto.SelfSigned;
+import dev.agora.core.crypto.TestKeys;
 import dev.agora.core.model.HostPort;
+import dev.agora.core.model.NodeId;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.runtime.WallClock;
@@ -57,6 +61,23 @@ class PemTlsContextTest {
     @AfterEach
     void stop() {
         server.close();
+    }
+
+    @Test
+    void prefersAnAuthorityToANewerSelfSignedCertificate() {
+        TlsMaterial issued = new ClusterAuthority(
+                        KeyRing.of(TestKeys.named("the key of an authority of tests")), RandomSource.seeded(1))
+                .issue(new NodeId(1), List.of("mail.example.org"));
+        TlsMaterial own = SelfSigned.certificate(
+                List.of("mail.example.org", "own.example.org"), WallClock.system(), RandomSource.seeded(2));
+        PemTlsContext both = new PemTlsContext(_ -> Optional.empty());
+
+        both.load(List.of(
+                KeyedChain.of(issued.chainPem(), issued.privateKeyPem()),
+                KeyedChain.of(own.chainPem(), own.privateKeyPem())));
+
+        assertThat(both.forHost("mail.example.org")).isEqualTo(both.current());
+        assertThat(both.forHost("own.example.org")).isNotEqualTo(both.current());
     }
 
     @Test
