@@ -165,7 +165,7 @@ public enum AdminMethod {
     ACCOUNT_SIGN_IN(
             "x:Account/signIn",
             Access.LOCAL,
-            "Makes a token that signs an administrator in to the web interface once, within a minute.",
+            "Makes a token that signs an administrator in to the web interface of this node, once, within a minute.",
             "{\"address\":\"ada@example.org\"}",
             "made a sign-in link for {address}"),
     /** Deletion. */
@@ -212,11 +212,18 @@ public enum AdminMethod {
             "Lifts a block.",
             "{\"address\":\"198.51.100.0/28\"}",
             "admitted {address} again"),
+    /** What leads to blocks. */
+    FAILURE_GET(
+            "x:Failure/get",
+            Access.READ,
+            "Failed logins and protocol errors by address, counted over all nodes within security.window: the 100 addresses with the most, and the limits at which this node blocks.",
+            "{}",
+            ""),
     /** Certificates. */
     CERTIFICATE_GET(
             "x:Certificate/get",
             Access.READ,
-            "The certificates that clients are shown, until when, and when the cluster renews the one that it orders.",
+            "The certificates that clients are shown, by which nodes, until when, and when the cluster renews the one that it orders. Of other nodes it gives their last answer; with fresh they are asked first.",
             "{}",
             ""),
     /** A certificate. */
