@@ -1,5 +1,6 @@
 package dev.agora.spi;
 
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -19,7 +20,7 @@ import java.util.concurrent.CompletionStage;
  *   <li>A larger payload fails the returned stage with {@link CoordinatorException.Kind#CONFIG}.
  *   <li>{@link #publish} never blocks its caller beyond a bounded in-flight window; beyond it the stage fails with
  *       {@link CoordinatorException.Kind#TRANSIENT}.
- *   <li>Start against an absent backend fails, or degrades with the address in the message and heals when it comes.
+ *   <li>An absent backend fails no start: the health names the address, and heals when the backend comes.
  *   <li>Wrong credentials and an untrusted certificate are {@link CoordinatorException.Kind#CONFIG} errors, never retried in
  *       silence.
  * </ol>
@@ -52,6 +53,26 @@ public interface Coordinator extends AutoCloseable {
 
     /** The present state, read without I/O. */
     CoordinatorHealth health();
+
+    /**
+     * What is not as the settings ask although all payloads travel, with the remedy, on one line; empty when nothing is. Operators see it in the
+     * status, and the health stays {@link CoordinatorHealth.Up}. Read without I/O, also before start and after close.
+     *
+     * @since 1.3
+     */
+    default String remark() {
+        return "";
+    }
+
+    /**
+     * The present values of its counters and gauges, for the status and the metrics: each name once, at most {@value Reading#MAX_READINGS}. Read
+     * without I/O, also before start and after close.
+     *
+     * @since 1.3
+     */
+    default List<Reading> readings() {
+        return List.of();
+    }
 
     /** Disconnects; idempotent, at most 5 seconds; leaves no thread and no connection. Never throws. */
     @Override

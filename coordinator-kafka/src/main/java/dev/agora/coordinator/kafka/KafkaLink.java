@@ -1,6 +1,7 @@
 package dev.agora.coordinator.kafka;
 
 import dev.agora.spi.CoordinatorException;
+import dev.agora.spi.Reading;
 import dev.agora.spi.support.Inboxes;
 import dev.agora.spi.support.Link;
 import dev.agora.spi.support.Window;
@@ -19,6 +20,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Metric;
+import org.apache.kafka.common.MetricName;
 import org.apache.kafka.common.errors.InterruptException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.RetriableException;
@@ -42,12 +44,14 @@ final class KafkaLink implements Link {
     private final Thread keeper = Thread.currentThread();
     private final Clients clients;
     private final Metric connections;
+    private final Metric lag;
+    private final Metric retries;
     private final TopicSetup setup;
     private final Bookmark bookmark;
     private final Envelope envelope;
     private final Inboxes arriving;
     private final KafkaErrors errors;
-    private TopicState topic;
+    private volatile TopicState topic; // published to who asks for the remark
     private CompletableFuture<TopicState> asked;
     private long askedAt = System.nanoTime();
     private volatile @Nullable CoordinatorException refused; // the last payload; published by the producer's thread
@@ -63,7 +67,9 @@ final class KafkaLink implements Link {
             Inboxes arriving,
             KafkaErrors errors) {
         this.clients = clients;
-        this.connections = connections(clients.consumer());
+        this.connections = metric(clients.consumer().metrics(), "consumer-metrics", "connection-count");
+        this.lag = metric(clients.consumer().metrics(), "consumer-fetch-manager-metrics", "records-lag-max");
+        this.retries = metric(clients.producer().metrics(), "producer-metrics", "record-retry-total");
         this.setup = setup;
         this.topic = topic;
         this.asked = CompletableFuture.completedFuture(topic);
@@ -119,11 +125,22 @@ final class KafkaLink implements Link {
         if (failed != null) {
             throw failed;
         }
-        if (((Number) connections.metricValue()).doubleValue() == 0) {
+        if (value(connections) == 0) {
             throw errors.noConnection();
         }
         CoordinatorException refusal = refused;
         return refusal == null ? topic.trouble().orElse("") : String.valueOf(refusal.getMessage());
+    }
+
+    @Override
+    public String remark() {
+        return topic.difference().orElse("");
+    }
+
+    @Override
+    public List<Reading> readings() {
+        return List.of(
+                Reading.gauge("lag_records", value(lag)), Reading.counter("retried_records", (long) value(retries)));
     }
 
     private void read() {
@@ -204,12 +221,15 @@ final class KafkaLink implements Link {
         }
     }
 
-    private static Metric connections(KafkaConsumer<byte[], byte[]> consumer) {
-        return consumer.metrics().entrySet().stream()
-                .filter(entry -> entry.getKey().name().equals("connection-count")
-                        && entry.getKey().group().equals("consumer-metrics"))
-                .map(Map.Entry::getValue)
+    private static double value(Metric metric) {
+        return ((Number) metric.metricValue()).doubleValue();
+    }
+
+    private static Metric metric(Map<MetricName, ? extends Metric> all, String group, String name) {
+        return all.values().stream()
+                .filter(each -> each.metricName().name().equals(name)
+                        && each.metricName().group().equals(group))
                 .findFirst()
-                .orElseThrow(() -> new IllegalStateException("Kafka's consumer has no metric connection-count"));
+                .orElseThrow(() -> new IllegalStateException("Kafka's client has no metric " + name));
     }
 }

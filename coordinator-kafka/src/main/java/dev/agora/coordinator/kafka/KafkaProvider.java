@@ -21,7 +21,7 @@ public final class KafkaProvider implements CoordinatorProvider {
 
     @Override
     public SpiVersion spiVersion() {
-        return new SpiVersion(1, 2);
+        return new SpiVersion(1, 3);
     }
 
     @Override

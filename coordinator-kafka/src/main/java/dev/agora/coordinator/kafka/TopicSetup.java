@@ -13,7 +13,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
@@ -37,7 +36,6 @@ final class TopicSetup {
     private final TopicReview review;
     private final ConfigResource resource;
     private final AtomicBoolean told = new AtomicBoolean();
-    private final AtomicReference<Optional<String>> difference = new AtomicReference<>(Optional.empty());
 
     TopicSetup(KafkaSettings settings, CoordinatorContext context) {
         this.settings = settings;
@@ -53,16 +51,7 @@ final class TopicSetup {
                 .allTopicNames()
                 .toCompletionStage()
                 .thenCompose(found -> config(admin)
-                        .thenApply(config -> review.of(found.values().iterator().next(), config)))
-                .thenApply(this::tellDifference);
-    }
-
-    /** Logs how the topic is other than asked, which changes no health, when that is new. */
-    private TopicState tellDifference(TopicState found) {
-        if (!difference.getAndSet(found.difference()).equals(found.difference())) {
-            found.difference().ifPresent(line -> LOG.warn("node {}: {}", nodeId, line));
-        }
-        return found;
+                        .thenApply(config -> review.of(found.values().iterator().next(), config)));
     }
 
     /** The topic, created when it is absent. Blocks for a few timeouts at most. */

@@ -7,7 +7,6 @@ import dev.agora.coordinator.kafka.TestNodes.Node;
 import dev.agora.spi.CoordinatorHealth.Degraded;
 import dev.agora.spi.CoordinatorHealth.Up;
 import dev.agora.spi.Payload;
-import dev.agora.spi.tck.LogLines;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -56,29 +55,26 @@ class KafkaTopicTest {
     }
 
     @Test
-    void oneFoundOtherwiseThanAskedIsUsedAndSaidInOneLineOfTheLogWhileAllIsWell() throws Exception {
+    void usesOneFoundOtherwiseThanAskedAndStaysUpWithARemark() throws Exception {
         create(Map.of("retention.ms", "604800000"), 2);
         Map<String, String> asked = Map.of("brokers", broker.plain(), "partitions", "4");
-        try (LogLines log = new LogLines(TopicSetup.class.getName())) {
-            Node one = nodes.started(1, asked);
-            Node two = nodes.started(2, asked);
-            assertThat(one.coordinator().health()).isInstanceOf(Up.class);
-            one.accepted(Payload.EMPTY);
-            await().atMost(TestNodes.PATIENCE).until(() -> two.taken().contains(Payload.EMPTY));
+        Node one = nodes.started(1, asked);
+        Node two = nodes.started(2, asked);
+        assertThat(one.coordinator().health()).isInstanceOf(Up.class);
+        one.accepted(Payload.EMPTY);
+        await().atMost(TestNodes.PATIENCE).until(() -> two.taken().contains(Payload.EMPTY));
+        assertThat(one.coordinator().remark())
+                .contains(
+                        nodes.topic(),
+                        "partitions 2 instead of 4",
+                        "retention 604800 s instead of 3600 s",
+                        "used as it is");
 
-            alter("retention.ms", "7200000"); // so that it has been looked at again when the line of this appears
+        alter("retention.ms", "7200000");
 
-            await().atMost(TestNodes.PATIENCE).until(() -> log.with("node 1").size() == 2);
-            assertThat(log.with("node 1").getFirst())
-                    .startsWith("WARN")
-                    .contains(
-                            nodes.topic(),
-                            "partitions 2 instead of 4",
-                            "retention 604800 s instead of 3600 s",
-                            "used as it is");
-            assertThat(log.with("node 1").getLast()).contains("retention 7200 s instead of 3600 s");
-            assertThat(one.reporter().healths()).hasSize(1);
-        }
+        await().atMost(TestNodes.PATIENCE)
+                .until(() -> one.coordinator().remark().contains("retention 7200 s instead of 3600 s"));
+        assertThat(one.reporter().healths()).hasSize(1);
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.agora.coordinator.nats;
 
 import dev.agora.spi.CoordinatorException;
 import dev.agora.spi.Payload;
+import dev.agora.spi.Reading;
 import dev.agora.spi.support.Inboxes;
 import dev.agora.spi.support.Link;
 import dev.agora.spi.support.Window;
@@ -10,6 +11,7 @@ import io.nats.client.Dispatcher;
 import io.nats.client.Message;
 import io.nats.client.impl.Headers;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
@@ -107,6 +109,15 @@ final class NatsLink implements Link {
         CoordinatorException complaint = complaint();
         underWay.answered(count, attempt.publishRefused() == null ? null : complaint);
         return complaint == null ? "" : String.valueOf(complaint.getMessage());
+    }
+
+    @Override
+    public List<Reading> readings() {
+        return List.of(
+                Reading.counter("sent_bytes", socket.sent()),
+                Reading.counter("received_bytes", socket.received()),
+                Reading.counter(
+                        "client_dropped_payloads", connection.getStatistics().getDroppedCount()));
     }
 
     /** Asks for the right to publish without waiting; an earlier refusal is forgotten. */

@@ -19,7 +19,7 @@ public final class NatsProvider implements CoordinatorProvider {
 
     @Override
     public SpiVersion spiVersion() {
-        return new SpiVersion(1, 2);
+        return new SpiVersion(1, 3);
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.agora.spi.CoordinatorException;
 import dev.agora.spi.CoordinatorException.Kind;
 import dev.agora.spi.Payload;
 import dev.agora.spi.PeerAddress;
+import dev.agora.spi.Reading;
 import dev.agora.spi.TlsMaterial;
 import dev.agora.spi.support.Inboxes;
 import dev.agora.spi.support.Link;
@@ -43,7 +44,8 @@ final class ZenohLink implements Link {
     private int slowInARow;
     private long slowUntil = nextTick;
     private String slowReason = "";
-    private String remark = "";
+    private String trouble = "";
+    private volatile int missingPeers; // published to who asks for readings
 
     /** Opens the session. @throws CoordinatorException when Zenoh cannot listen, or not be loaded */
     ZenohLink(
@@ -126,16 +128,22 @@ final class ZenohLink implements Link {
         }
         long now = System.nanoTime();
         if (now - nextTick >= 0) {
-            remark = look(now);
-            nextTick = now + (remark.isEmpty() ? CALM_TICK_NANOS : TICK_NANOS);
+            trouble = look(now);
+            nextTick = now + (trouble.isEmpty() ? CALM_TICK_NANOS : TICK_NANOS);
         }
-        return remark;
+        return trouble;
+    }
+
+    @Override
+    public List<Reading> readings() {
+        return List.of(Reading.gauge("missing_peers", missingPeers));
     }
 
     private String look(long now) {
         members.settled(now).forEach(context.reporter()::possibleGap);
         List<PeerAddress> peers = context.peers();
         List<PeerAddress> missing = members.missing(peers, now);
+        missingPeers = missing.size();
         if (!context.tls().equals(openedWith)) {
             throw anew("with another certificate");
         }

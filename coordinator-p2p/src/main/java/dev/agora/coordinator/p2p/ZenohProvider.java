@@ -24,7 +24,7 @@ public final class ZenohProvider implements CoordinatorProvider {
 
     @Override
     public SpiVersion spiVersion() {
-        return new SpiVersion(1, 2);
+        return new SpiVersion(1, 3);
     }
 
     @Override

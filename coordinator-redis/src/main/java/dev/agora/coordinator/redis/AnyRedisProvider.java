@@ -32,7 +32,7 @@ abstract sealed class AnyRedisProvider implements CoordinatorProvider
 
     @Override
     public final SpiVersion spiVersion() {
-        return new SpiVersion(1, 2);
+        return new SpiVersion(1, 3);
     }
 
     @Override

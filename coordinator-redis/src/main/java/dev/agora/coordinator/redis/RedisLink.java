@@ -3,6 +3,7 @@ package dev.agora.coordinator.redis;
 import dev.agora.spi.CoordinatorException;
 import dev.agora.spi.CoordinatorException.Kind;
 import dev.agora.spi.Payload;
+import dev.agora.spi.Reading;
 import dev.agora.spi.support.Failures;
 import dev.agora.spi.support.Inboxes;
 import dev.agora.spi.support.Link;
@@ -11,6 +12,7 @@ import io.lettuce.core.RedisException;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.pubsub.RedisPubSubAdapter;
 import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
+import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -26,6 +28,7 @@ final class RedisLink implements Link {
     private final Pulse publishingPulse;
     private final Pulse subscribingPulse;
     private volatile String refusal = ""; // of publishing, published to who keeps the link
+    private volatile double reached = Double.NaN; // by the last payload, published to who asks for readings
 
     /** Subscribes to the topic; returns when the server has confirmed it. */
     RedisLink(
@@ -60,6 +63,7 @@ final class RedisLink implements Link {
             publishingPulse.heard();
             if (failure == null) {
                 refusal = "";
+                reached = receivers.doubleValue();
                 sent.taken();
                 return;
             }
@@ -84,11 +88,17 @@ final class RedisLink implements Link {
         boolean mayAsk = publishingPulse.isAnswered() && subscribingPulse.isAnswered();
         try {
             return Stream.of(mayAsk ? dialler.finder().look(server, publishing) : "", refusal)
-                    .filter(remark -> !remark.isEmpty())
+                    .filter(trouble -> !trouble.isEmpty())
                     .collect(Collectors.joining("; "));
         } catch (RedisException e) {
             throw lost(Failures.words(e));
         }
+    }
+
+    /** This node is one of the subscribers. A node of a Redis Cluster counts only those that are connected to it. */
+    @Override
+    public List<Reading> readings() {
+        return List.of(Reading.gauge("reached_subscribers", reached));
     }
 
     private CoordinatorException lost(String reason) {

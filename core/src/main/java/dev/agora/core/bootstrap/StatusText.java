@@ -35,6 +35,9 @@ final class StatusText {
                 + line("voters", list(status.path("voters")))
                 + (status.path("listeners").isEmpty() ? "" : line("without vote", list(status.path("listeners"))))
                 + line("coordinator", coordinator(coordinator))
+                + (coordinator.hasNonNull("remark")
+                        ? line("remark", coordinator.path("remark").asText())
+                        : "")
                 + line(
                         "changes",
                         feeds.path("logFirst").asText("0") + " heard first by the log, "

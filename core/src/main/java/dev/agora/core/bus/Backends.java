@@ -37,7 +37,11 @@ final class Backends {
     /** Health of the one in use. */
     BusHealth health() {
         Backend present = primary();
-        return new BusHealth(present.type(), present.health());
+        return new BusHealth(
+                present.type(),
+                present.health(),
+                present.coordinator().readings(),
+                present.coordinator().remark());
     }
 
     /** Whether one was put in use since the start. */

@@ -1,9 +1,26 @@
 package dev.agora.core.bus;
 
 import dev.agora.spi.CoordinatorHealth;
+import dev.agora.spi.Reading;
+import java.util.List;
 
-/** Which coordinator carries the bus, and its state. */
-public record BusHealth(String type, CoordinatorHealth coordinator) {
+/**
+ * Which coordinator carries the bus, and its state.
+ *
+ * @param readings the coordinator's own counters and gauges
+ * @param remark what is not as asked although it works; empty when nothing is
+ */
+public record BusHealth(String type, CoordinatorHealth coordinator, List<Reading> readings, String remark) {
+    /** Copies the list. */
+    public BusHealth {
+        readings = List.copyOf(readings);
+    }
+
+    /** Without readings and remark. */
+    public BusHealth(String type, CoordinatorHealth coordinator) {
+        this(type, coordinator, List.of(), "");
+    }
+
     /** Whether the coordinator is up. */
     public boolean isUp() {
         return coordinator instanceof CoordinatorHealth.Up;

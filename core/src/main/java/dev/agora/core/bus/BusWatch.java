@@ -44,6 +44,8 @@ final class BusWatch implements AutoCloseable {
     /** Words on the coordinator that were logged last. */
     private String announced = "";
 
+    private String remarked = "";
+
     /** @param position last sequence published, asked on the bus lane */
     BusWatch(BusParts parts, Backends backends, Receiver receiver, LongSupplier position) {
         this.parts = parts;
@@ -120,6 +122,12 @@ final class BusWatch implements AutoCloseable {
         if (backends.isInUse() && !words.equals(announced)) {
             announced = words;
             log.atLevel(health.isUp() ? Level.INFO : Level.WARN).log("bus: coordinator {}", words);
+        }
+        if (!health.remark().equals(remarked)) {
+            remarked = health.remark();
+            if (!remarked.isEmpty()) {
+                log.warn("bus: coordinator {} remarks: {}", health.type(), remarked);
+            }
         }
         Member self = parts.membership().view().self();
         if (self.metadata().busPosition() != last

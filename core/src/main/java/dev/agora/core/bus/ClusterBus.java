@@ -138,7 +138,7 @@ public final class ClusterBus implements AutoCloseable {
                 receiver.step(new ReceiveEvent.TruthReplaced(parts.settings().node(), why)));
     }
 
-    /** The coordinator's state. */
+    /** The coordinator's state, readings and remark. */
     public BusHealth health() {
         return backends.health();
     }
@@ -203,13 +203,13 @@ public final class ClusterBus implements AutoCloseable {
     private void dropped() {
         drops.say(
                 parts.tally().snapshot().of(BusCounter.DROPPED),
-                backends.health().type(),
+                backends.primary().type(),
                 parts.nanos());
         receiver.step(new ReceiveEvent.MaybeMissed());
     }
 
     private boolean isUp() {
-        return backends.health().isUp();
+        return backends.primary().health() instanceof CoordinatorHealth.Up;
     }
 
     private void publishFailed() {

@@ -6,8 +6,10 @@ import dev.agora.spi.CoordinatorException;
 import dev.agora.spi.CoordinatorHealth;
 import dev.agora.spi.MessageHandler;
 import dev.agora.spi.Payload;
+import dev.agora.spi.Reading;
 import dev.agora.spi.Subscription;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -62,6 +64,16 @@ final class DefaultCoordinator implements Coordinator {
     @Override
     public CoordinatorHealth health() {
         return delegate.health();
+    }
+
+    @Override
+    public String remark() {
+        return delegate.remark();
+    }
+
+    @Override
+    public List<Reading> readings() {
+        return delegate.readings();
     }
 
     @Override

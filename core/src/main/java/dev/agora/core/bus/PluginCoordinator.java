@@ -6,20 +6,28 @@ import dev.agora.spi.CoordinatorException;
 import dev.agora.spi.CoordinatorHealth;
 import dev.agora.spi.MessageHandler;
 import dev.agora.spi.Payload;
+import dev.agora.spi.Reading;
 import dev.agora.spi.Subscription;
 import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** A plug-in's coordinator that keeps the contract whatever the plug-in throws. Safe for all threads. */
 final class PluginCoordinator implements Coordinator {
     private static final Logger log = LoggerFactory.getLogger(PluginCoordinator.class);
+    private static final int MAX_REMARK_CHARS = 500;
+    private static final Pattern CONTROLS = Pattern.compile("\\p{Cc}+");
 
     private final Coordinator made;
     private final PluginCalls calls;
+    private volatile String readingsFault = ""; // published to who asks for the remark
 
     PluginCoordinator(Coordinator made) {
         this.made = made;
@@ -59,9 +67,49 @@ final class PluginCoordinator implements Coordinator {
         try {
             return calls.call("to say how it is", () -> Objects.requireNonNull(made.health(), "no health"));
         } catch (CoordinatorException failure) {
-            return new CoordinatorHealth.Down(
-                    Objects.requireNonNullElse(failure.getMessage(), failure.code()), Instant.EPOCH);
+            return new CoordinatorHealth.Down(words(failure), Instant.EPOCH);
         }
+    }
+
+    /** One line of bounded length. When the plug-in throws here or for its readings, the remark says so: payloads may travel all the same. */
+    @Override
+    public String remark() {
+        String whole = (ownRemark() + readingsFault).strip();
+        String cut = whole.length() > MAX_REMARK_CHARS ? whole.substring(0, MAX_REMARK_CHARS - 1) + "\u2026" : whole;
+        return CONTROLS.matcher(cut).replaceAll(" ");
+    }
+
+    private String ownRemark() {
+        try {
+            return calls.call("to give its remark", () -> Objects.requireNonNull(made.remark(), "no remark"));
+        } catch (CoordinatorException failure) {
+            return words(failure);
+        }
+    }
+
+    /** Of the plug-in's first {@value Reading#MAX_READINGS} readings, the first of each name; none when it throws. */
+    @Override
+    public List<Reading> readings() {
+        try {
+            List<Reading> taken = calls.call("to give its readings", this::boundedReadings);
+            readingsFault = "";
+            return taken;
+        } catch (CoordinatorException failure) {
+            readingsFault = " " + words(failure);
+            return List.of();
+        }
+    }
+
+    private List<Reading> boundedReadings() {
+        Map<String, Reading> byName = new LinkedHashMap<>();
+        made.readings().stream()
+                .limit(Reading.MAX_READINGS)
+                .forEachOrdered(each -> byName.putIfAbsent(each.name(), each));
+        return List.copyOf(byName.values());
+    }
+
+    private static String words(CoordinatorException failure) {
+        return Objects.requireNonNullElse(failure.getMessage(), failure.code());
     }
 
     @Override

@@ -54,7 +54,6 @@ final class MetricsSetup {
     }
 
     private static MeterSources.Bus bus(ClusterBus bus) {
-        return new MeterSources.Bus(
-                bus::counters, bus::peers, () -> bus.health().isUp());
+        return new MeterSources.Bus(bus::counters, bus::peers, bus::health);
     }
 }

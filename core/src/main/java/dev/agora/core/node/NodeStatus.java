@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.bus.BusCounter;
+import dev.agora.core.bus.BusHealth;
 import dev.agora.core.bus.ClusterBus;
 import dev.agora.core.bus.CoordinatorWords;
 import dev.agora.core.bus.PeerHealth;
@@ -177,9 +178,10 @@ record NodeStatus(
     }
 
     private ObjectNode coordinator() {
-        CoordinatorHealth health = bus.health().coordinator();
+        BusHealth whole = bus.health();
+        CoordinatorHealth health = whole.coordinator();
         ObjectNode entry = JsonNodeFactory.instance.objectNode();
-        entry.put("type", bus.health().type());
+        entry.put("type", whole.type());
         entry.put("state", health.getClass().getSimpleName().toLowerCase(Locale.ROOT));
         switch (health) {
             case CoordinatorHealth.Up _ -> entry.putNull("reason");
@@ -187,6 +189,11 @@ record NodeStatus(
             case CoordinatorHealth.Down down -> entry.put("reason", down.reason());
         }
         entry.put("since", health.since().toString());
+        entry.put("remark", whole.remark().isEmpty() ? null : whole.remark());
+        ObjectNode readings = entry.putObject("readings");
+        whole.readings().stream()
+                .filter(reading -> Double.isFinite(reading.value()))
+                .forEach(reading -> readings.put(reading.name(), reading.value()));
         return entry;
     }
 

@@ -78,4 +78,12 @@ class StatusTextTest {
 
         assertThat(text(lonely)).doesNotContain("PEER").contains("MEMBER");
     }
+
+    @Test
+    void showsTheRemarkOfACoordinatorThatIsUp() throws JsonProcessingException {
+        String remarked = STATUS.replace("\"reason\":null", "\"remark\":\"the topic has 2 partitions\"");
+
+        assertThat(text(remarked)).contains("coordinator  Kafka up\nremark       the topic has 2 partitions\n");
+        assertThat(text(STATUS)).doesNotContain("remark");
+    }
 }

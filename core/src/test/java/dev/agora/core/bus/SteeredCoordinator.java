@@ -6,10 +6,13 @@ import dev.agora.spi.CoordinatorException;
 import dev.agora.spi.CoordinatorHealth;
 import dev.agora.spi.MessageHandler;
 import dev.agora.spi.Payload;
+import dev.agora.spi.Reading;
 import dev.agora.spi.Subscription;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /** A coordinator whose publishing a test can break in the ways that it does not notice itself. Safe for all threads. */
 final class SteeredCoordinator implements Coordinator {
@@ -31,6 +34,8 @@ final class SteeredCoordinator implements Coordinator {
     static final String REFUSAL = "user 'agora' may not publish on stwt.agora; grant it";
 
     volatile Fault fault = Fault.NONE;
+    volatile Supplier<String> remark = () -> "";
+    volatile Supplier<List<Reading>> readings = List::of;
     private final Coordinator delegate;
 
     SteeredCoordinator(Coordinator delegate) {
@@ -73,6 +78,16 @@ final class SteeredCoordinator implements Coordinator {
         return fault == Fault.DEGRADE
                 ? new CoordinatorHealth.Degraded("it has no peer", Instant.EPOCH)
                 : delegate.health();
+    }
+
+    @Override
+    public String remark() {
+        return remark.get();
+    }
+
+    @Override
+    public List<Reading> readings() {
+        return readings.get();
     }
 
     @Override

@@ -38,9 +38,10 @@ final class Inbox implements Subscription {
         thread.start();
     }
 
-    void offer(Payload payload) {
+    /** Returns false when the payload did not fit. */
+    boolean offer(Payload payload) {
         if (closed) {
-            return;
+            return true;
         }
         long bytes = waitingBytes.addAndGet(payload.size());
         if (bytes > Inboxes.MAX_BYTES || !waiting.offer(payload)) {
@@ -49,7 +50,13 @@ final class Inbox implements Subscription {
                 reporter.possibleGap(
                         "the receiver is behind: " + waiting.size() + " payloads wait, further ones are dropped");
             }
+            return false;
         }
+        return true;
+    }
+
+    int waiting() {
+        return waiting.size();
     }
 
     boolean isHalfFull() {

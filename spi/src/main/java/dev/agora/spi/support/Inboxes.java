@@ -7,6 +7,7 @@ import dev.agora.spi.Subscription;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A coordinator's subscriptions: for each a bounded queue and one thread of its own that calls the handler. For backends whose
@@ -47,6 +48,7 @@ public final class Inboxes implements AutoCloseable {
     private final Bounds bounds;
     private final EventReporter reporter;
     private final List<Inbox> open = new CopyOnWriteArrayList<>();
+    private final AtomicLong dropped = new AtomicLong();
 
     /**
      * Without subscriptions yet.
@@ -70,8 +72,18 @@ public final class Inboxes implements AutoCloseable {
     /** Queues a payload for every handler, or drops it for the one that is too far behind; never blocks. */
     public void offer(Payload payload) {
         for (Inbox inbox : open) {
-            inbox.offer(payload);
+            if (!inbox.offer(payload)) {
+                dropped.incrementAndGet();
+            }
         }
+    }
+
+    long dropped() {
+        return dropped.get();
+    }
+
+    int waiting() {
+        return open.stream().mapToInt(Inbox::waiting).sum();
     }
 
     /** Whether half of a bound is used for some handler: for a backend that can be read more slowly, time to pause. */

@@ -1,5 +1,8 @@
 package dev.agora.spi.support;
 
+import dev.agora.spi.Reading;
+import java.util.List;
+
 /**
  * One connection to the backend, subscribed to the topic, from its first byte to its last; what an author writes for a
  * {@link LinkedCoordinator}. It is never mended: once it is of no more use, another one is dialled.
@@ -17,10 +20,30 @@ public interface Link {
      * Looks after the link: probes it, reads, writes, whatever the client needs. Called again and again by the one thread that keeps the link,
      * so it waits between two looks itself, as a rule for less than a second.
      *
-     * @return what an operator should mend although the link works, such as a limit that is too low; empty when all is well
+     * @return why the link loses or refuses some payloads, such as a limit that is too low, which makes the health {@code Degraded}; empty when
+     *     all payloads travel
      * @throws Exception when the link is of no more use; the message of a {@link dev.agora.spi.CoordinatorException} is told as it is
      */
     String tend() throws Exception;
+
+    /**
+     * The {@linkplain dev.agora.spi.Coordinator#remark() remark} while this link is open. Called by any thread; must not block.
+     *
+     * @since 1.3
+     */
+    default String remark() {
+        return "";
+    }
+
+    /**
+     * The client's counters and gauges, shown beside {@linkplain LinkedCoordinator#readings() those of every link} while this link is open. Called by
+     * any thread; must not block.
+     *
+     * @since 1.3
+     */
+    default List<Reading> readings() {
+        return List.of();
+    }
 
     /**
      * Ends it within a second. Called by the thread that keeps the link, when it is of no more use; and by any other one, when the coordinator is

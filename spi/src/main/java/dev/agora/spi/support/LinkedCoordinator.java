@@ -11,6 +11,7 @@ import dev.agora.spi.EventReporter;
 import dev.agora.spi.MessageHandler;
 import dev.agora.spi.Payload;
 import dev.agora.spi.PropertySpec;
+import dev.agora.spi.Reading;
 import dev.agora.spi.Subscription;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -24,6 +25,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,6 +88,8 @@ public final class LinkedCoordinator implements Coordinator {
     private final Backoff backoff = new Backoff(new SecureRandom(), FIRST_PAUSE, Backoff.LIMIT);
     private final CompletableFuture<@Nullable Void> attempted = new CompletableFuture<>();
     private final CountDownLatch closed = new CountDownLatch(1);
+    private final AtomicLong openedLinks = new AtomicLong();
+    private final AtomicLong failedDials = new AtomicLong();
     private final Thread thread;
     private volatile @Nullable Link link; // written by the thread, and by who closes when that is stuck
     // confined to the thread
@@ -143,6 +148,29 @@ public final class LinkedCoordinator implements Coordinator {
     @Override
     public CoordinatorHealth health() {
         return health.now();
+    }
+
+    @Override
+    public String remark() {
+        Link open = link;
+        return open == null ? "" : open.remark();
+    }
+
+    /**
+     * The counters {@code opened_links}, {@code failed_dials} and {@code dropped_payloads} (for a handler that was behind), the gauges
+     * {@code unanswered_payloads} and {@code waiting_payloads} (for a handler), and then those of the open link.
+     */
+    @Override
+    public List<Reading> readings() {
+        Link open = link;
+        Stream<Reading> common = Stream.of(
+                Reading.counter("opened_links", openedLinks.get()),
+                Reading.counter("failed_dials", failedDials.get()),
+                Reading.counter("dropped_payloads", inboxes.dropped()),
+                Reading.gauge("unanswered_payloads", window.size()),
+                Reading.gauge("waiting_payloads", inboxes.waiting()));
+        return Stream.concat(common, open == null ? Stream.empty() : open.readings().stream())
+                .toList();
     }
 
     @Override
@@ -233,6 +261,7 @@ public final class LinkedCoordinator implements Coordinator {
     }
 
     private void opened() {
+        openedLinks.incrementAndGet();
         health.up();
         if (lost != null) {
             reporter.possibleGap("connected to " + backend
@@ -242,14 +271,14 @@ public final class LinkedCoordinator implements Coordinator {
         attempted.complete(null);
     }
 
-    private void show(String remark) {
+    private void show(String trouble) {
         if (isClosed()) {
             return;
         }
-        if (remark.isEmpty()) {
+        if (trouble.isEmpty()) {
             health.up();
         } else {
-            health.degraded(remark);
+            health.degraded(trouble);
         }
     }
 
@@ -270,6 +299,9 @@ public final class LinkedCoordinator implements Coordinator {
     }
 
     private void tell(Throwable failure, boolean wasOpen) {
+        if (!wasOpen) {
+            failedDials.incrementAndGet();
+        }
         CoordinatorException told = failure instanceof CoordinatorException known ? known : fault(failure);
         String reason = String.valueOf(told.getMessage());
         lost = reason;

@@ -12,6 +12,7 @@ import dev.agora.spi.CoordinatorHealth.Degraded;
 import dev.agora.spi.CoordinatorHealth.Down;
 import dev.agora.spi.CoordinatorHealth.Up;
 import dev.agora.spi.Payload;
+import dev.agora.spi.Reading;
 import dev.agora.spi.tck.InMemoryProvider;
 import dev.agora.spi.tck.TestContext;
 import java.time.Duration;
@@ -23,6 +24,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -69,6 +71,16 @@ class LinkedCoordinatorTest {
 
         Loop(Inboxes arriving) {
             this.arriving = arriving;
+        }
+
+        @Override
+        public String remark() {
+            return "the loop is longer than asked";
+        }
+
+        @Override
+        public List<Reading> readings() {
+            return List.of(Reading.gauge("loop_metres", 3));
         }
 
         @Override
@@ -160,11 +172,47 @@ class LinkedCoordinatorTest {
     }
 
     @Test
-    void showsWhatTheLinkRemarks() {
+    void isDegradedWhileTheLinkRefusesSomePayloads() {
         coordinator.start();
         onTend.add("raise the limit");
         awaitHealth(Degraded.class);
         onTend.add("");
         awaitHealth(Up.class);
+    }
+
+    @Test
+    void staysUpWithTheRemarkOfTheOpenLink() {
+        assertThat(coordinator.remark()).isEmpty();
+
+        coordinator.start();
+
+        assertThat(coordinator.remark()).isEqualTo("the loop is longer than asked");
+        assertThat(coordinator.health()).isInstanceOf(Up.class);
+    }
+
+    @Test
+    void countsLinksDialsAndWhatAHandlerMisses() {
+        onDial.add(CoordinatorException.passing("ABSENT", "nobody at home"));
+        coordinator.start();
+        awaitHealth(Up.class);
+        Semaphore gate = new Semaphore(0);
+        coordinator.subscribe(_ -> gate.acquireUninterruptibly());
+        assertThat(coordinator.publish(Payload.EMPTY)).isCompleted();
+        await().atMost(LIMIT).until(gate::hasQueuedThreads);
+
+        for (int i = 0; i < 20; i++) {
+            assertThat(coordinator.publish(Payload.EMPTY)).isCompleted();
+        }
+        List<Reading> readings = coordinator.readings();
+        gate.release(21);
+
+        assertThat(readings)
+                .containsExactly(
+                        Reading.counter("opened_links", 1),
+                        Reading.counter("failed_dials", 1),
+                        Reading.counter("dropped_payloads", 4),
+                        Reading.gauge("unanswered_payloads", 0),
+                        Reading.gauge("waiting_payloads", 16),
+                        Reading.gauge("loop_metres", 3));
     }
 }

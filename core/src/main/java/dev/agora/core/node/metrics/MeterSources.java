@@ -1,6 +1,7 @@
 package dev.agora.core.node.metrics;
 
 import dev.agora.core.bus.BusCounters;
+import dev.agora.core.bus.BusHealth;
 import dev.agora.core.bus.PeerHealth;
 import dev.agora.core.disk.DiskGauge;
 import dev.agora.core.gossip.GossipCounters;
@@ -11,7 +12,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
@@ -56,6 +56,5 @@ public record MeterSources(
             Supplier<Optional<ClusterTotals>> totals) {}
 
     /** The bus. */
-    public record Bus(
-            Supplier<BusCounters> counters, Supplier<List<PeerHealth>> peers, BooleanSupplier isCoordinatorUp) {}
+    public record Bus(Supplier<BusCounters> counters, Supplier<List<PeerHealth>> peers, Supplier<BusHealth> health) {}
 }

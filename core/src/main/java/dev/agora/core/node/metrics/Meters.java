@@ -73,6 +73,7 @@ final class Meters implements AutoCloseable {
     private final MeterSources sources;
 
     private final PeerMeters peers;
+    private final CoordinatorMeters coordinator;
 
     /** Binds them, for Prometheus and for {@code others}, which are closed with them. */
     Meters(MeterSources sources, List<MeterRegistry> others) {
@@ -81,6 +82,7 @@ final class Meters implements AutoCloseable {
         others.forEach(registry::add);
         COSTLY.forEach(name -> registry.config().meterFilter(MeterFilter.denyNameStartsWith(name)));
         this.peers = new PeerMeters(sources, registry);
+        this.coordinator = new CoordinatorMeters(sources.bus().health(), registry);
         node();
         clients(sources.clients());
         MeterSources.Cluster cluster = sources.cluster();
@@ -102,11 +104,13 @@ final class Meters implements AutoCloseable {
 
     /** All of them in Prometheus' text format. */
     String scrape() {
+        coordinator.refresh();
         return prometheus.scrape();
     }
 
-    /** Takes note of nodes that came or went. */
+    /** Takes note of nodes that came or went, and of the coordinator's readings. */
     void refresh() {
+        coordinator.refresh();
         peers.refresh();
     }
 
@@ -186,7 +190,7 @@ final class Meters implements AutoCloseable {
     }
 
     private void bus(MeterSources.Bus bus) {
-        gauge(Metric.COORDINATOR_UP, "", () -> truth(bus.isCoordinatorUp().getAsBoolean()));
+        gauge(Metric.COORDINATOR_UP, "", () -> truth(bus.health().get().isUp()));
         BUS_COUNTERS.forEach((metric, counter) ->
                 counter(metric, "", () -> bus.counters().get().of(counter)));
     }

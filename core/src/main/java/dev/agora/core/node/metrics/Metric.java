@@ -94,6 +94,18 @@ enum Metric {
             "",
             "",
             "1 while the coordinator carries events, 0 while the nodes call each other instead."),
+    COORDINATOR_COUNTER(
+            "agora_coordinator_counter_total",
+            Kind.COUNTER,
+            "",
+            "name",
+            "The counters of the coordinator in use; each name ends in its unit. They may begin at 0 again with a new connection."),
+    COORDINATOR_GAUGE(
+            "agora_coordinator_gauge",
+            Kind.GAUGE,
+            "",
+            "name",
+            "The gauges of the coordinator in use; each name ends in its unit."),
     BUS_PUBLISHED(
             "agora_bus_published_events_total", Kind.COUNTER, "events", "", "Events that this node told the others."),
     BUS_DELIVERED(

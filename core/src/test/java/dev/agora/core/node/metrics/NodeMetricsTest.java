@@ -6,6 +6,7 @@ import dev.agora.core.mail.DeliveryService.Recipient;
 import dev.agora.core.mail.Spool;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.security.Authenticator.LoginOutcome;
+import dev.agora.spi.Reading;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
@@ -85,5 +86,19 @@ class NodeMetricsTest {
     void tellsOfTheProcessToo() {
         assertThat(metrics.scrape())
                 .contains("process_start_time_seconds ", "jvm_memory_used_bytes{", "jvm_threads_live_threads ");
+    }
+
+    @Test
+    void showsTheCoordinatorsReadingsAndForgetsThoseThatWent() {
+        assertThat(metrics.scrape().lines())
+                .contains(
+                        "agora_coordinator_counter_total{name=\"opened_links\"} 2.0",
+                        "agora_coordinator_gauge{name=\"lag_records\"} 9.0");
+
+        node.readings = List.of(Reading.counter("lag_records", 4));
+
+        assertThat(metrics.scrape().lines())
+                .filteredOn(line -> line.startsWith("agora_coordinator_") && line.contains("{name="))
+                .containsExactly("agora_coordinator_counter_total{name=\"lag_records\"} 4.0");
     }
 }

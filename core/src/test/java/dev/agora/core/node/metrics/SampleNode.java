@@ -2,6 +2,7 @@ package dev.agora.core.node.metrics;
 
 import dev.agora.core.bus.BusCounter;
 import dev.agora.core.bus.BusCounters;
+import dev.agora.core.bus.BusHealth;
 import dev.agora.core.bus.PeerHealth;
 import dev.agora.core.disk.DiskSpace;
 import dev.agora.core.gossip.GossipCounters;
@@ -19,6 +20,8 @@ import dev.agora.core.model.NodeId;
 import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.raft.LogStatus;
 import dev.agora.core.role.ClusterTotals;
+import dev.agora.spi.CoordinatorHealth;
+import dev.agora.spi.Reading;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -33,6 +36,7 @@ final class SampleNode {
     final Deliveries deliveries = new Deliveries(new Refusing(), () -> 0);
     final LoginCounts logins = new LoginCounts();
     final History history = new History(new History.Sources(() -> 0, () -> BEGIN, () -> 0, false, () -> 0, () -> true));
+    volatile List<Reading> readings = List.of(Reading.counter("opened_links", 2), Reading.gauge("lag_records", 9));
 
     MeterSources sources() {
         List<Member> members = List.of(
@@ -64,7 +68,7 @@ final class SampleNode {
                 new MeterSources.Bus(
                         () -> new BusCounters(Map.of(BusCounter.PUBLISHED, 31L, BusCounter.REPAIRED, 7L)),
                         () -> List.of(peer(2, 6)),
-                        () -> true));
+                        () -> new BusHealth("Nats", new CoordinatorHealth.Up(BEGIN), readings, "")));
     }
 
     private static Member member(int id, MemberState state, long applied) {

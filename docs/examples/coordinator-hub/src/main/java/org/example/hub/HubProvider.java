@@ -23,7 +23,7 @@ public final class HubProvider implements CoordinatorProvider {
 
     @Override
     public SpiVersion spiVersion() {
-        return new SpiVersion(1, 2); // a literal: the version this jar was written against
+        return new SpiVersion(1, 3); // a literal: the version this jar was written against
     }
 
     @Override

@@ -5,7 +5,9 @@ import dev.agora.spi.CoordinatorCapabilities;
 import dev.agora.spi.CoordinatorHealth;
 import dev.agora.spi.MessageHandler;
 import dev.agora.spi.Payload;
+import dev.agora.spi.Reading;
 import dev.agora.spi.Subscription;
+import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /** Hands everything to a sound coordinator; a fault overrides one method. */
@@ -39,6 +41,16 @@ class Forwarding implements Coordinator {
     @Override
     public CoordinatorHealth health() {
         return sound.health();
+    }
+
+    @Override
+    public String remark() {
+        return sound.remark();
+    }
+
+    @Override
+    public List<Reading> readings() {
+        return sound.readings();
     }
 
     @Override

@@ -1,0 +1,86 @@
+package dev.agora.core.bus;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.agora.core.model.BootId;
+import dev.agora.spi.Reading;
+import dev.agora.spi.tck.LogLines;
+import java.util.AbstractList;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** What the bus takes of a plug-in's readings and remark. */
+class PluginCoordinatorTest {
+    private final BusNode node = new BusNode(new BusNode.Cluster(), 1, new BootId(1, 1));
+
+    @BeforeEach
+    void join() {
+        node.join();
+    }
+
+    @AfterEach
+    void close() {
+        node.close();
+    }
+
+    @Test
+    void takesTheFirstOfEndlessReadings() {
+        node.steered().readings = () -> new AbstractList<>() {
+            @Override
+            public Reading get(int index) {
+                return Reading.counter("lane_" + index, index);
+            }
+
+            @Override
+            public int size() {
+                return Integer.MAX_VALUE;
+            }
+        };
+
+        assertThat(node.bus.health().readings()).hasSize(Reading.MAX_READINGS).startsWith(Reading.counter("lane_0", 0));
+    }
+
+    @Test
+    void takesEachNameOnce() {
+        node.steered().readings = () -> List.of(Reading.gauge("lag", 1), Reading.counter("lag", 2));
+
+        assertThat(node.bus.health().readings()).containsExactly(Reading.gauge("lag", 1));
+    }
+
+    @Test
+    void staysUpAndNamesThePluginWhileItsReadingsThrow() {
+        node.steered().readings = () -> {
+            throw new NoClassDefFoundError("org/example/Meter");
+        };
+        BusHealth broken = node.bus.health();
+        node.steered().readings = List::of;
+
+        assertThat(broken.isUp()).isTrue();
+        assertThat(broken.readings()).isEmpty();
+        assertThat(broken.remark()).contains("failed to give its readings", "SteeredCoordinator", "org/example/Meter");
+        assertThat(node.bus.health().remark()).isEmpty();
+    }
+
+    @Test
+    void namesThePluginWhoseRemarkThrows() {
+        node.steered().remark = () -> {
+            throw new StackOverflowError();
+        };
+
+        assertThat(node.bus.health().remark()).contains("failed to give its remark", "StackOverflowError");
+    }
+
+    @Test
+    void staysUpAndLogsARemarkOnOneBoundedLine() {
+        try (LogLines log = new LogLines(BusWatch.class.getName())) {
+            node.steered().remark = () -> "two\r\npartitions" + "!".repeat(100_000);
+
+            await().until(() -> log.has("remarks: two partitions"));
+            assertThat(node.bus.health().isUp()).isTrue();
+            assertThat(node.bus.health().remark()).startsWith("two partitions!").hasSizeLessThanOrEqualTo(500);
+        }
+    }
+}
