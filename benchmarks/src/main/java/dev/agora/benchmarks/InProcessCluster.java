@@ -69,8 +69,7 @@ public final class InProcessCluster implements AutoCloseable {
                 "benchmark",
                 1,
                 0,
-                0,
-                "");
+                0);
         Member member = new Member(node, boot, MemberState.ALIVE, metadata);
         members.put(node, member);
         listeners.forEach(listener -> listener.accept(new MembershipEvent.Joined(member)));

@@ -72,8 +72,7 @@ final class GossipTwins implements AutoCloseable {
                 "trial",
                 1,
                 0,
-                0,
-                "");
+                0);
         GossipMembership started = GossipMembership.start(
                 new GossipSettings(node, boot, anyPort, anyPort, seeds, GossipConfig.local()),
                 metadata,

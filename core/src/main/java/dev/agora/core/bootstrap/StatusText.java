@@ -1,12 +1,10 @@
 package dev.agora.core.bootstrap;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.agora.core.bus.CoordinatorWords;
 import java.time.ZoneId;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The status of a cluster in words. Pure. */
@@ -65,16 +63,13 @@ final class StatusText {
         Map<String, String> reasons = new LinkedHashMap<>();
         for (JsonNode member : members) {
             String id = member.path("id").asText();
-            String words = member.path("coordinator").asText();
-            Optional<CoordinatorWords> coordinator = CoordinatorWords.parse(words);
             table.row(
                     id,
                     member.path("state").asText(),
                     member.path("rpc").asText(),
-                    coordinator.map(CoordinatorWords::brief).orElse(words),
+                    member.path("coordinator").asText(),
                     member.path("appliedIndex").asText("no data"));
-            String known = coordinator.map(CoordinatorWords::reason).orElse("");
-            String reason = member.path("coordinatorReason").asText(known);
+            String reason = member.path("coordinatorReason").asText();
             if (reason.endsWith(CUT)) {
                 reason += " ('agora cluster status' on node " + id + " has the rest)";
             }

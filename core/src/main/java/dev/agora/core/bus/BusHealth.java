@@ -1,5 +1,7 @@
 package dev.agora.core.bus;
 
+import dev.agora.core.membership.CoordinatorState;
+import dev.agora.core.membership.CoordinatorState.Code;
 import dev.agora.spi.CoordinatorHealth;
 import dev.agora.spi.Reading;
 import java.util.List;
@@ -28,7 +30,7 @@ public record BusHealth(String type, CoordinatorHealth coordinator, List<Reading
 
     /** In words, such as {@code Zenoh up}. */
     public String words() {
-        return inWords().toString();
+        return state().words();
     }
 
     /** The same as a part of a sentence: {@code the coordinator Nats is down: no server answers}. */
@@ -37,7 +39,12 @@ public record BusHealth(String type, CoordinatorHealth coordinator, List<Reading
         return name + " is" + words().substring(type.length());
     }
 
-    CoordinatorWords inWords() {
-        return CoordinatorWords.of(type, coordinator);
+    /** The same as gossip carries it. */
+    public CoordinatorState state() {
+        return switch (coordinator) {
+            case CoordinatorHealth.Up _ -> CoordinatorState.up(type);
+            case CoordinatorHealth.Degraded degraded -> new CoordinatorState(type, Code.DEGRADED, degraded.reason());
+            case CoordinatorHealth.Down down -> new CoordinatorState(type, Code.DOWN, down.reason());
+        };
     }
 }

@@ -131,9 +131,9 @@ final class BusWatch implements AutoCloseable {
         }
         Member self = parts.membership().view().self();
         if (self.metadata().busPosition() != last
-                || !self.metadata().coordinator().equals(words)) {
+                || !self.metadata().coordinator().equals(health.state())) {
             parts.membership()
-                    .describe(metadata -> metadata.withBusPosition(last).withCoordinator(words));
+                    .describe(metadata -> metadata.withBusPosition(last).withCoordinator(health.state()));
         }
     }
 

@@ -3,7 +3,7 @@ package dev.agora.core.bus;
 import dev.agora.core.bus.PeerHealth.State;
 import dev.agora.core.bus.engine.MemberFact;
 import dev.agora.core.bus.engine.PeerView;
-import dev.agora.core.membership.CoordinatorReport;
+import dev.agora.core.membership.CoordinatorState;
 import dev.agora.core.membership.NodeMetadata;
 import java.util.Optional;
 
@@ -22,28 +22,16 @@ record PeerDiagnosis(State state, String reason) {
     /**
      * The coordinator of one of the two nodes.
      *
-     * @param words on its health; empty when unknown
+     * @param state its type and health
      * @param isOverride whether the node's own settings put it in use, another one than the cluster's
      */
-    record End(String words, boolean isOverride) {
+    record End(CoordinatorState state, boolean isOverride) {
         /** What is known of a node that says nothing of its coordinator. */
-        static final End UNKNOWN = new End("", false);
+        static final End UNKNOWN = new End(CoordinatorState.UNKNOWN, false);
 
         /** What a node says of itself by gossip. */
         static End of(NodeMetadata metadata) {
-            return new End(metadata.coordinator(), isOverride(metadata));
-        }
-
-        static boolean isOverride(NodeMetadata metadata) {
-            return metadata.coordinatorReport().reason().equals(CoordinatorReport.OVERRIDDEN);
-        }
-
-        /** Whether it says something else than that it is up. */
-        boolean isNotUp() {
-            return !words.isEmpty()
-                    && CoordinatorWords.parse(words)
-                            .filter(CoordinatorWords::isUp)
-                            .isEmpty();
+            return new End(metadata.coordinator(), metadata.coordinatorReport().isOverridden());
         }
     }
 
@@ -72,13 +60,13 @@ record PeerDiagnosis(State state, String reason) {
 
     /** What keeps its frames from coming by the coordinators; empty when nothing does. */
     private static Optional<String> coordinators(PeerView view, Surroundings around) {
-        if (around.here().isNotUp()) {
-            return Optional.of(
-                    "the coordinator of this node is not up: " + around.here().words());
+        if (around.here().state().isNotUp()) {
+            return Optional.of("the coordinator of this node is not up: "
+                    + around.here().state().words());
         }
-        if (around.there().isNotUp()) {
-            return Optional.of(
-                    "the coordinator of that node is not up: " + around.there().words());
+        if (around.there().state().isNotUp()) {
+            return Optional.of("the coordinator of that node is not up: "
+                    + around.there().state().words());
         }
         boolean isLossy = isLossy(view, around);
         Optional<String> differing = differing(around, isLossy);
@@ -100,14 +88,14 @@ record PeerDiagnosis(State state, String reason) {
      * and nothing is lost, so that only an override or a loss makes it a fault.
      */
     static Optional<String> differing(Surroundings around, boolean isLossy) {
-        Optional<CoordinatorWords> here = CoordinatorWords.parse(around.here().words());
-        Optional<CoordinatorWords> there = CoordinatorWords.parse(around.there().words());
+        CoordinatorState here = around.here().state();
+        CoordinatorState there = around.there().state();
         boolean isOverride = around.here().isOverride() || around.there().isOverride();
-        if (here.isEmpty() || there.isEmpty() || here.get().reaches(there.get()) || !(isOverride || isLossy)) {
+        if (!here.isApartFrom(there) || !(isOverride || isLossy)) {
             return Optional.empty();
         }
-        return Optional.of("this node uses coordinator " + here.get().type() + " and that node "
-                + there.get().type()
+        return Optional.of("this node uses coordinator " + here.type() + " and that node "
+                + there.type()
                 + ", so no frame passes between them before it is fetched by node RPC: " + remedy(around));
     }
 

@@ -35,7 +35,7 @@ enum PeerFault {
         if (view.boot() == null || !view.helloTrouble().isEmpty()) {
             return Optional.of(NO_CALLS);
         }
-        if (around.here().isNotUp() || around.there().isNotUp()) {
+        if (around.here().state().isNotUp() || around.there().state().isNotUp()) {
             return Optional.empty();
         }
         if (PeerDiagnosis.differing(around, false).isPresent()) {

@@ -45,7 +45,9 @@ final class PeerWatch {
     void look(List<PeerView> views, BusHealth coordinator) {
         long now = parts.nanos();
         MembershipView members = parts.membership().view();
-        End here = new End(coordinator.words(), End.isOverride(members.self().metadata()));
+        End here = new End(
+                coordinator.state(),
+                members.self().metadata().coordinatorReport().isOverridden());
         List<PeerHealth> fresh = new ArrayList<>();
         for (PeerView view : views) {
             End there = members.member(view.node())

@@ -6,13 +6,21 @@ package dev.agora.core.membership;
  * @param epoch of the singleton's value that the stage speaks of, 0 = none yet
  * @param stage how far the node is with it
  * @param reason why it is not up, or what is wrong with it; empty when nothing is
+ * @param isOverridden whether the node's own settings put another coordinator in use than the cluster's value, until the cluster switches
  */
-public record CoordinatorReport(long epoch, Stage stage, String reason) {
+public record CoordinatorReport(long epoch, Stage stage, String reason, boolean isOverridden) {
     /** What a node says before it has opened a coordinator, and what one of an earlier version says. */
     public static final CoordinatorReport NONE = new CoordinatorReport(0, Stage.NONE, "");
 
-    /** Reason of a node whose own settings put another coordinator in use than the cluster's value, until the cluster switches. */
-    public static final String OVERRIDDEN = "coordinator.override is set on this node";
+    /** The report of a node that follows the cluster's value. */
+    public CoordinatorReport(long epoch, Stage stage, String reason) {
+        this(epoch, stage, reason, false);
+    }
+
+    /** What an operator should know of it; empty when all is well. */
+    public String words() {
+        return isOverridden ? "coordinator.override is set on this node" : reason;
+    }
 
     /** How far a node is; the number is what gossip carries. */
     public enum Stage {

@@ -9,6 +9,7 @@ import dev.agora.core.model.DataId;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.wireformat.gossip.CoordinatorReportRecord;
+import dev.agora.core.wireformat.gossip.CoordinatorStateRecord;
 import dev.agora.core.wireformat.gossip.NodeDescription;
 import dev.agora.core.wireformat.gossip.SeedRecord;
 import java.nio.ByteBuffer;
@@ -20,7 +21,8 @@ final class MetadataCodec {
     /** Ends words that were cut. */
     private static final String CUT = "\u2026";
 
-    private static final int MAX_WORDS = 120;
+    private static final int MAX_WORDS = 116;
+    private static final int MAX_TYPE = 48;
     private static final int MAX_REASON = 250;
     private static final int MAX_UTF8_BYTES = 3;
     private static final int REPORT_OVERHEAD_BYTES = 24;
@@ -28,7 +30,7 @@ final class MetadataCodec {
 
     private MetadataCodec() {}
 
-    /** The bytes; words on the coordinator are cut at {@value #MAX_WORDS} characters, its report's reason to what gossip has room for. */
+    /** The bytes; type and reason of the coordinator together are cut at {@value #MAX_WORDS} characters, its report's reason to what gossip has room for. */
     static ByteString encode(NodeMetadata metadata) {
         NodeDescription.Builder description = NodeDescription.newBuilder()
                 .setRpcHost(metadata.rpc().host())
@@ -41,7 +43,7 @@ final class MetadataCodec {
                 .setFormatVersion(metadata.formatVersion())
                 .setAppliedIndex(metadata.appliedIndex())
                 .setBusPosition(metadata.busPosition())
-                .setCoordinator(cut(metadata.coordinator(), MAX_WORDS))
+                .setCoordinator(record(metadata.coordinator()))
                 .setShortOfSpace(metadata.isShortOfSpace());
         metadata.keys().accepted().forEach(key -> description.addClusterKeys(key.value()));
         metadata.keys().removed().ifPresent(key -> description.setRemovedKey(key.value()));
@@ -55,6 +57,7 @@ final class MetadataCodec {
             description.setCoordinatorReport(CoordinatorReportRecord.newBuilder()
                     .setEpoch(report.epoch())
                     .setStage(report.stage().number())
+                    .setOverridden(report.isOverridden())
                     .setReason(cut(report.reason(), Math.clamp(room / MAX_UTF8_BYTES, 0, MAX_REASON))));
         }
         return description.build().toByteString();
@@ -79,7 +82,7 @@ final class MetadataCodec {
                     description.getFormatVersion(),
                     description.getAppliedIndex(),
                     description.getBusPosition(),
-                    description.getCoordinator(),
+                    state(description.getCoordinator()),
                     report(description.getCoordinatorReport()),
                     description.getShortOfSpace(),
                     new KeyReport(
@@ -133,7 +136,22 @@ final class MetadataCodec {
 
     private static CoordinatorReport report(CoordinatorReportRecord record) {
         return new CoordinatorReport(
-                record.getEpoch(), CoordinatorReport.Stage.of(record.getStage()), record.getReason());
+                record.getEpoch(),
+                CoordinatorReport.Stage.of(record.getStage()),
+                record.getReason(),
+                record.getOverridden());
+    }
+
+    private static CoordinatorStateRecord.Builder record(CoordinatorState state) {
+        String type = cut(state.type(), MAX_TYPE);
+        return CoordinatorStateRecord.newBuilder()
+                .setType(type)
+                .setCode(state.code().number())
+                .setReason(cut(state.reason(), MAX_WORDS - type.length()));
+    }
+
+    private static CoordinatorState state(CoordinatorStateRecord record) {
+        return new CoordinatorState(record.getType(), CoordinatorState.Code.of(record.getCode()), record.getReason());
     }
 
     private static String cut(String words, int limit) {

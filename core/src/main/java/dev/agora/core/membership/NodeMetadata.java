@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param formatVersion highest log format it can apply
  * @param appliedIndex last log entry applied
  * @param busPosition last bus sequence published
- * @param coordinator type and health of its coordinator in words, such as {@code Zenoh up}
+ * @param coordinator type and health of its coordinator
  * @param coordinatorReport how far it is with the cluster's coordinator
  * @param isShortOfSpace whether its disk has too little room for new mail
  * @param keys which cluster keys it has
@@ -36,7 +36,7 @@ public record NodeMetadata(
         int formatVersion,
         long appliedIndex,
         long busPosition,
-        String coordinator,
+        CoordinatorState coordinator,
         CoordinatorReport coordinatorReport,
         boolean isShortOfSpace,
         KeyReport keys) {
@@ -56,8 +56,7 @@ public record NodeMetadata(
             String softwareVersion,
             int formatVersion,
             long appliedIndex,
-            long busPosition,
-            String coordinator) {
+            long busPosition) {
         this(
                 rpc,
                 bus,
@@ -69,7 +68,7 @@ public record NodeMetadata(
                 formatVersion,
                 appliedIndex,
                 busPosition,
-                coordinator,
+                CoordinatorState.STARTING,
                 CoordinatorReport.NONE,
                 false,
                 KeyReport.NONE);
@@ -90,9 +89,9 @@ public record NodeMetadata(
         return with(rpc, cluster, appliedIndex, position, coordinator, coordinatorReport);
     }
 
-    /** The same with another word on the coordinator. */
-    public NodeMetadata withCoordinator(String words) {
-        return with(rpc, cluster, appliedIndex, busPosition, words, coordinatorReport);
+    /** The same with another state of the coordinator. */
+    public NodeMetadata withCoordinator(CoordinatorState state) {
+        return with(rpc, cluster, appliedIndex, busPosition, state, coordinatorReport);
     }
 
     /** The same with another report on the coordinator. */
@@ -149,7 +148,7 @@ public record NodeMetadata(
             Optional<ClusterId> joined,
             long index,
             long position,
-            String words,
+            CoordinatorState state,
             CoordinatorReport report) {
         return new NodeMetadata(
                 address,
@@ -162,7 +161,7 @@ public record NodeMetadata(
                 formatVersion,
                 index,
                 position,
-                words,
+                state,
                 report,
                 isShortOfSpace,
                 keys);

@@ -97,8 +97,7 @@ record ClusterCoordinator(CoordinatorMaker maker, CoordinatorSwitch follower, Me
                 now.softwareVersion(),
                 now.formatVersion(),
                 0,
-                0,
-                "probe");
+                0);
         return new Member(node, around.random.bootId(), self.state(), listening);
     }
 

@@ -173,7 +173,7 @@ final class CoordinatorAdmin {
                 .put("node", id.value())
                 .put("epoch", report.epoch())
                 .put("stage", report.stage().name().toLowerCase(Locale.ROOT).replace('_', ' '))
-                .put("reason", report.reason()));
+                .put("reason", report.words()));
         return nodes;
     }
 }

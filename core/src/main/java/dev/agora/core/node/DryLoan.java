@@ -78,8 +78,7 @@ final class DryLoan implements AutoCloseable {
                 NodeAssembly.VERSION,
                 0,
                 0,
-                0,
-                "check");
+                0);
         Member self = new Member(NODE, random.bootId(), MemberState.ALIVE, metadata);
         return new CoordinatorLoan(
                 NODE,

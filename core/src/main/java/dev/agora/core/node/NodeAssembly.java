@@ -202,8 +202,7 @@ public final class NodeAssembly {
                 VERSION,
                 LogFormats.CURRENT.highest(),
                 0,
-                0,
-                "starting");
+                0);
         GossipSettings settings = new GossipSettings(
                 identity.node(),
                 boot,

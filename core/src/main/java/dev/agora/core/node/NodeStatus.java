@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.bus.BusCounter;
 import dev.agora.core.bus.BusHealth;
 import dev.agora.core.bus.ClusterBus;
-import dev.agora.core.bus.CoordinatorWords;
 import dev.agora.core.bus.PeerHealth;
+import dev.agora.core.membership.CoordinatorReport;
 import dev.agora.core.membership.GossipMembership;
 import dev.agora.core.membership.Member;
 import dev.agora.core.model.NodeId;
@@ -16,7 +16,6 @@ import dev.agora.core.notify.Notifier;
 import dev.agora.core.raft.LogStatus;
 import dev.agora.core.raft.RaftNode;
 import dev.agora.core.session.Sessions;
-import dev.agora.spi.CoordinatorHealth;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -132,7 +131,7 @@ record NodeStatus(
             entry.put("reason", last.reason().orElse(""));
         });
         vitals.of(member.id()).ifPresent(told -> entry.set("vitals", told));
-        entry.put("coordinator", member.metadata().coordinator());
+        entry.put("coordinator", member.metadata().coordinator().brief());
         entry.put("coordinatorReason", coordinatorReason(member));
         if (member.metadata().replica() != ReplicaKind.NONE) {
             entry.put("appliedIndex", member.metadata().appliedIndex());
@@ -144,16 +143,13 @@ record NodeStatus(
     /** Why a member's coordinator is not up, as whole as it is known: gossip cuts the words on its health, its report less so. */
     private String coordinatorReason(Member member) {
         if (member.id().equals(membership.view().self().id())) {
-            return CoordinatorWords.parse(bus.health().words())
-                    .map(CoordinatorWords::reason)
-                    .orElse("");
+            return bus.health().state().reason();
         }
-        String words = CoordinatorWords.parse(member.metadata().coordinator())
-                .map(CoordinatorWords::reason)
-                .orElse("");
-        String report = member.metadata().coordinatorReport().reason();
-        boolean isCut = words.endsWith("\u2026");
-        return isCut && report.startsWith(words.substring(0, words.length() - 1)) ? report : words;
+        String reason = member.metadata().coordinator().reason();
+        CoordinatorReport report = member.metadata().coordinatorReport();
+        boolean isOfTheSame =
+                member.metadata().coordinator().isNotUp() && report.stage() == CoordinatorReport.Stage.IN_USE;
+        return isOfTheSame && report.reason().length() > reason.length() ? report.reason() : reason;
     }
 
     private ObjectNode peer(PeerHealth peer) {
@@ -178,20 +174,15 @@ record NodeStatus(
     }
 
     private ObjectNode coordinator() {
-        BusHealth whole = bus.health();
-        CoordinatorHealth health = whole.coordinator();
+        BusHealth health = bus.health();
         ObjectNode entry = JsonNodeFactory.instance.objectNode();
-        entry.put("type", whole.type());
-        entry.put("state", health.getClass().getSimpleName().toLowerCase(Locale.ROOT));
-        switch (health) {
-            case CoordinatorHealth.Up _ -> entry.putNull("reason");
-            case CoordinatorHealth.Degraded degraded -> entry.put("reason", degraded.reason());
-            case CoordinatorHealth.Down down -> entry.put("reason", down.reason());
-        }
-        entry.put("since", health.since().toString());
-        entry.put("remark", whole.remark().isEmpty() ? null : whole.remark());
+        entry.put("type", health.type());
+        entry.put("state", health.state().code().name().toLowerCase(Locale.ROOT));
+        entry.put("reason", health.isUp() ? null : health.state().reason());
+        entry.put("since", health.coordinator().since().toString());
+        entry.put("remark", health.remark().isEmpty() ? null : health.remark());
         ObjectNode readings = entry.putObject("readings");
-        whole.readings().stream()
+        health.readings().stream()
                 .filter(reading -> Double.isFinite(reading.value()))
                 .forEach(reading -> readings.put(reading.name(), reading.value()));
         return entry;

@@ -17,9 +17,9 @@ class StatusTextTest {
             {"node":1,"cluster":"c","role":"leader","leader":1,"term":3,"appliedIndex":9,"voters":[1,2,3],"listeners":[],
             "members":[
               {"id":1,"state":"alive","rpc":"10.0.0.1:7911","coordinator":"Kafka up","coordinatorReason":"","appliedIndex":9},
-              {"id":2,"state":"alive","rpc":"10.0.0.2:7911","coordinator":"Kafka degraded: no broker of 10.0.0.7:9092, 10.0…",
+              {"id":2,"state":"alive","rpc":"10.0.0.2:7911","coordinator":"Kafka degraded",
                "coordinatorReason":"%s","appliedIndex":9},
-              {"id":3,"state":"down","rpc":"10.0.0.3:7911","coordinator":"Kafka down: it was cl…","appliedIndex":8},
+              {"id":3,"state":"down","rpc":"10.0.0.3:7911","coordinator":"Kafka down","coordinatorReason":"it was cl…","appliedIndex":8},
               {"id":4,"state":"alive","rpc":"10.0.0.4:7911","coordinator":"","appliedIndex":0}],
             "coordinator":{"type":"Kafka","state":"up","reason":null},
             "feeds":{"logFirst":1,"busFirst":2,"logLate":0,"busLate":0},"ports":{"imap":143},

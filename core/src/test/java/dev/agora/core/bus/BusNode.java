@@ -156,8 +156,7 @@ final class BusNode implements AutoCloseable {
                         "test",
                         1,
                         0,
-                        0,
-                        ""));
+                        0));
     }
 
     @Override

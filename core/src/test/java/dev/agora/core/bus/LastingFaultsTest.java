@@ -6,6 +6,7 @@ import dev.agora.core.bus.PeerDiagnosis.End;
 import dev.agora.core.bus.PeerDiagnosis.Surroundings;
 import dev.agora.core.bus.engine.MemberFact.Standing;
 import dev.agora.core.bus.engine.PeerView;
+import dev.agora.core.membership.CoordinatorState;
 import dev.agora.core.model.BootId;
 import dev.agora.core.model.NodeId;
 import java.time.Duration;
@@ -18,8 +19,8 @@ import org.junit.jupiter.api.Test;
 /** Faults between nodes are told when they last, and only where nothing else tells of them. */
 class LastingFaultsTest {
     private static final long HEARTBEAT = Duration.ofSeconds(1).toNanos();
-    private static final End UP = new End("Nats up", false);
-    private static final End OVERRIDDEN = new End("Redis up", true);
+    private static final End UP = new End(CoordinatorState.up("Nats"), false);
+    private static final End OVERRIDDEN = new End(CoordinatorState.up("Redis"), true);
 
     private final LastingFaults faults = new LastingFaults();
     private long now;
@@ -50,10 +51,10 @@ class LastingFaultsTest {
     @Test
     void ignoresTheLossesOfAStartOrASwitch() {
         isLosing = true;
-        there = new End("Kafka degraded: it starts", false);
+        there = new End(new CoordinatorState("Kafka", CoordinatorState.Code.DEGRADED, "it starts"), false);
         assertThat(during(60)).isEmpty();
 
-        there = new End("Kafka up", false);
+        there = new End(CoordinatorState.up("Kafka"), false);
         assertThat(during(10)).isEmpty();
 
         here = there;

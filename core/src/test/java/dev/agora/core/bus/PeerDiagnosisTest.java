@@ -7,6 +7,8 @@ import dev.agora.core.bus.PeerDiagnosis.Surroundings;
 import dev.agora.core.bus.PeerHealth.State;
 import dev.agora.core.bus.engine.MemberFact.Standing;
 import dev.agora.core.bus.engine.PeerView;
+import dev.agora.core.membership.CoordinatorState;
+import dev.agora.core.membership.CoordinatorState.Code;
 import dev.agora.core.model.BootId;
 import dev.agora.core.model.NodeId;
 import java.time.Duration;
@@ -42,12 +44,14 @@ class PeerDiagnosisTest {
             other type for a moment | HEARD             | node 2 hears node 1; up to frame 7
             same type, override there | HEARD           | node 2 hears node 1; up to frame 7
             nothing said there    | HEARD               | node 2 hears node 1; up to frame 7
-            words unknown there   | HEARD_BY_CALLS      | node 2 hears node 1 by node RPC: the coordinator of that node is not up: starting; up to frame 7
+            starting there        | HEARD_BY_CALLS      | node 2 hears node 1 by node RPC: the coordinator of that node is not up: starting; up to frame 7
             swallowed long ago    | HEARD               | node 2 hears node 1; up to frame 7
             """)
     void saysWhyANodeHearsAnotherOneAsItDoes(String fault, State state, String words) {
         PeerView view = view(fault);
-        String here = fault.equals("broker down here") ? "Kafka down: no broker" : "Kafka up";
+        CoordinatorState here = fault.equals("broker down here")
+                ? new CoordinatorState("Kafka", Code.DOWN, "no broker")
+                : CoordinatorState.up("Kafka");
         boolean isOverrideHere = fault.endsWith("override here") || fault.endsWith("on both");
         boolean isOverrideThere = fault.endsWith("override there") || fault.endsWith("on both");
         Surroundings around =
@@ -73,12 +77,12 @@ class PeerDiagnosisTest {
         assertThat(health.words(SELF)).endsWith(", never seen; so since 1970-01-01T00:00:00Z");
     }
 
-    private static String there(String fault) {
+    private static CoordinatorState there(String fault) {
         return switch (fault) {
-            case "broker down there" -> "Kafka degraded: slow";
-            case "nothing said there" -> "";
-            case "words unknown there" -> "starting";
-            default -> fault.startsWith("other type") ? "Nats up" : "Kafka up";
+            case "broker down there" -> new CoordinatorState("Kafka", Code.DEGRADED, "slow");
+            case "nothing said there" -> CoordinatorState.UNKNOWN;
+            case "starting there" -> CoordinatorState.STARTING;
+            default -> fault.startsWith("other type") ? CoordinatorState.up("Nats") : CoordinatorState.up("Kafka");
         };
     }
 

@@ -149,8 +149,7 @@ class ClusterClockTest {
                     "",
                     1,
                     0,
-                    0,
-                    "");
+                    0);
             return new Member(id, new BootId(1, id.value()), MemberState.ALIVE, metadata);
         }
 

@@ -45,11 +45,12 @@ class GossipMembershipTest {
         awaitState(two, 3, MemberState.ALIVE);
         awaitState(three, 2, MemberState.ALIVE);
 
-        two.describe(metadata -> metadata.withCoordinator("Zenoh up").withAppliedIndex(77));
+        two.describe(metadata ->
+                metadata.withCoordinator(CoordinatorState.up("Zenoh")).withAppliedIndex(77));
 
         await().atMost(LIMIT).untilAsserted(() -> {
             NodeMetadata seen = three.view().member(new NodeId(2)).orElseThrow().metadata();
-            assertThat(seen.coordinator()).isEqualTo("Zenoh up");
+            assertThat(seen.coordinator()).isEqualTo(CoordinatorState.up("Zenoh"));
             assertThat(seen.appliedIndex()).isEqualTo(77);
         });
         assertThat(one.counters().refused()).isZero();
@@ -163,8 +164,7 @@ class GossipMembershipTest {
                 "test",
                 1,
                 0,
-                0,
-                "none");
+                0);
         GossipMembership node = GossipMembership.start(
                 settings, metadata, new TestSealer(key, new NodeId(id), boot), Ticker.system(), random, alarms());
         nodes.add(node);

@@ -16,18 +16,21 @@ import org.junit.jupiter.api.Test;
 
 /** What a node says of itself, to bytes and back. */
 class MetadataCodecTest {
+    private static final String BEFORE_COORDINATOR =
+            "0a0831302e302e302e3110e73d1a07666430303a3a3120cf4528013a1000000000000000030000000000000004"
+                    + "420a0a0831302e302e302e324a03312e305002584d6058";
     private static final NodeMetadata METADATA = new NodeMetadata(
-            new HostPort("10.0.0.1", 7911),
-            new HostPort("fd00::1", 8911),
-            ReplicaKind.READ_ONLY,
-            Optional.empty(),
-            new DataId(3, 4),
-            List.of(new HostPort("10.0.0.2", 0)),
-            "1.0",
-            2,
-            77,
-            88,
-            "Zenoh up");
+                    new HostPort("10.0.0.1", 7911),
+                    new HostPort("fd00::1", 8911),
+                    ReplicaKind.READ_ONLY,
+                    Optional.empty(),
+                    new DataId(3, 4),
+                    List.of(new HostPort("10.0.0.2", 0)),
+                    "1.0",
+                    2,
+                    77,
+                    88)
+            .withCoordinator(CoordinatorState.up("Zenoh"));
 
     @Test
     void readsWhatItWroteWithAndWithoutACluster() {
@@ -51,19 +54,19 @@ class MetadataCodecTest {
 
     @Test
     void cutsLongWordsOnTheCoordinator() {
-        NodeMetadata wordy = METADATA.withCoordinator("x".repeat(5000));
+        NodeMetadata wordy = METADATA.withCoordinator(down("x".repeat(5000)));
 
         ByteString bytes = MetadataCodec.encode(wordy);
         assertThat(bytes.size()).isLessThan(400);
         assertThat(MetadataCodec.decode(bytes))
-                .hasValueSatisfying(read -> assertThat(read.coordinator()).isEqualTo("x".repeat(119) + "\u2026"));
+                .hasValueSatisfying(read -> assertThat(read.coordinator()).isEqualTo(down("x".repeat(110) + "\u2026")));
     }
 
     @Test
     void carriesTheReportOnTheCoordinatorAndCutsItsReasonToWhatGossipHasRoomFor() {
         CoordinatorReport report = new CoordinatorReport(7, CoordinatorReport.Stage.FAILED, "no such jar");
         NodeMetadata reporting = METADATA.withCoordinatorReport(report);
-        NodeMetadata wordy = METADATA.withCoordinator("\u20ac".repeat(500))
+        NodeMetadata wordy = METADATA.withCoordinator(down("\u20ac".repeat(500)))
                 .withCoordinatorReport(
                         new CoordinatorReport(8, CoordinatorReport.Stage.OPENING, "\u20ac".repeat(5000)));
 
@@ -75,14 +78,30 @@ class MetadataCodecTest {
     }
 
     @Test
-    void writesWhatEarlierVersionsWroteWhenThereIsNoReport() {
-        String golden = "0a0831302e302e302e3110e73d1a07666430303a3a3120cf4528013a1000000000000000030000000000000004"
-                + "420a0a0831302e302e302e324a03312e305002584d60586a085a656e6f68207570";
+    void writesTheGoldenBytes() {
+        String golden = BEFORE_COORDINATOR + "9201090a055a656e6f681002";
 
         assertThat(HexFormat.of().formatHex(MetadataCodec.encode(METADATA).toByteArray()))
                 .isEqualTo(golden);
-        assertThat(MetadataCodec.decode(ByteString.copyFrom(HexFormat.of().parseHex(golden))))
-                .contains(METADATA);
+        assertThat(decode(golden)).contains(METADATA);
+    }
+
+    @Test
+    void takesNoStateFromASentenceOrAnUnknownCode() {
+        assertThat(decode(BEFORE_COORDINATOR + "6a085a656e6f68207570"))
+                .contains(METADATA.withCoordinator(CoordinatorState.UNKNOWN));
+        assertThat(decode(BEFORE_COORDINATOR + "9201021063"))
+                .contains(METADATA.withCoordinator(CoordinatorState.UNKNOWN));
+    }
+
+    @Test
+    void keepsTheOverrideWhenItsReasonIsCut() {
+        CoordinatorReport report =
+                new CoordinatorReport(7, CoordinatorReport.Stage.IN_USE, "\u20ac".repeat(5000), true);
+
+        assertThat(MetadataCodec.decode(MetadataCodec.encode(METADATA.withCoordinatorReport(report))))
+                .hasValueSatisfying(read ->
+                        assertThat(read.coordinatorReport().isOverridden()).isTrue());
     }
 
     @Test
@@ -92,5 +111,13 @@ class MetadataCodecTest {
         for (int length = 0; length < bytes.size(); length++) {
             assertThat(MetadataCodec.decode(bytes.substring(0, length))).isNotEqualTo(Optional.of(METADATA));
         }
+    }
+
+    private static CoordinatorState down(String reason) {
+        return new CoordinatorState("Kafka", CoordinatorState.Code.DOWN, reason);
+    }
+
+    private static Optional<NodeMetadata> decode(String hex) {
+        return MetadataCodec.decode(ByteString.copyFrom(HexFormat.of().parseHex(hex)));
     }
 }

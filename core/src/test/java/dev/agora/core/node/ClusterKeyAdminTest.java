@@ -153,8 +153,7 @@ class ClusterKeyAdminTest {
                         "",
                         1,
                         0,
-                        0,
-                        "")
+                        0)
                 .withKeys(KeyReport.of(ring));
         members.put(id, new Member(new NodeId(id), new BootId(id, id), state, metadata));
     }

@@ -33,7 +33,7 @@ class StartGateTest {
     private static Member member(int id) {
         HostPort rpc = new HostPort("127.0.0.1", 7800 + id);
         NodeMetadata metadata = new NodeMetadata(
-                rpc, rpc, ReplicaKind.VOTER, Optional.empty(), RANDOM.dataId(), List.of(), "test", 1, 0, 0, "");
+                rpc, rpc, ReplicaKind.VOTER, Optional.empty(), RANDOM.dataId(), List.of(), "test", 1, 0, 0);
         return new Member(new NodeId(id), RANDOM.bootId(), MemberState.ALIVE, metadata);
     }
 

@@ -128,7 +128,7 @@ final class VersionedNodes implements AutoCloseable {
 
     private NodeMetadata metadata(HostPort listen, Optional<ClusterId> cluster, DataId data, int format) {
         return new NodeMetadata(
-                listen, listen, ReplicaKind.VOTER, cluster, data, addresses, "version " + format, format, 0, 0, "");
+                listen, listen, ReplicaKind.VOTER, cluster, data, addresses, "version " + format, format, 0, 0);
     }
 
     private RaftNodeSettings settings(HostPort listen) {

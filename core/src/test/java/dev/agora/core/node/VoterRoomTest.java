@@ -68,7 +68,7 @@ class VoterRoomTest {
     private static Member member(NodeId id, MemberState state, boolean isShort) {
         HostPort address = new HostPort("10.0.0." + id, 7911);
         NodeMetadata metadata = new NodeMetadata(
-                address, address, ReplicaKind.VOTER, Optional.empty(), new DataId(1, 1), List.of(), "", 1, 0, 0, "");
+                address, address, ReplicaKind.VOTER, Optional.empty(), new DataId(1, 1), List.of(), "", 1, 0, 0);
         return new Member(id, new BootId(1, id.value()), state, metadata.withShortOfSpace(isShort));
     }
 }

@@ -44,8 +44,7 @@ public final class TestMembers implements Membership {
                         "",
                         3,
                         0,
-                        0,
-                        ""));
+                        0));
     }
 
     /** All but this node die. */

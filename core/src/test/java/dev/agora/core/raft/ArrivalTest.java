@@ -169,8 +169,7 @@ class ArrivalTest {
                     "test",
                     1,
                     0,
-                    0,
-                    "");
+                    0);
             Member self = new Member(new NodeId(1), new BootId(1, 1), MemberState.ALIVE, metadata);
             return new MembershipView(self, List.of(self));
         }

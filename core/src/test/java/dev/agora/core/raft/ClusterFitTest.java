@@ -33,7 +33,7 @@ class ClusterFitTest {
     private static Member member(int id, Optional<ClusterId> cluster) {
         HostPort rpc = new HostPort("127.0.0.1", 7800 + id);
         NodeMetadata metadata =
-                new NodeMetadata(rpc, rpc, ReplicaKind.VOTER, cluster, RANDOM.dataId(), List.of(), "test", 1, 0, 0, "");
+                new NodeMetadata(rpc, rpc, ReplicaKind.VOTER, cluster, RANDOM.dataId(), List.of(), "test", 1, 0, 0);
         return new Member(new NodeId(id), RANDOM.bootId(), MemberState.ALIVE, metadata);
     }
 

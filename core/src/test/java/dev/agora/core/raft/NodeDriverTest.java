@@ -157,8 +157,7 @@ class NodeDriverTest {
                     "test",
                     1,
                     0,
-                    0,
-                    "");
+                    0);
             Member self = new Member(identity.node(), RANDOM.bootId(), MemberState.ALIVE, metadata);
             return new MembershipView(self, List.of(self));
         }

@@ -89,7 +89,7 @@ final class TestCluster implements AutoCloseable {
         HostPort listen = before != null ? before.metadata().rpc() : new HostPort("127.0.0.1", TestContext.freePort());
         Identity identity = directory.identity();
         NodeMetadata metadata = new NodeMetadata(
-                listen, listen, ReplicaKind.VOTER, identity.held(), identity.data(), seeds, "test", 1, 0, 0, "");
+                listen, listen, ReplicaKind.VOTER, identity.held(), identity.data(), seeds, "test", 1, 0, 0);
         members.put(node, new Member(node, boot, MemberState.ALIVE, metadata));
         RaftSettings raft = new RaftSettings(
                 electionTimeout,
@@ -149,7 +149,7 @@ final class TestCluster implements AutoCloseable {
         Member before = Objects.requireNonNull(members.remove(new NodeId(id)));
         NodeMetadata old = before.metadata();
         NodeMetadata moved = new NodeMetadata(
-                address, address, old.replica(), old.cluster(), old.data(), old.seeds(), "test", 1, 0, 0, "");
+                address, address, old.replica(), old.cluster(), old.data(), old.seeds(), "test", 1, 0, 0);
         Member back = new Member(before.id(), RANDOM.bootId(), MemberState.ALIVE, moved);
         listeners.forEach(listener -> listener.accept(new MembershipEvent.Joined(back)));
     }

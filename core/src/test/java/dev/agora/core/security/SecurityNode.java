@@ -196,8 +196,7 @@ final class SecurityNode implements AutoCloseable, NodeRpc, Membership, Replicat
                 "",
                 1,
                 0,
-                0,
-                "");
+                0);
         return new Member(id, new BootId(1, id.value()), MemberState.ALIVE, metadata);
     }
 

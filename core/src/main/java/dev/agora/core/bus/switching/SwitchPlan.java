@@ -249,7 +249,7 @@ final class SwitchPlan {
     private CoordinatorReport inUseReport() {
         String reason = inUseTrouble == null ? "" : inUseTrouble.why();
         boolean keepsOther = isOverridden && overriddenEpoch == inUse;
-        return new CoordinatorReport(inUse, Stage.IN_USE, keepsOther ? CoordinatorReport.OVERRIDDEN : reason);
+        return new CoordinatorReport(inUse, Stage.IN_USE, reason, keepsOther);
     }
 
     private CoordinatorReport besideReport(Optional<String> notUp) {

@@ -116,8 +116,7 @@ final class SwitchNode implements AutoCloseable {
                         "test",
                         1,
                         0,
-                        0,
-                        ""));
+                        0));
     }
 
     @Override

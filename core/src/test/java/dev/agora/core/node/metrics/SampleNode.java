@@ -82,8 +82,7 @@ final class SampleNode {
                 "0.1.0",
                 1,
                 applied,
-                0,
-                "Zenoh up");
+                0);
         return new Member(new NodeId(id), new BootId(id, id), state, metadata);
     }
 
