@@ -17,6 +17,25 @@
   <build><plugins>
     <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
       <executions><execution><goals><goal>test-jar</goal></goals></execution></executions></plugin>
+    <!-- Nothing that a coordinator was compiled against may go or change: compares the jar with the first SPI and the latest minor (ADR 61). -->
+    <plugin><groupId>com.github.siom79.japicmp</groupId><artifactId>japicmp-maven-plugin</artifactId><version>0.27.0</version>
+      <configuration>
+        <newVersion><file><path>${project.build.directory}/${project.build.finalName}.jar</path></file></newVersion>
+        <parameter>
+          <breakBuildOnBinaryIncompatibleModifications>true</breakBuildOnBinaryIncompatibleModifications>
+          <breakBuildOnSourceIncompatibleModifications>true</breakBuildOnSourceIncompatibleModifications>
+          <ignoreMissingOldVersion>false</ignoreMissingOldVersion>
+          <onlyModified>true</onlyModified>
+          <!-- Waivers, each with its reason: there are none. -->
+          <excludes/>
+        </parameter>
+      </configuration>
+      <executions>
+        <execution><id>first</id><phase>verify</phase><goals><goal>cmp</goal></goals>
+          <configuration><oldVersion><file><path>${project.basedir}/baseline/agora-spi-1.0.jar</path></file></oldVersion></configuration></execution>
+        <execution><id>latest</id><phase>verify</phase><goals><goal>cmp</goal></goals>
+          <configuration><oldVersion><file><path>${project.basedir}/baseline/agora-spi-1.3.jar</path></file></oldVersion></configuration></execution>
+      </executions></plugin>
     <!-- What authors of coordinators read: sources and Javadoc of the SPI and of the kit. -->
     <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-source-plugin</artifactId><version>3.4.0</version>
       <executions><execution><goals><goal>jar-no-fork</goal><goal>test-jar-no-fork</goal></goals></execution></executions></plugin>
