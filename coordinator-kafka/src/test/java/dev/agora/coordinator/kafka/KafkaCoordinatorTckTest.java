@@ -48,6 +48,13 @@ class KafkaCoordinatorTckTest extends CoordinatorTck {
     }
 
     @Override
+    protected Map<String, String> remarkableSettings() {
+        Map<String, String> other = new HashMap<>(settings());
+        other.put("partitions", "7");
+        return other;
+    }
+
+    @Override
     protected KitServer server() {
         return server;
     }

@@ -25,6 +25,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.jspecify.annotations.Nullable;
 
 /** The nodes of one check, and what all checks do with them. Confined to the check's thread, apart from sending. */
 final class Bench {
@@ -38,6 +39,7 @@ final class Bench {
     private final int stamp = BENCHES.incrementAndGet() & Arrivals.LANE_MASK;
 
     private final List<AutoCloseable> opened = new ArrayList<>();
+    private @Nullable CoordinatorProvider reloaded;
 
     Bench(CoordinatorTck kit) {
         this.kit = kit;
@@ -49,11 +51,16 @@ final class Bench {
     }
 
     CoordinatorProvider provider() {
-        return kit.provider();
+        return reloaded == null ? kit.provider() : reloaded;
+    }
+
+    /** Makes further nodes of this check by another copy of the provider. */
+    void use(CoordinatorProvider copy) {
+        reloaded = copy;
     }
 
     List<PropertySpec> table() {
-        return kit.provider().properties();
+        return provider().properties();
     }
 
     KitScale scale() {
@@ -90,9 +97,9 @@ final class Bench {
     }
 
     TckNode stranger(int id, Map<String, String> settings) {
-        TestContext context = keep(TestContext.of(id, kit.provider(), settings));
+        TestContext context = keep(TestContext.of(id, provider(), settings));
         kit.prepare(context);
-        return keep(new TckNode(context, kit.provider(), stamp));
+        return keep(new TckNode(context, provider(), stamp));
     }
 
     List<TckNode> strangers(int size, Map<String, String> settings) {
@@ -104,9 +111,9 @@ final class Bench {
     /** A node on another topic than the rest; not started. */
     TckNode onTopic(int id, String topic) {
         TestContext context =
-                keep(TestContext.of(id, kit.provider(), kit.settings()).useTopic(topic));
+                keep(TestContext.of(id, provider(), kit.settings()).useTopic(topic));
         kit.prepare(context);
-        return keep(new TckNode(context, kit.provider(), stamp));
+        return keep(new TckNode(context, provider(), stamp));
     }
 
     /** Has it closed after the test. */

@@ -1,6 +1,7 @@
 package dev.agora.spi.tck;
 
 import dev.agora.spi.CoordinatorProvider;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -17,8 +18,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * skipped. What a coordinator declares in its capabilities chooses what is asserted, never whether.
  *
  * <p>The checks stand by theme in {@link DeliveryChecks}, {@link OrderChecks}, {@link LifeCycleChecks},
- * {@link SubscriptionChecks}, {@link ReconnectChecks}, {@link ErrorChecks}, {@link SettingsChecks}, {@link PressureChecks} and
- * {@link SecurityChecks}. The system property {@code agora.kit.scale} is {@code quick} (the default: 3 000 payloads in a burst,
+ * {@link SubscriptionChecks}, {@link ReconnectChecks}, {@link ErrorChecks}, {@link SettingsChecks}, {@link PressureChecks},
+ * {@link SecurityChecks} and {@link PluginChecks}. The system property {@code agora.kit.scale} is {@code quick} (the default: 3 000 payloads in a burst,
  * 20 starts, a server absent or paused for 1 s) or {@code full} (10 000, 100, 30 s and 5 s). Each run leaves its outcomes in
  * {@code target/kit/‹class›.json}.
  */
@@ -33,7 +34,8 @@ public abstract class CoordinatorTck
                 ErrorChecks,
                 SettingsChecks,
                 PressureChecks,
-                SecurityChecks {
+                SecurityChecks,
+                PluginChecks {
     private @Nullable Bench bench; // confined to the thread of the check
 
     /** The provider under test; the same broker for all calls of one test. */
@@ -55,6 +57,19 @@ public abstract class CoordinatorTck
      */
     protected Map<String, String> apartSettings() {
         return settings();
+    }
+
+    /**
+     * Settings that work and call for a {@linkplain dev.agora.spi.Coordinator#remark() remark} once a node has run with {@link #settings()}, such as
+     * another number of partitions than its topic has; {@link #settings()} unless overridden.
+     */
+    protected Map<String, String> remarkableSettings() {
+        return settings();
+    }
+
+    /** The jars and folders that your plug-in's jar is made of; unless overridden, the class path without the classes and resources of this test. */
+    protected List<Path> pluginClassPath() {
+        return PluginLoader.classPath(getClass(), provider().getClass());
     }
 
     /** What every node of a test has besides its settings, such as TLS material; called before its coordinator is created. */

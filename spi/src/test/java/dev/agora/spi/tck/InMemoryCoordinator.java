@@ -8,12 +8,15 @@ import dev.agora.spi.CoordinatorException.Kind;
 import dev.agora.spi.CoordinatorHealth;
 import dev.agora.spi.MessageHandler;
 import dev.agora.spi.Payload;
+import dev.agora.spi.Reading;
 import dev.agora.spi.Subscription;
 import dev.agora.spi.support.Inboxes;
 import dev.agora.spi.support.LifeCycle;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** A coordinator without a network: payloads go through an {@link InMemoryBroker} of this JVM. Safe for all threads. */
 public final class InMemoryCoordinator implements Coordinator {
@@ -24,6 +27,7 @@ public final class InMemoryCoordinator implements Coordinator {
     private final CoordinatorCapabilities capabilities;
     private final LifeCycle life = new LifeCycle();
     private final Inboxes inboxes;
+    private final AtomicLong arrivals = new AtomicLong();
     private volatile CoordinatorHealth health;
 
     /** A coordinator that is not started; its settings are those of {@link InMemoryProvider#properties()}. */
@@ -66,6 +70,18 @@ public final class InMemoryCoordinator implements Coordinator {
     }
 
     @Override
+    public String remark() {
+        return context.settings().flag("durable")
+                ? "the in-memory broker stores nothing; leave out the property durable"
+                : "";
+    }
+
+    @Override
+    public List<Reading> readings() {
+        return List.of(Reading.counter("arrived_payloads", arrivals.get()));
+    }
+
+    @Override
     public void close() {
         life.end();
         broker.disconnect(this);
@@ -84,6 +100,7 @@ public final class InMemoryCoordinator implements Coordinator {
     }
 
     void arrived(Payload payload) {
+        arrivals.incrementAndGet();
         inboxes.offer(payload);
     }
 

@@ -38,6 +38,11 @@ public abstract class InMemoryKit extends CoordinatorTck {
     }
 
     @Override
+    protected Map<String, String> remarkableSettings() {
+        return with("durable", "true");
+    }
+
+    @Override
     protected KitServer server() {
         return server;
     }

@@ -34,7 +34,7 @@ public final class InMemoryProvider implements CoordinatorProvider {
 
     @Override
     public SpiVersion spiVersion() {
-        return new SpiVersion(1, 0);
+        return new SpiVersion(1, 3);
     }
 
     @Override
@@ -49,6 +49,7 @@ public final class InMemoryProvider implements CoordinatorProvider {
                         "bytes",
                         "largest payload that is taken"),
                 PropertySpec.flag("echo", false, "whether a node receives what it published itself"),
+                PropertySpec.flag("durable", false, "asks for what this broker cannot do, so that there is a remark"),
                 PropertySpec.flag("peersOnly", false, "whether a node hears only those in its list of peers"),
                 PropertySpec.addresses("address", InMemoryGuard.OPEN.address(), "where the broker is reached"),
                 PropertySpec.pem("authority", "who must have signed the broker's certificate")

@@ -79,7 +79,8 @@ class KitMutationTest {
                         HandlerFaults.all(),
                         LifeFaults.all(),
                         ReconnectFaults.all(),
-                        ErrorFaults.all())
+                        ErrorFaults.all(),
+                        PluginFaults.all())
                 .flatMap(List::stream)
                 .toList();
     }
