@@ -18,6 +18,7 @@ import java.util.OptionalLong;
 public record AgoraConfig(
         ClusterConfig cluster,
         RaftConfig raft,
+        ReadsConfig reads,
         RpcConfig rpc,
         Path dataPath,
         OptionalLong minFreeBytes,

@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
 public final class ConfigLoader {
     private static final String ROLES = "cluster.roles.";
 
+    /** System property of the system tests: entries between snapshots, so that short runs have some. */
+    private static final String SNAPSHOT_ENTRIES = "agora.test.snapshot-entries";
+
     private final Path workingDirectory;
     private final CoordinatorRules coordinatorRules;
     private final List<ConfigProblem> warnings = new ArrayList<>();
@@ -102,6 +105,7 @@ public final class ConfigLoader {
         return new AgoraConfig(
                 cluster,
                 raft(values),
+                reads(values),
                 rpc(values),
                 dataPath,
                 values.find("data.min-free", Long.class).stream()
@@ -160,8 +164,14 @@ public final class ConfigLoader {
                 values.duration("raft.election-timeout"),
                 values.duration("raft.commit-timeout"),
                 values.get("raft.batch-max", Long.class),
-                values.duration("raft.dead-voter-timeout"),
+                values.duration("rpc.timeout"),
                 values.number("raft.max-voters"),
+                Long.getLong(SNAPSHOT_ENTRIES, RaftConfig.DEFAULT_SNAPSHOT_ENTRIES),
+                values.duration("raft.dead-voter-timeout"));
+    }
+
+    private static ReadsConfig reads(Values values) {
+        return new ReadsConfig(
                 values.string("reads.when-isolated").equals("serve"),
                 values.string("reads.logins-when-isolated").equals("all"));
     }

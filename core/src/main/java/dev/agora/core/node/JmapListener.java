@@ -23,7 +23,7 @@ final class JmapListener {
                 jmap.url(),
                 maxBytes,
                 jmap.readTimeout(),
-                config.raft().serveReadsWhenIsolated(),
+                config.reads().serveReadsWhenIsolated(),
                 jmap.eventSourceThrottle(),
                 jmap.webSocketThrottle());
         JmapService service = new JmapService(

@@ -85,7 +85,7 @@ record Listeners(LmtpServer lmtp, ImapServer imap, HttpServer jmap, Pushers push
                                 services.sessions,
                                 services.watch,
                                 services.isolation,
-                                config.raft().serveReadsWhenIsolated(),
+                                config.reads().serveReadsWhenIsolated(),
                                 clock,
                                 RandomSource.secure()),
                         tls,

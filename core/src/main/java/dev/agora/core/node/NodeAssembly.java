@@ -330,7 +330,7 @@ public final class NodeAssembly {
                 bus,
                 notifier,
                 sessions,
-                new ServiceStatus(clock, config.raft().serveReadsWhenIsolated()),
+                new ServiceStatus(clock, config.reads().serveReadsWhenIsolated()),
                 vitals,
                 happenings,
                 ports);

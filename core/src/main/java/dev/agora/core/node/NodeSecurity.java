@@ -100,7 +100,7 @@ final class NodeSecurity implements ChangeListener {
     /** How passwords are kept and accepted. */
     static ReplicatedAccounts.Policy policy(AgoraConfig config) {
         return new ReplicatedAccounts.Policy(
-                config.raft().acceptLoginsWhenIsolated(), config.security().scram());
+                config.reads().acceptLoginsWhenIsolated(), config.security().scram());
     }
 
     /** Connects it to the log and the bus; to be called before the bus has a coordinator. @throws IOException when no certificate can be had */

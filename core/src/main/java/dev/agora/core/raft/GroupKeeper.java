@@ -1,6 +1,7 @@
 package dev.agora.core.raft;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import dev.agora.core.config.RaftConfig;
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.Membership;
 import dev.agora.core.model.ClusterId;
@@ -39,7 +40,7 @@ final class GroupKeeper {
     private static final Duration RETRY_PAUSE = Duration.ofSeconds(2);
 
     private final DataDirectory directory;
-    private final RaftSettings settings;
+    private final RaftConfig settings;
     private final Membership membership;
     private final Lane lane;
     private final LaneAnswers answers;
@@ -54,7 +55,7 @@ final class GroupKeeper {
 
     GroupKeeper(
             DataDirectory directory,
-            RaftSettings settings,
+            RaftConfig settings,
             Membership membership,
             Lane lane,
             RatisLog ratis,

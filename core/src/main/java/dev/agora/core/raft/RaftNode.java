@@ -1,5 +1,6 @@
 package dev.agora.core.raft;
 
+import dev.agora.core.config.RaftConfig;
 import dev.agora.core.membership.Membership;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
@@ -50,7 +51,7 @@ public final class RaftNode implements AutoCloseable {
     private static final Duration CLOSE_STEP = Duration.ofMillis(50);
 
     private final DataDirectory directory;
-    private final RaftSettings settings;
+    private final RaftConfig settings;
     private final Membership membership;
     private final Lane lane;
     private final GrpcNodeRpc rpc;

@@ -1,5 +1,6 @@
 package dev.agora.core.raft;
 
+import dev.agora.core.config.RaftConfig;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.ReplicaKind;
 import java.time.Duration;
@@ -24,7 +25,7 @@ public record RaftNodeSettings(
         OptionalInt expect,
         Duration heartbeat,
         Duration rpcInactivity,
-        RaftSettings raft) {
+        RaftConfig raft) {
     /** Copies the list. */
     public RaftNodeSettings {
         seeds = List.copyOf(seeds);

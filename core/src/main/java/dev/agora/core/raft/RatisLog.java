@@ -1,5 +1,6 @@
 package dev.agora.core.raft;
 
+import dev.agora.core.config.RaftConfig;
 import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.NodeId;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /** The replicated log on the local Ratis server. Safe for all threads. */
 final class RatisLog {
     private final RaftServer server;
-    private final RaftSettings settings;
+    private final RaftConfig settings;
     private final Machines machines;
     private final ClientId client = ClientId.randomId();
     private final AtomicLong calls = new AtomicLong();
@@ -44,7 +45,7 @@ final class RatisLog {
     /** The nodes that a configuration names. */
     private record Members(RaftConfiguration configuration, List<NodeId> voters, List<NodeId> listeners) {}
 
-    RatisLog(RaftServer server, RaftSettings settings, Machines machines) {
+    RatisLog(RaftServer server, RaftConfig settings, Machines machines) {
         this.server = server;
         this.settings = settings;
         this.machines = machines;

@@ -1,5 +1,6 @@
 package dev.agora.core.raft;
 
+import dev.agora.core.config.RaftConfig;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.rpc.NodeRpc;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ final class RatisProperties {
     private RatisProperties() {}
 
     /** Settings of a server that opens no group by itself; {@link #storage} says where the groups are that it is told to open. */
-    static RaftProperties properties(RaftSettings settings, HostPort listen, Path storage) {
+    static RaftProperties properties(RaftConfig settings, HostPort listen, Path storage) {
         RaftProperties to = new RaftProperties();
         RaftServerConfigKeys.setStorageDir(to, List.of(storage.resolve("none").toFile()));
         RaftConfigKeys.Rpc.setType(to, new PromptAppenders());
@@ -54,7 +55,7 @@ final class RatisProperties {
         RaftServerConfigKeys.setStorageDir(to, List.of(storage.toFile()));
     }
 
-    private static void timeouts(RaftProperties to, RaftSettings settings) {
+    private static void timeouts(RaftProperties to, RaftConfig settings) {
         Duration election = settings.electionTimeout();
         RaftServerConfigKeys.Rpc.setTimeoutMin(to, time(election));
         RaftServerConfigKeys.Rpc.setTimeoutMax(to, time(election.multipliedBy(3).dividedBy(2)));
@@ -67,7 +68,7 @@ final class RatisProperties {
         RaftServerConfigKeys.Write.setByteLimit(to, SizeInBytes.valueOf(MAX_PENDING_BYTES));
     }
 
-    private static void log(RaftProperties to, RaftSettings settings) {
+    private static void log(RaftProperties to, RaftConfig settings) {
         // The appender's limit is also the largest entry, so it is never below that and its envelope.
         long append = Math.min(Math.max(settings.batchMaxBytes(), ReplicatedLog.MAX_ENTRY_BYTES + MIB), 32L * MIB);
         RaftServerConfigKeys.Log.Appender.setBufferByteLimit(to, SizeInBytes.valueOf(append));
@@ -90,7 +91,7 @@ final class RatisProperties {
         RaftServerConfigKeys.Log.setCorruptionPolicy(to, RaftServerConfigKeys.Log.CorruptionPolicy.WARN_AND_RETURN);
     }
 
-    private static void snapshots(RaftProperties to, RaftSettings settings) {
+    private static void snapshots(RaftProperties to, RaftConfig settings) {
         RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(to, true);
         RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(to, settings.snapshotEntries());
         RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(to, false);

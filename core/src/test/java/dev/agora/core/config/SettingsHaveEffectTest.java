@@ -36,7 +36,7 @@ class SettingsHaveEffectTest {
     private static final Map<String, Class<? extends Record>> TABLES = Map.ofEntries(
             Map.entry("cluster", ClusterConfig.class),
             Map.entry("raft", RaftConfig.class),
-            Map.entry("reads", RaftConfig.class),
+            Map.entry("reads", ReadsConfig.class),
             Map.entry("rpc", RpcConfig.class),
             Map.entry("data", AgoraConfig.class),
             Map.entry("jmap", JmapConfig.class),
@@ -107,6 +107,8 @@ class SettingsHaveEffectTest {
                 "CoordinatorConfig.type",
                 "CoordinatorConfig.typeWasSet",
                 "CoordinatorConfig.fields",
+                "RaftConfig.rpcTimeout",
+                "RaftConfig.snapshotEntries",
                 "JmapConfig.tls",
                 "ClusterConfig.roles",
                 "AgoraConfig.effective");

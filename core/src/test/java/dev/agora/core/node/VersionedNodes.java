@@ -1,6 +1,7 @@
 package dev.agora.core.node;
 
 import dev.agora.core.bus.BusHealth;
+import dev.agora.core.config.RaftConfig;
 import dev.agora.core.crypto.ClusterAuthority;
 import dev.agora.core.crypto.KeyRing;
 import dev.agora.core.crypto.TestKeys;
@@ -19,7 +20,6 @@ import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.raft.DataDirectory;
 import dev.agora.core.raft.RaftNode;
 import dev.agora.core.raft.RaftNodeSettings;
-import dev.agora.core.raft.RaftSettings;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Ticker;
@@ -132,8 +132,8 @@ final class VersionedNodes implements AutoCloseable {
     }
 
     private RaftNodeSettings settings(HostPort listen) {
-        RaftSettings raft =
-                new RaftSettings(Duration.ofMillis(500), Duration.ofSeconds(3), 10 << 20, RPC_TIMEOUT, 5, 100_000);
+        RaftConfig raft =
+                new RaftConfig(Duration.ofMillis(500), Duration.ofSeconds(3), 10 << 20, RPC_TIMEOUT, 5, 100_000);
         return new RaftNodeSettings(
                 listen,
                 ReplicaKind.VOTER,

@@ -2,6 +2,7 @@ package dev.agora.core.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agora.core.config.RaftConfig;
 import dev.agora.core.model.HostPort;
 import dev.agora.spi.tck.TestContext;
 import java.io.IOException;
@@ -69,7 +70,7 @@ class DurableAppendsTest {
 
     @BeforeEach
     void start(@TempDir Path folder) throws IOException {
-        RaftSettings settings = new RaftSettings(Duration.ofHours(1), LONG, 1, CALL_TIMEOUT);
+        RaftConfig settings = new RaftConfig(Duration.ofHours(1), LONG, 1, CALL_TIMEOUT);
         RaftProperties properties =
                 RatisProperties.properties(settings, new HostPort("127.0.0.1", TestContext.freePort()), folder);
         RaftConfigKeys.Rpc.setType(properties, SupportedRpcType.GRPC);

@@ -3,6 +3,7 @@ package dev.agora.core.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.agora.core.config.RaftConfig;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.formation.Founding;
@@ -48,7 +49,7 @@ class FailedLogTest {
         LogApplier applier = findingNoSpace(new ListApplier(folder.resolve("list")));
         LogMark mark = LogMark.open(folder, identity.data());
         machines = new Machines(applier, mark);
-        RaftSettings settings = new RaftSettings(Duration.ofMillis(500), LONG, 1, LONG);
+        RaftConfig settings = new RaftConfig(Duration.ofMillis(500), LONG, 1, LONG);
         RaftProperties properties = RatisProperties.properties(
                 settings, new HostPort("127.0.0.1", TestContext.freePort()), folder.resolve(DataDirectory.RAFT));
         RaftConfigKeys.Rpc.setType(properties, SupportedRpcType.GRPC);

@@ -6,6 +6,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import dev.agora.core.config.RaftConfig;
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.Membership;
 import dev.agora.core.membership.MembershipEvent;
@@ -92,7 +93,7 @@ class NodeDriverTest {
                     case "getId" -> self;
                     default -> throw new InterruptedIOException("interrupted in " + method.getName());
                 });
-        RaftSettings raft = new RaftSettings(
+        RaftConfig raft = new RaftConfig(
                 Duration.ofMillis(500), Duration.ofSeconds(3), 10 << 20, Duration.ofSeconds(2), 5, 1_000);
         LogMark mark = LogMark.open(directory.path(), directory.identity().data());
         ListApplier applier =

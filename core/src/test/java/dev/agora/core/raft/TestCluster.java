@@ -3,6 +3,7 @@ package dev.agora.core.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.agora.core.config.RaftConfig;
 import dev.agora.core.crypto.ClusterAuthority;
 import dev.agora.core.crypto.KeyRing;
 import dev.agora.core.crypto.TestKeys;
@@ -91,7 +92,7 @@ final class TestCluster implements AutoCloseable {
         NodeMetadata metadata = new NodeMetadata(
                 listen, listen, ReplicaKind.VOTER, identity.held(), identity.data(), seeds, "test", 1, 0, 0);
         members.put(node, new Member(node, boot, MemberState.ALIVE, metadata));
-        RaftSettings raft = new RaftSettings(
+        RaftConfig raft = new RaftConfig(
                 electionTimeout,
                 Duration.ofSeconds(3),
                 10 << 20,
