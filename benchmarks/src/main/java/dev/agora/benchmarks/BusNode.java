@@ -1,10 +1,10 @@
 package dev.agora.benchmarks;
 
+import dev.agora.core.runtime.Sources;
 import dev.agora.core.bus.BusCounter;
 import dev.agora.core.bus.BusCounters;
 import dev.agora.core.bus.BusListener;
 import dev.agora.core.bus.BusSettings;
-import dev.agora.core.bus.BusSources;
 import dev.agora.core.bus.ClusterBus;
 import dev.agora.core.bus.CoordinatorLoader;
 import dev.agora.core.bus.CoordinatorLoan;
@@ -63,7 +63,7 @@ final class BusNode implements AutoCloseable {
                 sealer,
                 cluster.membership(id),
                 cluster.rpc(id),
-                new BusSources(Ticker.system(), WallClock.system(), random, new Forgetful()));
+                new Sources(WallClock.system(), Ticker.system(), random), new Forgetful());
         bus.listen(new BusListener() {
             @Override
             public void event(EventPlace place, ClusterEvent event) {

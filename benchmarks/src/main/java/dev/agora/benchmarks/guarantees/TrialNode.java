@@ -1,9 +1,9 @@
 package dev.agora.benchmarks.guarantees;
 
+import dev.agora.core.runtime.Sources;
 import dev.agora.benchmarks.InProcessCluster;
 import dev.agora.core.bus.BusCounter;
 import dev.agora.core.bus.BusSettings;
-import dev.agora.core.bus.BusSources;
 import dev.agora.core.bus.ClusterBus;
 import dev.agora.core.bus.CoordinatorLoader;
 import dev.agora.core.bus.CoordinatorLoan;
@@ -76,7 +76,7 @@ final class TrialNode implements AutoCloseable {
                 sealer,
                 cluster.membership(id),
                 cluster.rpc(id),
-                new BusSources(Ticker.system(), WallClock.system(), random, plan.epochs()));
+                new Sources(WallClock.system(), Ticker.system(), random), plan.epochs());
         bus.listen(heard);
     }
 

@@ -6,6 +6,7 @@ import dev.agora.core.event.ClusterEvent;
 import dev.agora.core.membership.Membership;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.Sources;
 import dev.agora.spi.Coordinator;
 import dev.agora.spi.CoordinatorHealth;
 import dev.agora.spi.EventReporter;
@@ -46,9 +47,14 @@ public final class ClusterBus implements AutoCloseable {
 
     /** A bus without a coordinator yet; registers its node calls, so it must be made before the node RPC server starts. */
     public ClusterBus(
-            BusSettings settings, DatagramSealer sealer, Membership membership, NodeRpc rpc, BusSources sources) {
+            BusSettings settings,
+            DatagramSealer sealer,
+            Membership membership,
+            NodeRpc rpc,
+            Sources sources,
+            EpochStore epochs) {
         this.parts = new BusParts(settings, lane, sealer, membership, sources, new Tally());
-        this.epoch = new Epoch(lane, sources.epochs());
+        this.epoch = new Epoch(lane, epochs);
         Inbox inbox = new Inbox(lane, MAX_INBOX_FRAMES, MAX_INBOX_BYTES, this::received, this::dropped, parts.tally());
         this.backends = new Backends(inbox::offer);
         this.publisher = new Publisher(parts, backends::targets, epoch, this::publishFailed);

@@ -1,7 +1,6 @@
 package dev.agora.core.node;
 
 import dev.agora.core.bus.BusSettings;
-import dev.agora.core.bus.BusSources;
 import dev.agora.core.bus.ClusterBus;
 import dev.agora.core.bus.CoordinatorThreads;
 import dev.agora.core.bus.EpochFile;
@@ -136,12 +135,8 @@ public final class NodeAssembly {
         raft.setAside().thenAccept(node::startsAgain);
         closing.add("store check", StoreCheck.start(store));
         raft.watch(membership::suspectHint, membership::processDied);
-        DiskGuard guard = closing.add(
-                "disk guard",
-                DiskGuard.start(
-                        new DiskGuard.Parts(disk.gauge(), disk.ballast(), membership, raft, store),
-                        config.minFreeBytes(),
-                        ticker));
+        DiskGuard.Parts guarded = new DiskGuard.Parts(disk.gauge(), disk.ballast(), membership, raft, store);
+        DiskGuard guard = closing.add("disk guard", DiskGuard.start(guarded, config.minFreeBytes(), ticker));
         StoreSecret stored = StoreSecret.open(secret, directory.path(), random);
         ServedRows rows = ServedRows.start(config, closing, store, raft, ticker, random);
         Replication replication = new Replication(
@@ -154,7 +149,8 @@ public final class NodeAssembly {
                         new PlaneSealer(secret.keychain(), Plane.BUS, identity.node(), boot),
                         membership,
                         raft.rpc(),
-                        new BusSources(ticker, clock, random, new EpochFile(directory.path()))));
+                        sources,
+                        new EpochFile(directory.path())));
         Reception reception = new Reception(identity.node(), serve(replication, bus, tls, busAddress, node), node);
         describeRegularly(replication);
         closing.add("membership announcement", membership::stop);

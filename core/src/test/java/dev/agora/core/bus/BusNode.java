@@ -20,6 +20,7 @@ import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.rpc.RpcException;
 import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.spi.Coordinator;
@@ -76,7 +77,8 @@ final class BusNode implements AutoCloseable {
                 sealer,
                 new View(),
                 new Calls(),
-                new BusSources(Ticker.system(), WallClock.system(), RandomSource.seeded(id), epochs));
+                new Sources(WallClock.system(), Ticker.system(), RandomSource.seeded(id)),
+                epochs);
         bus.listen(new BusListener() {
             @Override
             public void event(EventPlace place, ClusterEvent event) {

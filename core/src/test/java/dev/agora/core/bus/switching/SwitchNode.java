@@ -2,7 +2,6 @@ package dev.agora.core.bus.switching;
 
 import dev.agora.core.bus.BusListener;
 import dev.agora.core.bus.BusSettings;
-import dev.agora.core.bus.BusSources;
 import dev.agora.core.bus.ClusterBus;
 import dev.agora.core.bus.CoordinatorLoader;
 import dev.agora.core.bus.CoordinatorLoan;
@@ -29,6 +28,7 @@ import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.rpc.RpcException;
 import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.store.Applied;
@@ -73,7 +73,8 @@ final class SwitchNode implements AutoCloseable {
                 sealer,
                 new View(),
                 new Calls(),
-                new BusSources(Ticker.system(), WallClock.system(), random, new MemoryEpoch()));
+                new Sources(WallClock.system(), Ticker.system(), random),
+                new MemoryEpoch());
         HostPort address = member().metadata().bus();
         CoordinatorLoan loan = new CoordinatorLoan(
                 id, address, new View(), Optional::empty, WallClock.system(), bus.reporter(), threads);
