@@ -19,13 +19,7 @@ final class JmapListener {
     static HttpServer prepare(
             AgoraConfig config, int maxBytes, Ticker ticker, WallClock clock, Listeners.Services services) {
         JmapConfig jmap = config.jmap();
-        JmapSettings settings = new JmapSettings(
-                jmap.url(),
-                maxBytes,
-                jmap.readTimeout(),
-                config.reads().serveReadsWhenIsolated(),
-                jmap.eventSourceThrottle(),
-                jmap.webSocketThrottle());
+        JmapSettings settings = new JmapSettings(jmap, maxBytes, config.reads().serveReadsWhenIsolated());
         JmapService service = new JmapService(
                 settings,
                 new JmapService.Services(

@@ -106,9 +106,9 @@ public final class JmapService implements HttpService {
                 new KeyedRequests(mail, services.sources),
                 () -> services.sources.clock().instant().minus(services.cluster.cutOffFor.get()));
         HeldErrands held = new HeldErrands(services.sources.ticker(), services.sources.random());
-        this.routing = new Routing(services.cluster, settings.url(), requests, held);
-        this.events = feed(services, settings.eventThrottle());
-        this.socketEvents = feed(services, settings.socketThrottle());
+        this.routing = new Routing(services.cluster, settings.config().url(), requests, held);
+        this.events = feed(services, settings.config().eventSourceThrottle());
+        this.socketEvents = feed(services, settings.config().webSocketThrottle());
     }
 
     private static ChangeFeed.Parts feed(Services services, Duration throttle) {
@@ -246,7 +246,7 @@ public final class JmapService implements HttpService {
         Optional<Slice> blob;
         try {
             blob = blobs.open(account, id);
-            if (blob.isEmpty() && mail.catchUp(settings.readTimeout()) == Freshness.NEWEST) {
+            if (blob.isEmpty() && mail.catchUp(settings.config().readTimeout()) == Freshness.NEWEST) {
                 blob = blobs.open(account, id); // It may have come by way of another node.
             }
         } catch (MethodError unavailable) {

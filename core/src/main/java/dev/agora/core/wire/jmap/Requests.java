@@ -29,7 +29,7 @@ record Requests(
                     "maxConcurrentRequests", "an account has at most " + JmapSettings.MOST_REQUESTS + " at once")));
         }
         try {
-            return switch (mail.catchUp(settings.readTimeout())) {
+            return switch (mail.catchUp(settings.config().readTimeout())) {
                 case NEWEST -> Optional.of(answerHere(errand));
                 case BEHIND -> Optional.empty();
                 case UNCONFIRMED ->

@@ -29,7 +29,8 @@ record SessionResource(JmapSettings settings, MailObjects mail, WebPushKey pushK
     ObjectNode of(User user, HttpRequest request) {
         ObjectNode session = contents(user);
         String state = state(session);
-        String place = settings.url()
+        String place = settings.config()
+                .url()
                 .map(URI::toString)
                 .orElseGet(() -> "https://" + request.field("Host").orElse(""));
         String url = place.replaceAll("/$", "") + "/jmap/";

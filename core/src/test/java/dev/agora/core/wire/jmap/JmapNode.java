@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.config.JmapConfig;
+import dev.agora.core.config.PortSetting;
+import dev.agora.core.config.PushConfig;
 import dev.agora.core.crypto.KeyRing;
 import dev.agora.core.crypto.SecretSealer;
 import dev.agora.core.crypto.TestKeys;
@@ -51,6 +54,18 @@ import java.util.Set;
 /** JMAP of one node over real sockets and a store on disk, with the account of anna@example.org. */
 final class JmapNode implements AutoCloseable {
     static final long MOST_OCTETS = 1_000_000;
+    private static final Duration THROTTLE = Duration.ofMillis(50);
+    private static final JmapConfig CONFIG = new JmapConfig(
+            Optional.empty(),
+            new PortSetting(0, false),
+            "127.0.0.1",
+            Optional.empty(),
+            false,
+            Duration.ofSeconds(5),
+            THROTTLE,
+            THROTTLE,
+            THROTTLE,
+            new PushConfig(List.of(), Optional.empty()));
     private static final KeyRing RING = KeyRing.of(TestKeys.named("a key of JMAP's tests"));
     private static final WebPushKey PUSH_KEY = new WebPushKey(RING::primary);
 
@@ -90,13 +105,7 @@ final class JmapNode implements AutoCloseable {
         tokens = new AccessTokens(
                 new SecretSealer(RING, RandomSource.secure()::bytes), authenticator, WallClock.system());
         JmapService service = new JmapService(
-                new JmapSettings(
-                        Optional.empty(),
-                        MOST_OCTETS,
-                        Duration.ofSeconds(5),
-                        servesOldReads,
-                        Duration.ofMillis(50),
-                        Duration.ofMillis(50)),
+                new JmapSettings(CONFIG, MOST_OCTETS, servesOldReads),
                 new JmapService.Services(
                         node.objects,
                         new EmailQuery(node.objects, node.search, Duration.ofSeconds(30)),
