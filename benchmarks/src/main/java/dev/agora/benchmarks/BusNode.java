@@ -1,6 +1,5 @@
 package dev.agora.benchmarks;
 
-import dev.agora.core.runtime.Sources;
 import dev.agora.core.bus.BusCounter;
 import dev.agora.core.bus.BusCounters;
 import dev.agora.core.bus.BusListener;
@@ -20,6 +19,7 @@ import dev.agora.core.model.BootId;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.spi.CoordinatorProvider;
@@ -63,7 +63,8 @@ final class BusNode implements AutoCloseable {
                 sealer,
                 cluster.membership(id),
                 cluster.rpc(id),
-                new Sources(WallClock.system(), Ticker.system(), random), new Forgetful());
+                new Sources(WallClock.system(), Ticker.system(), random),
+                new Forgetful());
         bus.listen(new BusListener() {
             @Override
             public void event(EventPlace place, ClusterEvent event) {

@@ -37,6 +37,11 @@ class BackendsIT {
                 awaitCoordinator(cluster.node(2), true);
                 deliverAndHear(cluster, heard, 4);
             }
+            JsonNode readings =
+                    listening.status().orElseThrow().path("coordinator").path("readings");
+            assertThat(readings.path("opened_links").asLong())
+                    .as(readings.toString())
+                    .isGreaterThanOrEqualTo(2);
             JsonNode feeds = listening.status().orElseThrow().path("feeds");
             assertThat(feeds.path("busFirst").asLong()).as(feeds.toString()).isPositive();
             assertThat(feeds.path("logFirst").asLong(-1)).as(feeds.toString()).isZero();

@@ -1,6 +1,5 @@
 package dev.agora.benchmarks.guarantees;
 
-import dev.agora.core.runtime.Sources;
 import dev.agora.benchmarks.InProcessCluster;
 import dev.agora.core.bus.BusCounter;
 import dev.agora.core.bus.BusSettings;
@@ -21,6 +20,7 @@ import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.spi.CoordinatorProvider;
@@ -76,7 +76,8 @@ final class TrialNode implements AutoCloseable {
                 sealer,
                 cluster.membership(id),
                 cluster.rpc(id),
-                new Sources(WallClock.system(), Ticker.system(), random), plan.epochs());
+                new Sources(WallClock.system(), Ticker.system(), random),
+                plan.epochs());
         bus.listen(heard);
     }
 

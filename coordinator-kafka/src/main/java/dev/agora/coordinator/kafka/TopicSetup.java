@@ -31,7 +31,6 @@ final class TopicSetup {
     private static final long PAUSE_NANOS = Duration.ofMillis(20).toNanos();
 
     private final KafkaSettings settings;
-    private final int nodeId;
     private final String topic;
     private final TopicReview review;
     private final ConfigResource resource;
@@ -39,7 +38,6 @@ final class TopicSetup {
 
     TopicSetup(KafkaSettings settings, CoordinatorContext context) {
         this.settings = settings;
-        this.nodeId = context.nodeId();
         this.topic = context.topic();
         this.review = new TopicReview(settings);
         this.resource = new ConfigResource(ConfigResource.Type.TOPIC, this.topic);

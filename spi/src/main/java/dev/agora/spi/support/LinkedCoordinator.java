@@ -167,9 +167,10 @@ public final class LinkedCoordinator implements Coordinator {
                 Reading.counter("opened_links", openedLinks.get()),
                 Reading.counter("failed_dials", failedDials.get()),
                 Reading.counter("dropped_payloads", inboxes.dropped()),
-                Reading.gauge("unanswered_payloads", window.size()),
+                Reading.gauge("unanswered_payloads", window.lastSize()),
                 Reading.gauge("waiting_payloads", inboxes.waiting()));
         return Stream.concat(common, open == null ? Stream.empty() : open.readings().stream())
+                .limit(Reading.MAX_READINGS + 1L) // one too many, so that the kit notices
                 .toList();
     }
 

@@ -52,6 +52,7 @@ public final class Window {
 
     private final int bound;
     private final Set<Place> underWay = new LinkedHashSet<>(); // guarded by this
+    private volatile int lastSize; // published to who asks for readings
     private long bytes; // guarded by this
     private boolean woken; // guarded by this
     private @Nullable CoordinatorException shut; // guarded by this; null while there is a link
@@ -84,6 +85,7 @@ public final class Window {
                                     + bound + " and " + MAX_BYTES + " may; publish again later");
                 }
                 underWay.add(place);
+                lastSize = underWay.size();
                 bytes += payload.size();
                 send.accept(place);
                 if (underWay.size() == 1) {
@@ -106,6 +108,11 @@ public final class Window {
     /** How many are under way. */
     public synchronized int size() {
         return underWay.size();
+    }
+
+    /** As {@link #size}, but without the lock, which a client that is stuck in a send holds. */
+    int lastSize() {
+        return lastSize;
     }
 
     /** Waits until a payload is under way, {@link #wake} is called, or the time is over; returns how many are under way. */
@@ -159,6 +166,7 @@ public final class Window {
     private void end(Place place, @Nullable CoordinatorException refusal) {
         synchronized (this) {
             if (underWay.remove(place)) {
+                lastSize = underWay.size();
                 bytes -= place.payload.size();
             }
         }

@@ -35,6 +35,7 @@ class LinkedCoordinatorTest {
     private final TestContext context = TestContext.of(1, new InMemoryProvider(), Map.of());
     private final Queue<Throwable> onDial = new ConcurrentLinkedQueue<>();
     private final BlockingQueue<Object> onTend = new LinkedBlockingQueue<>();
+    private volatile Runnable onSend = () -> {};
     private final List<Loop> links = new ArrayList<>();
     private final LinkedCoordinator coordinator = new LinkedCoordinator(
             context,
@@ -85,6 +86,7 @@ class LinkedCoordinatorTest {
 
         @Override
         public void send(Window.Place sent) {
+            onSend.run();
             arriving.offer(sent.payload());
             sent.taken();
         }
@@ -214,5 +216,21 @@ class LinkedCoordinatorTest {
                         Reading.gauge("unanswered_payloads", 0),
                         Reading.gauge("waiting_payloads", 16),
                         Reading.gauge("loop_metres", 3));
+    }
+
+    @Test
+    void givesReadingsWhileTheClientIsStuckInASend() throws InterruptedException {
+        Semaphore gate = new Semaphore(0);
+        onSend = gate::acquireUninterruptibly;
+        coordinator.start();
+        Thread publisher = Thread.ofVirtual().start(() -> coordinator.publish(Payload.EMPTY));
+        await().atMost(LIMIT).until(gate::hasQueuedThreads);
+
+        try {
+            await().atMost(LIMIT).until(() -> coordinator.readings().contains(Reading.gauge("unanswered_payloads", 1)));
+        } finally {
+            gate.release();
+        }
+        assertThat(publisher.join(LIMIT)).isTrue();
     }
 }

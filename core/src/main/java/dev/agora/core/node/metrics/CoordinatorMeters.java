@@ -34,10 +34,12 @@ final class CoordinatorMeters {
         values = health.get().readings().stream()
                 .collect(Collectors.toUnmodifiableMap(
                         each -> new Key(each.name(), each.kind()), Reading::value, (first, _) -> first));
-        meters.keySet().stream()
-                .filter(key -> !values.containsKey(key))
-                .toList()
-                .forEach(key -> registry.remove(meters.remove(key)));
+        meters.forEach((key, meter) -> {
+            if (!values.containsKey(key)) {
+                registry.remove(meter);
+            }
+        });
+        meters.keySet().retainAll(values.keySet());
         values.keySet().forEach(key -> meters.computeIfAbsent(key, this::register));
     }
 
