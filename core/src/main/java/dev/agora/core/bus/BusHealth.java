@@ -1,9 +1,28 @@
 package dev.agora.core.bus;
 
+import dev.agora.core.membership.CoordinatorState;
+import dev.agora.core.membership.CoordinatorState.Code;
 import dev.agora.spi.CoordinatorHealth;
+import dev.agora.spi.Reading;
+import java.util.List;
 
-/** Which coordinator carries the bus, and its state. */
-public record BusHealth(String type, CoordinatorHealth coordinator) {
+/**
+ * Which coordinator carries the bus, and its state.
+ *
+ * @param readings the coordinator's own counters and gauges
+ * @param remark what is not as asked although it works; empty when nothing is
+ */
+public record BusHealth(String type, CoordinatorHealth coordinator, List<Reading> readings, String remark) {
+    /** Copies the list. */
+    public BusHealth {
+        readings = List.copyOf(readings);
+    }
+
+    /** Without readings and remark. */
+    public BusHealth(String type, CoordinatorHealth coordinator) {
+        this(type, coordinator, List.of(), "");
+    }
+
     /** Whether the coordinator is up. */
     public boolean isUp() {
         return coordinator instanceof CoordinatorHealth.Up;
@@ -11,7 +30,7 @@ public record BusHealth(String type, CoordinatorHealth coordinator) {
 
     /** In words, such as {@code Zenoh up}. */
     public String words() {
-        return inWords().toString();
+        return state().words();
     }
 
     /** The same as a part of a sentence: {@code the coordinator Nats is down: no server answers}. */
@@ -20,7 +39,12 @@ public record BusHealth(String type, CoordinatorHealth coordinator) {
         return name + " is" + words().substring(type.length());
     }
 
-    CoordinatorWords inWords() {
-        return CoordinatorWords.of(type, coordinator);
+    /** The same as gossip carries it. */
+    public CoordinatorState state() {
+        return switch (coordinator) {
+            case CoordinatorHealth.Up _ -> CoordinatorState.up(type);
+            case CoordinatorHealth.Degraded degraded -> new CoordinatorState(type, Code.DEGRADED, degraded.reason());
+            case CoordinatorHealth.Down down -> new CoordinatorState(type, Code.DOWN, down.reason());
+        };
     }
 }

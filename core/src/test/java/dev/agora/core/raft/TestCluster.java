@@ -3,6 +3,7 @@ package dev.agora.core.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.agora.core.config.RaftConfig;
 import dev.agora.core.crypto.ClusterAuthority;
 import dev.agora.core.crypto.KeyRing;
 import dev.agora.core.crypto.TestKeys;
@@ -96,9 +97,9 @@ final class TestCluster implements AutoCloseable {
         HostPort listen = before != null ? before.metadata().rpc() : new HostPort("127.0.0.1", TestContext.freePort());
         Identity identity = directory.identity();
         NodeMetadata metadata = new NodeMetadata(
-                listen, listen, ReplicaKind.VOTER, identity.held(), identity.data(), seeds, "test", 1, 0, 0, "");
+                listen, listen, ReplicaKind.VOTER, identity.held(), identity.data(), seeds, "test", 1, 0, 0);
         members.put(node, new Member(node, boot, MemberState.ALIVE, metadata));
-        RaftSettings raft = new RaftSettings(
+        RaftConfig raft = new RaftConfig(
                 electionTimeout,
                 Duration.ofSeconds(3),
                 10 << 20,
@@ -157,7 +158,7 @@ final class TestCluster implements AutoCloseable {
         Member before = Objects.requireNonNull(members.remove(new NodeId(id)));
         NodeMetadata old = before.metadata();
         NodeMetadata moved = new NodeMetadata(
-                address, address, old.replica(), old.cluster(), old.data(), old.seeds(), "test", 1, 0, 0, "");
+                address, address, old.replica(), old.cluster(), old.data(), old.seeds(), "test", 1, 0, 0);
         Member back = new Member(before.id(), RANDOM.bootId(), MemberState.ALIVE, moved);
         listeners.forEach(listener -> listener.accept(new MembershipEvent.Joined(back)));
     }

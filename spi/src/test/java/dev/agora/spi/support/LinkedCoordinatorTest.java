@@ -12,6 +12,7 @@ import dev.agora.spi.CoordinatorHealth.Degraded;
 import dev.agora.spi.CoordinatorHealth.Down;
 import dev.agora.spi.CoordinatorHealth.Up;
 import dev.agora.spi.Payload;
+import dev.agora.spi.Reading;
 import dev.agora.spi.tck.InMemoryProvider;
 import dev.agora.spi.tck.TestContext;
 import java.time.Duration;
@@ -23,6 +24,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -33,6 +35,7 @@ class LinkedCoordinatorTest {
     private final TestContext context = TestContext.of(1, new InMemoryProvider(), Map.of());
     private final Queue<Throwable> onDial = new ConcurrentLinkedQueue<>();
     private final BlockingQueue<Object> onTend = new LinkedBlockingQueue<>();
+    private volatile Runnable onSend = () -> {};
     private final List<Loop> links = new ArrayList<>();
     private final LinkedCoordinator coordinator = new LinkedCoordinator(
             context,
@@ -72,7 +75,18 @@ class LinkedCoordinatorTest {
         }
 
         @Override
+        public String remark() {
+            return "the loop is longer than asked";
+        }
+
+        @Override
+        public List<Reading> readings() {
+            return List.of(Reading.gauge("loop_metres", 3));
+        }
+
+        @Override
         public void send(Window.Place sent) {
+            onSend.run();
             arriving.offer(sent.payload());
             sent.taken();
         }
@@ -160,11 +174,63 @@ class LinkedCoordinatorTest {
     }
 
     @Test
-    void showsWhatTheLinkRemarks() {
+    void isDegradedWhileTheLinkRefusesSomePayloads() {
         coordinator.start();
         onTend.add("raise the limit");
         awaitHealth(Degraded.class);
         onTend.add("");
         awaitHealth(Up.class);
+    }
+
+    @Test
+    void staysUpWithTheRemarkOfTheOpenLink() {
+        assertThat(coordinator.remark()).isEmpty();
+
+        coordinator.start();
+
+        assertThat(coordinator.remark()).isEqualTo("the loop is longer than asked");
+        assertThat(coordinator.health()).isInstanceOf(Up.class);
+    }
+
+    @Test
+    void countsLinksDialsAndWhatAHandlerMisses() {
+        onDial.add(CoordinatorException.passing("ABSENT", "nobody at home"));
+        coordinator.start();
+        awaitHealth(Up.class);
+        Semaphore gate = new Semaphore(0);
+        coordinator.subscribe(_ -> gate.acquireUninterruptibly());
+        assertThat(coordinator.publish(Payload.EMPTY)).isCompleted();
+        await().atMost(LIMIT).until(gate::hasQueuedThreads);
+
+        for (int i = 0; i < 20; i++) {
+            assertThat(coordinator.publish(Payload.EMPTY)).isCompleted();
+        }
+        List<Reading> readings = coordinator.readings();
+        gate.release(21);
+
+        assertThat(readings)
+                .containsExactly(
+                        Reading.counter("opened_links", 1),
+                        Reading.counter("failed_dials", 1),
+                        Reading.counter("dropped_payloads", 4),
+                        Reading.gauge("unanswered_payloads", 0),
+                        Reading.gauge("waiting_payloads", 16),
+                        Reading.gauge("loop_metres", 3));
+    }
+
+    @Test
+    void givesReadingsWhileTheClientIsStuckInASend() throws InterruptedException {
+        Semaphore gate = new Semaphore(0);
+        onSend = gate::acquireUninterruptibly;
+        coordinator.start();
+        Thread publisher = Thread.ofVirtual().start(() -> coordinator.publish(Payload.EMPTY));
+        await().atMost(LIMIT).until(gate::hasQueuedThreads);
+
+        try {
+            await().atMost(LIMIT).until(() -> coordinator.readings().contains(Reading.gauge("unanswered_payloads", 1)));
+        } finally {
+            gate.release();
+        }
+        assertThat(publisher.join(LIMIT)).isTrue();
     }
 }
