@@ -34,6 +34,8 @@ class FrontEndIT {
                     waiting.idle();
                     Lmtp.deliver(cluster.node(2), LedgerMail.of("elsewhere", 1));
                     waiting.awaitExists(1);
+                    Lmtp.deliver(front, LedgerMail.of("short", 1));
+                    waiting.awaitExists(2);
                     takesAndShowsMail(cluster, front);
                     waiting.awaitExists(3);
                     assertThat(front.run("cluster", "verify")).contains("All 3 replicas hold the same data");
@@ -85,7 +87,6 @@ class FrontEndIT {
 
     /** A short and a long message come in here, and are read, searched and changed here. */
     private static void takesAndShowsMail(ProcessCluster cluster, NodeProcess front) throws Exception {
-        Lmtp.deliver(front, LedgerMail.of("short", 1));
         LedgerMail large = new LedgerMail("large", 1, ProcessCluster.ADDRESS, LARGE);
         Lmtp.deliver(front, large);
         try (Imap client = new Imap(front)) {

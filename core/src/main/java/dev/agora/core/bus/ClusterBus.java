@@ -133,12 +133,17 @@ public final class ClusterBus implements AutoCloseable {
         publisher.publishSoon(event);
     }
 
+    /** Says that this node may owe an event that it cannot name: all other nodes resync. Never blocks. */
+    public void omitEvent() {
+        publisher.omit();
+    }
+
     /** Adds a listener; to be called before {@link #use}. */
     public void listen(BusListener listener) {
         listeners.add(listener);
     }
 
-    /** This node's own store was replaced, by an installed snapshot for instance: listeners resync. */
+    /** This node's own store may have changed untold, by an installed snapshot for instance: listeners resync. */
     public void truthReplaced(String why) {
         lane.execute(() ->
                 receiver.step(new ReceiveEvent.TruthReplaced(parts.settings().node(), why)));

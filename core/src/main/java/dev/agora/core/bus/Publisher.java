@@ -84,6 +84,12 @@ final class Publisher {
         gathering.plan();
     }
 
+    /** Leaves a gap that nobody can fill, and has peers told of it; never blocks. */
+    void omit() {
+        outgoing.skip();
+        parts.lane().execute(onFailure);
+    }
+
     private void offer(ClusterEvent event) {
         parts.tally().count(BusCounter.PUBLISHED);
         if (event instanceof AuthenticationFailures failures) {

@@ -145,6 +145,11 @@ final class ChangeRelay implements ChangeListener, BusListener {
 
     @Override
     public void event(EventPlace place, ClusterEvent event) {
+        tellSessions(event);
+    }
+
+    /** Passes an event on to this node's sessions and to its cache of logins. */
+    void tellSessions(ClusterEvent event) {
         Notifier target = notifier;
         if (event instanceof StateChanged(AccountId account, Map<ChangeType, Position> positions) && target != null) {
             positions.forEach((type, position) -> target.advance(account, Set.of(type), position, Feed.BUS));

@@ -157,7 +157,7 @@ public final class NodeAssembly {
         alarms.started().ifPresent(reason -> {
             throw new IllegalStateException(reason);
         });
-        rows.tellWhenFound(relay);
+        rows.standInForLog(relay);
         raft.readiness().listen(reception::changed);
         return node;
     }
@@ -233,6 +233,7 @@ public final class NodeAssembly {
                 new ReplicatedAccounts(replication.served(), writer, random, NodeSecurity.policy(config));
         relay.connect(notifier, bus, accounts);
         bus.listen(relay);
+        closing.add("untold changes", UntoldChanges.start(replication, writer, bus));
         EventsTail tail = new EventsTail(replication.node(), clock);
         bus.listen(tail);
         relay.onPublished(tail::published);

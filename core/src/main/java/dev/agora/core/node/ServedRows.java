@@ -73,13 +73,14 @@ record ServedRows(Store store, RaftNode raft, Optional<RemoteStore> remote, Dura
     }
 
     /**
-     * On a front end, tells the listener that all may be new each time that it has found the cluster. Until then it could not look at what it was told of. To be
-     * called before clients are let in.
+     * On a front end, tells the relay what a replica hears from its log: the node's own writes, which the bus brings only to the others; and that all may be new,
+     * each time that the node has found the cluster. To be called before clients are let in.
      */
-    void tellWhenFound(ChangeRelay relay) {
+    void standInForLog(ChangeRelay relay) {
         if (remote.isEmpty()) {
             return;
         }
+        relay.onPublished(relay::tellSessions);
         AtomicBoolean wasServed = new AtomicBoolean();
         raft.readiness().listen((Readiness now) -> {
             boolean isServed = now.isolation().isEmpty();

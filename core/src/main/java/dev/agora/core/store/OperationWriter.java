@@ -53,6 +53,9 @@ public final class OperationWriter implements AutoCloseable {
     private volatile Consumer<CommittedChange> committed = change -> {};
 
     /** Published to the writing threads. */
+    private volatile Runnable unknown = () -> {};
+
+    /** Published to the writing threads. */
     private volatile Function<Command, Optional<String>> guard = command -> Optional.empty();
 
     /** Starts the writer and serves other nodes; to be made before the node RPC's server starts. */
@@ -71,6 +74,11 @@ public final class OperationWriter implements AutoCloseable {
     /** Calls {@code listener} after each commit of an operation that was given to this node; on the writing thread, must not block. */
     public void onCommitted(Consumer<CommittedChange> listener) {
         committed = listener;
+    }
+
+    /** Calls {@code listener} each time that this node gives up an operation that may commit all the same; on the writing thread, must not block. */
+    public void onUnknown(Runnable listener) {
+        unknown = listener;
     }
 
     /** Refuses from now on each command for which {@code rule} gives a reason. */
@@ -201,6 +209,17 @@ public final class OperationWriter implements AutoCloseable {
     }
 
     private CommitOutcome<Applied> commit(Operation operation, long deadline) {
+        CommitOutcome<Applied> outcome = submit(operation, deadline);
+        switch (outcome) {
+            case CommitOutcome.Committed<Applied>(Applied applied) ->
+                committed.accept(CommittedChange.of(operation.command(), applied));
+            case CommitOutcome.Unknown<Applied> _ -> unknown.run();
+            case CommitOutcome.Rejected<Applied> _, CommitOutcome.NotLeader<Applied> _ -> {}
+        }
+        return outcome;
+    }
+
+    private CommitOutcome<Applied> submit(Operation operation, long deadline) {
         Optional<String> refusal = guard.apply(operation.command());
         while (refusal.isPresent()
                 && remaining(deadline) > 0
@@ -216,11 +235,7 @@ public final class OperationWriter implements AutoCloseable {
         CommitOutcome<Applied> last = new CommitOutcome.NotLeader<>(Optional.empty());
         while (remaining(end) > 0 && !Thread.currentThread().isInterrupted()) {
             last = attempt(operation, Math.min(end, deadline()));
-            if (last instanceof CommitOutcome.Committed<Applied>(Applied applied)) {
-                committed.accept(CommittedChange.of(operation.command(), applied));
-                return last;
-            }
-            if (last instanceof CommitOutcome.Rejected<Applied>) {
+            if (isFinal(last)) {
                 return last;
             }
             if (last instanceof CommitOutcome.Unknown<Applied> && !maybeDone) {

@@ -102,6 +102,20 @@ class ClusterBusTest {
     }
 
     @Test
+    void resyncsTheOthersAfterAnOmittedEvent() {
+        one.join();
+        two.join();
+        one.awaitFollows(two);
+        two.awaitFollows(one);
+
+        one.bus.omitEvent();
+
+        eventually().untilAsserted(() -> assertThat(two.resyncs).hasSize(1));
+        List<ClusterEvent> next = publish(one, 1, 1);
+        eventually().untilAsserted(() -> assertThat(two.events).isEqualTo(next));
+    }
+
+    @Test
     void saysResyncWhenANodeStartsAgain() {
         one.join();
         two.join();

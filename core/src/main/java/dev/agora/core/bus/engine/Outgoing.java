@@ -74,6 +74,11 @@ public final class Outgoing {
         return true;
     }
 
+    /** Leaves a number out, and keeps what waits. */
+    public synchronized void skip() {
+        last++;
+    }
+
     /** Adds failed logins; returns how many addresses were left out. */
     public synchronized int offerFailures(AuthenticationFailures event) {
         return failures.offer(event);
