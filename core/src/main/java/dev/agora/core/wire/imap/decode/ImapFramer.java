@@ -238,7 +238,15 @@ public final class ImapFramer {
     private Optional<Frame> announced(String tag, Announcement announced) {
         boolean isMessage = isMessage();
         long limit = isMessage ? limits.messageBytes() - messageTotal : limits.literalBytes() - literalTotal;
-        if (announced.octets() > limit || literals.size() >= limits.literals()) {
+        if (literals.size() >= limits.literals()) {
+            String text = "At most " + limits.literals() + " literals in one command";
+            if (!announced.synchronising()) {
+                return Optional.of(fatal(text));
+            }
+            reset();
+            return Optional.of(new Frame.LineTooLong(tag, text));
+        }
+        if (announced.octets() > limit) {
             if (!announced.synchronising()) {
                 return Optional.of(
                         fatal((isMessage ? "[TOOBIG] " : "") + "Literal too large, at most " + limit + " octets"));

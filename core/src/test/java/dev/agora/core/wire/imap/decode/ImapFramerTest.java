@@ -108,7 +108,7 @@ class ImapFramerTest {
     @Test
     void boundsTheLiteralsOfACommandTogether() {
         assertThat(shown("a LOGIN {30+}\r\n" + "x".repeat(30) + " {21}\r\n")).containsExactly("large a 21");
-        assertThat(shown("a X {0+}\r\n{0+}\r\n{0+}\r\n{0}\r\n")).containsExactly("large a 0");
+        assertThat(shown("a X {0+}\r\n{0+}\r\n{0+}\r\n{0}\r\n")).containsExactly("long a");
     }
 
     @Test
