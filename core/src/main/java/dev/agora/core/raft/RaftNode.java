@@ -8,16 +8,13 @@ import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.raft.formation.Founder;
 import dev.agora.core.rpc.GrpcNodeRpc;
 import dev.agora.core.rpc.NodeRpc;
-import dev.agora.core.rpc.RpcDispatcher;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Ticker;
-import dev.agora.core.runtime.UncaughtFailures;
 import dev.agora.core.wireformat.raft.JoinAnswer;
 import dev.agora.core.wireformat.raft.RemoveRequest;
 import dev.agora.spi.TlsMaterial;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -32,7 +29,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
-import org.apache.ratis.util.ExitUtils;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -77,7 +73,7 @@ public final class RaftNode implements AutoCloseable {
             DataDirectory directory,
             Membership membership,
             LogApplier applier,
-            Parts parts) {
+            RaftParts parts) {
         this.directory = directory;
         this.settings = settings.raft();
         this.membership = membership;
@@ -109,15 +105,6 @@ public final class RaftNode implements AutoCloseable {
         this.progress = new ProgressWatch(ratis, group, readiness, ticker);
     }
 
-    /** What a node is made of beside its settings and state. */
-    private record Parts(
-            GrpcNodeRpc rpc,
-            PeerTls tls,
-            NextEntry next,
-            IncomingSnapshots incoming,
-            Replica.Parts replica,
-            Sources sources) {}
-
     /**
      * Starts the port and begins to look for a cluster. The replica on disk is opened once the other nodes have said that it may be.
      *
@@ -135,59 +122,8 @@ public final class RaftNode implements AutoCloseable {
             LogApplier applier,
             Sources sources)
             throws IOException {
-        PeerNames.register();
-        ExitUtils.disableSystemExit();
-        // Ratis has just set a handler of its own, which logs "Terminating" although nothing is.
-        Thread.setDefaultUncaughtExceptionHandler(
-                (thread, failure) -> UncaughtFailures.report(thread.getName(), failure));
-        Identity identity = directory.identity();
-        RpcDispatcher dispatcher = new RpcDispatcher();
-        GrpcNodeRpc rpc = new GrpcNodeRpc(
-                identity.node(),
-                tls,
-                node -> membership
-                        .view()
-                        .member(node)
-                        .map(member -> member.metadata().rpc()),
-                dispatcher,
-                settings.rpcInactivity());
-        PeerTls peerTls = new PeerTls(tls);
-        NextEntry next = new NextEntry(sources.ticker());
-        IncomingSnapshots incoming = new IncomingSnapshots(sources.ticker());
-        LogMark mark = LogMark.open(directory.path(), identity.data());
-        Machines machines = new Machines(applier, mark);
-        Path storage = directory.path().resolve(DataDirectory.RAFT);
-        RaftPeerId peer = PeerNames.peerId(identity.founder());
-        RaftServer server = RaftServer.newBuilder()
-                .setServerId(peer)
-                .setStateMachineRegistry(group -> {
-                    RaftMeta.mendVote(
-                            storage.resolve(group.getUuid().toString()), directory.identity(), sources.clock());
-                    return machines.open();
-                })
-                .setProperties(RatisProperties.properties(settings.raft(), settings.listen(), storage))
-                .setParameters(RatisProperties.parameters(
-                        peerTls,
-                        next,
-                        new SnapshotOffers(rpc, settings.raft().rpcTimeout()),
-                        incoming,
-                        new RpcPort(dispatcher, rpc::disconnected, peer, peerTls)))
-                .build();
-        RatisProperties.storage(server.getProperties(), storage);
-        RatisLog ratis = new RatisLog(server, settings.raft(), machines);
-        incoming.serve(rpc, ratis);
-        RaftNode node = new RaftNode(
-                settings,
-                directory,
-                membership,
-                applier,
-                new Parts(
-                        rpc,
-                        peerTls,
-                        next,
-                        incoming,
-                        new Replica.Parts(ratis, new RatisGroup(ratis), mark, check),
-                        sources));
+        RaftParts parts = RaftParts.wire(settings, directory, check, tls, membership, applier, sources);
+        RaftNode node = new RaftNode(settings, directory, membership, applier, parts);
         node.begin(settings);
         return node;
     }
