@@ -21,7 +21,7 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 
 /**
- * A provider whose words were heard once, when it was found, so that nothing it does later can break who asks. Immutable; safe for all threads.
+ * A provider with a copy of its type, version and properties. The copy is made once, when the provider is found, so a later fault of the plug-in cannot reach those who read them. Immutable; safe for all threads.
  *
  * @param provider the plug-in's own
  * @param properties empty for a plug-in of another major version of the SPI

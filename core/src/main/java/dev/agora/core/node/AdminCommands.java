@@ -179,16 +179,11 @@ final class AdminCommands {
     }
 
     private static JsonNode account(WriteResult<AccountId> result) throws AdminException {
-        return switch (result) {
-            case WriteResult.Done<AccountId>(AccountId id, var position) ->
-                JSON.objectNode().put("id", id.value()).put("position", position.value());
-            case WriteResult.Refused<AccountId>(var reason, String text) -> throw new AdminException(text);
-            case WriteResult.Unavailable<AccountId>(String text) ->
-                throw new AdminException(text + "; nothing was changed");
-            case WriteResult.Unknown<AccountId>(String text) ->
-                throw new AdminException(
-                        text + "; it may have been done: look with 'agora account list' before trying again");
-        };
+        WriteResult.Done<AccountId> done =
+                AdminWrites.done(result, "look with 'agora account list' before trying again");
+        return JSON.objectNode()
+                .put("id", done.value().value())
+                .put("position", done.position().value());
     }
 
     private List<AccountService.Account> all() throws AdminException {

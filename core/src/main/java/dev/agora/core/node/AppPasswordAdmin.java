@@ -44,13 +44,8 @@ record AppPasswordAdmin(AppPasswords passwords) {
     }
 
     private static <T> T value(WriteResult<T> result) throws AdminException {
-        return switch (result) {
-            case WriteResult.Done<T> done -> done.value();
-            case WriteResult.Refused<T> refused -> throw new AdminException(refused.text());
-            case WriteResult.Unavailable<T>(String text) -> throw new AdminException(text + "; nothing was changed");
-            case WriteResult.Unknown<T>(String text) ->
-                throw new AdminException(text + "; it may have been done: look with 'agora account app-password list',"
-                        + " and remove an app password that you were not shown");
-        };
+        String check =
+                "look with 'agora account app-password list', and remove an app password that you were not shown";
+        return AdminWrites.done(result, check).value();
     }
 }

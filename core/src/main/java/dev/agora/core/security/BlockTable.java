@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Predicate;
 
 /**
- * The last word on each range of addresses that this node heard by any way: its own, the bus, the log. Of two words on one range the later
+ * Holds the latest block or unblock of each range of addresses, whether it came from this node, the bus or the log. Of two for one range the later
  * one stays, so the order of arrival does not matter. Safe for all threads: changes take its lock, {@link #blocking} takes none.
  */
 public final class BlockTable {

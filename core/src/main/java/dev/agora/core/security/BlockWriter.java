@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Brings words on blocked addresses into the log; those that come while there is no quorum wait here, one for each range, and are tried again. */
+/** Writes blocks and unblocks to the log. Without a quorum it keeps the latest one of each range, and tries again. */
 final class BlockWriter {
     private static final Logger log = LoggerFactory.getLogger(BlockWriter.class);
     private static final Duration RETRY = Duration.ofSeconds(2);

@@ -3,8 +3,8 @@ package dev.agora.core.bus.engine;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Whether few events are published, so that each is best sent at once by the thread that published it: batches have been small lately, and
- * frames were sent so less often than one in {@value #FRAME_MICROS} µs, apart from bursts of {@value #BURST_MICROS} µs. Under load the lane's
+ * Decides whether the thread that publishes an event sends it at once. It does while batches have been small lately, and
+ * it has sent frames less often than once in {@value #FRAME_MICROS} µs, apart from bursts of {@value #BURST_MICROS} µs. Under load the lane's
  * thread sends instead, and batches grow by themselves while it wakes. Pure; confined to the bus lane. Source: the generic cell rate algorithm
  * (ITU-T I.371).
  */
