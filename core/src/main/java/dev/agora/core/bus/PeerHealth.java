@@ -69,7 +69,7 @@ public record PeerHealth(
         }
         lastSeen.ifPresentOrElse(
                 seen -> words.append(", last seen ").append(second(seen)), () -> words.append(", never seen"));
-        return words.append("; so since ").append(second(since)).toString();
+        return words.append("; in this state since ").append(second(since)).toString();
     }
 
     private static Instant second(Instant time) {

@@ -74,7 +74,7 @@ class PeerDiagnosisTest {
                 0,
                 Optional.of(Duration.ofMillis(1)));
         assertThat(health.words(SELF)).startsWith(words);
-        assertThat(health.words(SELF)).endsWith(", never seen; so since 1970-01-01T00:00:00Z");
+        assertThat(health.words(SELF)).endsWith(", never seen; in this state since 1970-01-01T00:00:00Z");
     }
 
     private static CoordinatorState there(String fault) {
