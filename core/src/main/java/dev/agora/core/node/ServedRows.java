@@ -73,8 +73,8 @@ record ServedRows(Store store, RaftNode raft, Optional<RemoteStore> remote, Dura
     }
 
     /**
-     * On a front end, tells the relay what a replica hears from its log: the node's own writes, which the bus brings only to the others; and that all may be new,
-     * each time that the node has found the cluster. To be called before clients are let in.
+     * On a front end, tells the relay what a replica would hear from its log. That is each write of this node, which the bus brings only to the others. And each time
+     * that the node finds the cluster, all may be new. To be called before clients are let in.
      */
     void standInForLog(ChangeRelay relay) {
         if (remote.isEmpty()) {
