@@ -218,6 +218,9 @@ final class NodeDriver implements Joining.Hears {
             case Resolution.BeginEpoch(long epoch, String reason) -> beginEpoch(epoch, reason);
             case Resolution.TwoClusters(Standing other) -> tellOfTwoClusters(other);
         }
+        if (setAside.isDone()) {
+            return; // The node closes: a replica that is opened now would be left half open.
+        }
         boolean isUsed = resolution instanceof Resolution.Use || resolution instanceof Resolution.TwoClusters;
         if (replica.isRunning() || (isUsed && open())) {
             keep(view)

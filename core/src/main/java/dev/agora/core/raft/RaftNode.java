@@ -337,7 +337,14 @@ public final class RaftNode implements AutoCloseable {
         lane.close();
         compaction.close();
         progress.close();
-        driver.markLast();
+        try {
+            driver.markLast();
+        } finally {
+            closeServer(); // A node that starts again in this process needs the port.
+        }
+    }
+
+    private void closeServer() {
         ratis.closes();
         RaftServer.Division division = ratis.division(); // Not to be had any more once the server closes.
         Thread closing = Thread.ofPlatform().daemon().name("raft-close").start(() -> {
