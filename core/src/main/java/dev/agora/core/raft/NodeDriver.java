@@ -163,9 +163,7 @@ final class NodeDriver implements Joining.Hears {
 
     /** Notes how far the log is when the node closes; called once the lane has ended. */
     void markLast() {
-        if (replica.isRunning()) {
-            replica.mark(membership.view());
-        }
+        replica.markLast(membership.view());
     }
 
     void beat() {

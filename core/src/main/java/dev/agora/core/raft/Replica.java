@@ -47,6 +47,9 @@ final class Replica {
     private List<Founder> lastVoters;
 
     private boolean running;
+    /** Whether the last look began to open the replica again, and that did not end. */
+    private boolean isHalfOpen;
+
     private int unfit;
     private int reopened;
     private Optional<String> lack = Optional.empty();
@@ -194,6 +197,7 @@ final class Replica {
 
     /** Opens the replica again when it has closed itself or does not know its role; tells whether the beat ends with that. */
     boolean reopens() throws IOException {
+        isHalfOpen = false;
         RaftServer.Division division = ratis.division();
         boolean closed = division == null || division.getInfo().getLifeCycleState() == LifeCycle.State.CLOSED;
         lastVoters = voters(division);
@@ -219,7 +223,9 @@ final class Replica {
                 replica.cluster(),
                 closed ? "it had closed itself" : "the node was given another role");
         group.close(replica);
+        isHalfOpen = true;
         group.open(replica, List.of());
+        isHalfOpen = false;
         lastOnDisk = null;
         return true;
     }
@@ -238,6 +244,13 @@ final class Replica {
             case FOLLOWER -> !members.listeners().contains(self);
             case null, default -> true;
         };
+    }
+
+    /** The mark of a node that stops. The stop may have broken an opening off; then there is no log to look at, and the mark before holds. */
+    void markLast(MembershipView view) {
+        if (running && !isHalfOpen) {
+            mark(view);
+        }
     }
 
     /** Notes on disk how far the log is on disk, and what the others say of theirs. */

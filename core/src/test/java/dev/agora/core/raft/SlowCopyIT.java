@@ -112,9 +112,8 @@ class SlowCopyIT {
         cluster.stop(2);
 
         assertThat(sent).anyMatch(file -> file.endsWith("table5")).noneMatch(file -> file.endsWith("table4"));
-        try (Stream<Path> files =
-                Files.find(home, Integer.MAX_VALUE, (file, _) -> file.toString().matches(".*/n2/.*/tmp/.*"))) {
-            assertThat(files).isEmpty();
+        try (Stream<Path> groups = Files.list(home.resolve("n2").resolve(DataDirectory.RAFT))) {
+            assertThat(groups).isNotEmpty().noneMatch(group -> Files.exists(group.resolve("tmp")));
         }
     }
 }
