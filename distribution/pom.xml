@@ -29,7 +29,8 @@
     <!-- Two jars bring their native libraries for a dozen systems, which is half of the archive: it has those for Linux on x86-64 and arm64. -->
     <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version>
       <executions><execution><phase>prepare-package</phase><goals><goal>run</goal></goals><configuration><target>
-        <jar destfile="${project.build.directory}/slim/rocksdbjni.jar" filesetmanifest="merge"><zipfileset src="${org.rocksdb:rocksdbjni:jar}" excludes="*.dll,*.jnilib,*-musl.so,*-linux32.so,*-ppc64le.so,*-s390x.so,*-riscv64.so"/></jar>
+        <!-- Not compressed: each start copies 16 MB out of it. The archive is compressed as a whole. -->
+        <jar destfile="${project.build.directory}/slim/rocksdbjni.jar" filesetmanifest="merge" compress="false"><zipfileset src="${org.rocksdb:rocksdbjni:jar}" excludes="*.dll,*.jnilib,*-musl.so,*-linux32.so,*-ppc64le.so,*-s390x.so,*-riscv64.so"/></jar>
         <jar destfile="${project.build.directory}/slim/ratis-thirdparty-misc.jar" filesetmanifest="merge"><zipfileset src="${org.apache.ratis:ratis-thirdparty-misc:jar}" excludes="META-INF/native/*.dll,META-INF/native/*.jnilib"/></jar>
         <!-- Signed jars are verified class by class at each start, and stay out of lib/agora.aot: 0.7 s. The JDK asks for signatures under Oracle's licence only. -->
         <jar destfile="${project.build.directory}/slim/bcprov-jdk18on.jar"><manifest><attribute name="Multi-Release" value="true"/></manifest><zipfileset src="${org.bouncycastle:bcprov-jdk18on:jar}" excludes="META-INF/MANIFEST.MF,META-INF/*.SF,META-INF/*.RSA"/></jar>

@@ -1,12 +1,13 @@
 package dev.agora.core.bootstrap;
 
+import dev.agora.core.model.Release;
 import picocli.CommandLine.Command;
 
 /** The root of the command line. */
 @Command(
         name = "agora",
         mixinStandardHelpOptions = true,
-        version = "agora 0.1.0",
+        version = "agora " + Release.VERSION,
         synopsisSubcommandLabel = "[COMMAND]",
         description = "A clustered mail core. Without a command it serves, and each setting is an option:%n"
                 + "  agora --cluster.key=env:KEY --cluster.seed-nodes=10.0.0.2 --cluster.advertise-addr=10.0.0.1",

@@ -66,7 +66,7 @@ final class Administration {
             History history,
             NodeStatus status,
             Roles roles,
-            AgoraNode node) {}
+            Runnable stop) {}
 
     /** Listens, before the node has found its cluster. @throws AdminException when another node runs on the same data */
     static void start(AgoraConfig config, Closing closing, Parts parts, Sources sources)
@@ -101,7 +101,7 @@ final class Administration {
                 signIn,
                 parts.coordinator,
                 parts.tail,
-                new Departure(replication.membership(), replication.raft(), parts.node),
+                new Departure(replication.membership(), replication.raft(), parts.stop),
                 this::url);
         Imports imports = imports();
         RecoveryAdmin recovery = new RecoveryAdmin(replication.raft().recovery());

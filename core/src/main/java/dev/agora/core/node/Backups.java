@@ -11,6 +11,7 @@ import dev.agora.core.crypto.SecretSealer;
 import dev.agora.core.mail.Bodies;
 import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.CommitOutcome;
+import dev.agora.core.raft.DataDirectory;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.store.Applied;
@@ -86,7 +87,7 @@ final class Backups {
             Files.createDirectories(scratch);
             // What is named at the moment of the copy was named before it, or is named behind it.
             var _ = link();
-            long entry = parts.store.copyTo(scratch.resolve("store"));
+            long entry = parts.store.copyTo(scratch.resolve(DataDirectory.STORE));
             long lacking = link();
             ObjectNode label =
                     JSON.objectNode().put("cluster", cluster.toString()).put("entry", entry);
@@ -157,7 +158,7 @@ final class Backups {
                 offer(file, client);
             }
         }
-        for (String part : List.of("store", "blobs")) {
+        for (String part : List.of(DataDirectory.STORE, "blobs")) {
             Path folder = scratch.resolve(part);
             for (Path entry : Files.exists(folder) ? sorted(folder) : List.<Path>of()) {
                 for (Path file : Files.isDirectory(entry) ? sorted(entry) : List.of(entry)) {
@@ -236,7 +237,8 @@ final class Backups {
      * with it, for push services know the cluster by the first.
      */
     private void restoreSecrets() throws IOException {
-        try (RocksStore source = RocksStore.open(scratch.resolve("store"), (account, types, position) -> {})) {
+        try (RocksStore source =
+                RocksStore.open(scratch.resolve(DataDirectory.STORE), (account, types, position) -> {})) {
             SecretSealer theirs = Files.exists(scratch.resolve(StoreSecret.FILE))
                     ? StoreSecret.kept(scratch, RandomSource.secure())
                     : parts.secrets.apply(source);

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Takes a node out of the cluster for good: this one ({@code cluster leave}) or another ({@code cluster remove}). Safe for all threads. */
-record Departure(GossipMembership membership, RaftNode raft, AgoraNode node) {
+record Departure(GossipMembership membership, RaftNode raft, Runnable stop) {
     private static final Duration LIMIT = Duration.ofSeconds(20);
     /** The answer reaches the operator before the node closes its socket. */
     private static final long STOP_DELAY_MILLIS = 500;
@@ -29,7 +29,7 @@ record Departure(GossipMembership membership, RaftNode raft, AgoraNode node) {
         depart(() -> raft.leave(LIMIT));
         membership.leave();
         CompletableFuture.delayedExecutor(STOP_DELAY_MILLIS, TimeUnit.MILLISECONDS)
-                .execute(node::ends);
+                .execute(stop);
         return JsonNodeFactory.instance.objectNode().put("node", self.value());
     }
 

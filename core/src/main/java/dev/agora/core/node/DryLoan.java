@@ -12,6 +12,7 @@ import dev.agora.core.membership.NodeMetadata;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.model.Release;
 import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.WallClock;
@@ -75,7 +76,7 @@ final class DryLoan implements AutoCloseable {
                 Optional.empty(),
                 random.dataId(),
                 List.of(),
-                NodeAssembly.VERSION,
+                Release.VERSION,
                 0,
                 0,
                 0);

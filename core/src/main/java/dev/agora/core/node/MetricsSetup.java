@@ -3,6 +3,7 @@ package dev.agora.core.node;
 import dev.agora.core.bus.ClusterBus;
 import dev.agora.core.config.AgoraConfig;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.model.Release;
 import dev.agora.core.node.metrics.MeterSources;
 import dev.agora.core.node.metrics.NodeMetrics;
 import dev.agora.core.role.ClusterTotals;
@@ -18,7 +19,7 @@ final class MetricsSetup {
     static NodeMetrics start(AgoraConfig config, Closing closing, Administration.Parts parts, Health health) {
         Replication replication = parts.replication();
         MeterSources sources = new MeterSources(
-                NodeAssembly.VERSION,
+                Release.VERSION,
                 () -> checks(health),
                 replication.disk().gauge(),
                 clients(parts),

@@ -11,7 +11,6 @@ import dev.agora.core.crypto.Plane;
 import dev.agora.core.crypto.PlaneSealer;
 import dev.agora.core.disk.DiskGauge;
 import dev.agora.core.gossip.GossipSettings;
-import dev.agora.core.gossip.engine.GossipConfig;
 import dev.agora.core.mail.Bodies;
 import dev.agora.core.membership.ClusterClock;
 import dev.agora.core.membership.GossipMembership;
@@ -67,11 +66,6 @@ import org.slf4j.LoggerFactory;
  * node; what it opened is closed in reverse, also when a later part fails to start.
  */
 public final class NodeAssembly {
-    /** Version that a node says of itself. */
-    public static final String VERSION = "0.1.0";
-
-    /** Directory of the store below {@code data.path}. */
-    static final String STORE = "store";
 
     /** System property of the system tests: {@code log} or {@code bus}, the feed that is cut. */
     private static final String CUT_FEED = "agora.test.cut-feed";
@@ -128,9 +122,8 @@ public final class NodeAssembly {
         RocksStore store = closing.add("store", openStore(disk, directory));
         Sources sources = new Sources(clock, ticker, random);
         TlsMaterial first = tls.get();
-        RaftNode raft = closing.add(
-                "raft",
-                RaftNode.start(RaftSetup.settings(config), directory, check, first, membership, store, sources));
+        RaftNode.Surroundings around = new RaftNode.Surroundings(directory, check, first, membership, store, sources);
+        RaftNode raft = closing.add("raft", RaftNode.start(RaftSetup.settings(config), around));
         tls.listen(first, raft::renew);
         raft.setAside().thenAccept(node::startsAgain);
         closing.add("store check", StoreCheck.start(store));
@@ -163,7 +156,7 @@ public final class NodeAssembly {
     }
 
     private RocksStore openStore(DataDisk disk, DataDirectory directory) throws IOException {
-        Path path = directory.path().resolve(STORE);
+        Path path = directory.path().resolve(DataDirectory.STORE);
         try {
             return disk.open(() -> RocksStore.open(path, relay));
         } catch (StoreException failed) {
@@ -187,36 +180,13 @@ public final class NodeAssembly {
 
     private GossipMembership membership(
             Identity identity, BootId boot, ClusterSecret secret, HostPort busAddress, NodeAlarms alarms) {
-        ClusterConfig cluster = config.cluster();
-        NodeMetadata metadata = new NodeMetadata(
-                new HostPort(cluster.advertiseAddr(), cluster.rpcPort().number()),
-                busAddress,
-                config.cluster().replica(),
-                identity.held(),
-                identity.data(),
-                cluster.seeds(),
-                VERSION,
-                LogFormats.CURRENT.highest(),
-                0,
-                0);
-        GossipSettings settings = new GossipSettings(
-                identity.node(),
-                boot,
-                new HostPort(cluster.bindAddr(), cluster.bindPort().number()),
-                new HostPort(cluster.advertiseAddr(), cluster.bindPort().number()),
-                cluster.seeds().stream().map(NodeAssembly::seed).toList(),
-                GossipConfig.lan()
-                        .withHeartbeat(cluster.heartbeat())
-                        .withPhi(cluster.phiSuspect(), cluster.phiConvict()));
+        GossipSettings settings = GossipSetup.settings(config.cluster(), identity, boot);
+        NodeMetadata metadata = GossipSetup.metadata(config.cluster(), identity, busAddress);
         PlaneSealer sealer = new PlaneSealer(secret.keychain(), Plane.GOSSIP, identity.node(), boot);
         GossipMembership membership =
                 closing.add("membership", GossipMembership.start(settings, metadata, sealer, ticker, random, alarms));
         new KeyFollower(secret.keychain(), membership).start();
         return membership;
-    }
-
-    private static String seed(HostPort seed) {
-        return seed.port() == 0 ? seed.host() : seed.toString();
     }
 
     /** Starts all that does not wait for the cluster, the administration included; returns the client listeners, which do. */
@@ -273,7 +243,7 @@ public final class NodeAssembly {
                                 sessions,
                                 () -> ports(replication, listeners, busAddress)),
                         roles(replication, writer, security),
-                        node),
+                        node::ends),
                 new Sources(clock, ticker, random));
         return listeners;
     }

@@ -1,6 +1,7 @@
 package dev.agora.core.node;
 
 import dev.agora.core.model.NodeId;
+import dev.agora.core.model.Release;
 import dev.agora.core.raft.Hindrance;
 import dev.agora.core.raft.Readiness;
 import dev.agora.core.wire.net.ListenException;
@@ -41,7 +42,7 @@ final class Reception {
     private void open() {
         try {
             listeners.open();
-            log.info("node {} of Agora {} is ready", self, NodeAssembly.VERSION);
+            log.info("node {} of Agora {} is ready", self, Release.VERSION);
         } catch (ListenException taken) {
             log.error("{}", taken.getMessage());
             node.wantsToStop(String.valueOf(taken.getMessage()));

@@ -5,6 +5,7 @@ import dev.agora.core.config.Origin;
 import dev.agora.core.config.Secret;
 import dev.agora.core.crypto.ClusterKey;
 import dev.agora.core.model.HostPort;
+import dev.agora.core.raft.DataDirectory;
 import dev.agora.core.raft.DirectoryCheck;
 import dev.agora.core.raft.KeyRingFile;
 import dev.agora.core.raft.RpcPortCheck;
@@ -75,7 +76,7 @@ public final class StartChecks {
 
     private static void requireData(AgoraConfig config) throws IOException {
         DirectoryCheck.require(config.dataPath());
-        RocksStore.requireReadable(config.dataPath().resolve(NodeAssembly.STORE));
+        RocksStore.requireReadable(config.dataPath().resolve(DataDirectory.STORE));
         boolean pathWasMade = config.effective().stream()
                 .anyMatch(setting ->
                         setting.name().equals("data.path") && setting.origin().source() == Origin.Source.DEFAULT);

@@ -26,6 +26,9 @@ import org.slf4j.LoggerFactory;
  * all threads. File {@code identity}: an {@link IdentityRecord} as {@link CheckedFile} writes it; {@code identity.copy} is read when that is damaged.
  */
 public final class DataDirectory implements AutoCloseable {
+    /** Subdirectory of the store. */
+    public static final String STORE = "store";
+
     /** Subdirectory of the log. */
     static final String RAFT = "raft";
 

@@ -1,10 +1,6 @@
 package dev.agora.core.raft;
 
 import java.io.IOException;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -14,22 +10,19 @@ import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
-import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
-import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.ProtoUtils;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Holds a follower's reply to AppendEntries back until the entries are on its disk. Ratis 3.3 replies sooner in two cases: to entries that come a second time,
  * over a new connection or from a new leader, and to entries that take the place of truncated ones. The leader would count a copy that a power failure takes away
  * (ADR 52). Called by gRPC's threads; safe for all.
  */
-final class DurableAppends implements InvocationHandler {
+final class DurableAppends {
     /** Ratis tells nobody of a flush, so a reply that came too soon looks again after this time. */
     private static final long PAUSE_MILLIS = 2;
 
@@ -37,50 +30,26 @@ final class DurableAppends implements InvocationHandler {
             CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS, Runnable::run);
 
     private final RaftServer server;
-    private final IncomingSnapshots snapshots;
+
     private final long maxPauses;
     private final Queue<Truncation> truncations = new ConcurrentLinkedQueue<>();
 
     /** A request that replaces entries and is not answered yet. Meanwhile the log's flush index may still count the old ones. */
     private record Truncation(RaftLog log, long lastIndex) {}
 
-    private DurableAppends(RaftServer server, IncomingSnapshots snapshots) {
+    DurableAppends(RaftServer server) {
         this.server = server;
-        this.snapshots = snapshots;
+
         this.maxPauses =
                 RaftServerConfigKeys.Rpc.requestTimeout(server.getProperties()).toLong(TimeUnit.MILLISECONDS)
                         / PAUSE_MILLIS;
     }
 
-    /** The server as the other nodes are to see it. The chunks of snapshots pass through {@code snapshots}. */
-    static RaftServer around(RaftServer server, IncomingSnapshots snapshots) {
-        return (RaftServer) Proxy.newProxyInstance(
-                RaftServer.class.getClassLoader(),
-                new Class<?>[] {RaftServer.class},
-                new DurableAppends(server, snapshots));
-    }
-
-    @Override
-    public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments) throws Throwable {
-        if (arguments != null
-                && method.getName().equals("appendEntriesAsync")
-                && arguments[0] instanceof AppendEntriesRequestProto request
-                && request.getEntriesCount() > 0) {
-            return append(request);
-        }
-        if (arguments != null && arguments[0] instanceof InstallSnapshotRequestProto request) {
-            return snapshots.take(
-                    IncomingSnapshots.folder(division(request.getServerRequest())), request, server::installSnapshot);
-        }
-        try {
-            return method.invoke(server, arguments);
-        } catch (InvocationTargetException thrown) {
-            throw thrown.getTargetException();
-        }
-    }
-
-    private CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
-        RaftLog log = division(request.getServerRequest()).getRaftLog();
+    /** Has the server take a request that carries entries. */
+    CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
+        RaftLog log = server.getDivision(
+                        ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId()))
+                .getRaftLog();
         List<LogEntryProto> entries = request.getEntriesList();
         CompletableFuture<AppendEntriesReplyProto> answer;
         if (entries.stream().anyMatch(entry -> replaces(entry, log))) {
@@ -92,10 +61,6 @@ final class DurableAppends implements InvocationHandler {
             answer = server.appendEntriesAsync(request);
         }
         return answer.thenCompose(reply -> onceOnDisk(reply, log, maxPauses));
-    }
-
-    private RaftServer.Division division(RaftRpcRequestProto request) throws IOException {
-        return server.getDivision(ProtoUtils.toRaftGroupId(request.getRaftGroupId()));
     }
 
     private static boolean replaces(LogEntryProto entry, RaftLog log) {

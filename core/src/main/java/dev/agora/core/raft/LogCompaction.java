@@ -66,7 +66,7 @@ final class LogCompaction implements AutoCloseable {
             long bytes = bytesBehindSnapshot(division);
             boolean isNeeded = group.feedsFollowerBelow(division, committedBefore, SILENCE)
                     && bytes <= Math.max(MOST_BYTES, snapshotBytes(division));
-            ((ApplierStateMachine) division.getStateMachine()).postponeSnapshots(isNeeded);
+            ratis.postponeSnapshots(isNeeded);
             if (!isNeeded && bytes > (slowest < committedBefore ? MOST_BYTES : USUAL_BYTES)) {
                 takeSnapshot(division);
             }

@@ -4,7 +4,6 @@ import dev.agora.core.membership.Member;
 import dev.agora.core.membership.Membership;
 import dev.agora.core.membership.Membership.Registration;
 import dev.agora.core.membership.MembershipView;
-import dev.agora.core.model.BootId;
 import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.ReplicaKind;
@@ -19,10 +18,8 @@ import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.runtime.WallClock;
 import java.io.IOException;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -43,8 +40,6 @@ final class NodeDriver implements Joining.Hears {
     /** Beats for which nothing but a new epoch must help before one is begun: a disk may be mounted late. */
     private static final int EPOCH_BEATS = 5;
 
-    private static final int MAX_FOREIGN = 256;
-
     private final RaftNodeSettings settings;
     private final DataDirectory directory;
     private final Membership membership;
@@ -61,7 +56,7 @@ final class NodeDriver implements Joining.Hears {
     private final Ticker ticker;
     private final WallClock clock;
     private final CompletableFuture<String> setAside = new CompletableFuture<>();
-    private final Set<BootId> foreign = new HashSet<>();
+    private final OtherReplicas replicas;
     private volatile boolean leaving; // Set by the thread that carries out the command, read by the lane.
     private volatile boolean stopping; // Set by the thread that closes the node, read by the lane.
     private volatile Registration changes = () -> {}; // Set when the node begins, ended by the thread that closes it.
@@ -73,7 +68,7 @@ final class NodeDriver implements Joining.Hears {
     private volatile String warning = "";
     private long describedIndex;
     private int beats;
-    private int asks;
+
     private int epochBeats;
 
     NodeDriver(RaftNodeSettings settings, DataDirectory directory, Membership membership, NodeRpc rpc, Parts parts) {
@@ -94,6 +89,7 @@ final class NodeDriver implements Joining.Hears {
                 directory,
                 new Standings.Surroundings(
                         rpc, lane, ticker, settings.heartbeat(), settings.raft().rpcTimeout()));
+        this.replicas = new OtherReplicas(directory);
         this.damaged = new DamagedReplica(applier, replica, standings, ticker);
         this.joining = new Joining(settings, directory, membership, rpc, lane, this);
         this.arrival = new Arrival(
@@ -130,7 +126,7 @@ final class NodeDriver implements Joining.Hears {
     private void look() {
         Identity identity = directory.identity();
         MembershipView view = membership.view();
-        if (identity.cluster().isEmpty() && !stopping && clusterMembers(view).isEmpty()) {
+        if (identity.cluster().isEmpty() && !stopping && replicas.in(view).isEmpty()) {
             formation.look(view);
         }
     }
@@ -163,7 +159,7 @@ final class NodeDriver implements Joining.Hears {
 
     /** Notes how far the log is when the node closes; called once the lane has ended. */
     void markLast() {
-        replica.markLast(membership.view());
+        replica.mark(membership.view());
     }
 
     void beat() {
@@ -338,11 +334,11 @@ final class NodeDriver implements Joining.Hears {
     }
 
     private void joinOrForm(MembershipView view) {
-        List<Member> others = clusterMembers(view);
+        List<Member> others = replicas.in(view);
         if (directory.identity().founding().isPresent()) {
             open(); // A founder that was killed before its replica was there.
         } else if (!others.isEmpty()) {
-            Member asked = inTurn(others);
+            Member asked = replicas.next(others);
             asked.metadata().cluster().ifPresent(cluster -> publish(cluster, view));
             if (isPrepared(asked.id())) {
                 joining.ask(asked.id(), false, 0);
@@ -371,27 +367,6 @@ final class NodeDriver implements Joining.Hears {
             waits("waits for the large messages of the cluster, fetched before it joins");
         }
         return isPrepared;
-    }
-
-    private List<Member> clusterMembers(MembershipView view) {
-        return view.live().stream()
-                .filter(member -> !member.id().equals(directory.identity().node()))
-                .filter(this::isOurs)
-                .filter(member -> member.metadata().replica() != ReplicaKind.NONE)
-                .toList();
-    }
-
-    /** Whether a member is of a cluster that this node may be of; one of another cluster is told once and passed over. */
-    private boolean isOurs(Member member) {
-        Optional<ClusterId> own = directory.identity().cluster();
-        Optional<ClusterId> other = member.metadata().cluster();
-        if (own.isEmpty() || other.isEmpty() || own.equals(other)) {
-            return other.isPresent();
-        }
-        if (foreign.size() < MAX_FOREIGN && foreign.add(member.boot())) {
-            log.warn("{}", ClusterFit.otherCluster(directory.path(), own.get(), member));
-        }
-        return false;
     }
 
     private static void publish(ClusterId cluster, MembershipView view) {
@@ -441,19 +416,14 @@ final class NodeDriver implements Joining.Hears {
         if (members.contains(self) && !wantsVote) {
             return Optional.of("");
         }
-        List<Member> others = clusterMembers(view);
+        List<Member> others = replicas.in(view);
         if (!leaving && (leader.isPresent() || !others.isEmpty())) {
             joining.ask(
-                    leader.orElseGet(() -> inTurn(others).id()),
+                    leader.orElseGet(() -> replicas.next(others).id()),
                     true,
                     applier.lastApplied().index());
         }
         return Optional.empty();
-    }
-
-    /** Another member with each call, for one may be joining itself and know as little. */
-    private Member inTurn(List<Member> others) {
-        return others.get(asks++ % others.size());
     }
 
     private void describe(RaftServer.Division division) {

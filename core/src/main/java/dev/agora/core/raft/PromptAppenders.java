@@ -44,7 +44,7 @@ public final class PromptAppenders implements RpcType {
             public GrpcServices newRaftServerRpc(RaftServer server) {
                 PeerTls tls = parameters.getNonNull(PeerTls.PARAMETER, PeerTls.class);
                 return GrpcServicesImpl.newBuilder()
-                        .setServer(DurableAppends.around(
+                        .setServer(PeerServer.around(
                                 server, parameters.getNonNull(IncomingSnapshots.PARAMETER, IncomingSnapshots.class)))
                         .setCustomizer(GrpcConfigKeys.Server.servicesCustomizer(parameters))
                         .setServerSslContextForServer(tls.server())

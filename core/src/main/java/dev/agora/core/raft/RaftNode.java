@@ -68,16 +68,26 @@ public final class RaftNode implements AutoCloseable {
     private final ProgressWatch progress;
     private volatile Membership.Registration heardAgain = () -> {}; // Ended by whoever closes the node.
 
-    private RaftNode(
-            RaftNodeSettings settings,
+    /**
+     * What the rest of the node gives to replication.
+     *
+     * @param check what was found in the directory before anything used it
+     * @param tls this node's certificate; its name must be that of the directory's node
+     * @param applier the state that the log builds; on a front end never called but for {@code lastApplied}
+     */
+    public record Surroundings(
             DataDirectory directory,
+            Optional<ReplicaCheck> check,
+            TlsMaterial tls,
             Membership membership,
             LogApplier applier,
-            RaftParts parts) {
-        this.directory = directory;
+            Sources sources) {}
+
+    private RaftNode(RaftNodeSettings settings, Surroundings around, RaftParts parts) {
+        this.directory = around.directory();
         this.settings = settings.raft();
-        this.membership = membership;
-        this.ticker = parts.sources().ticker();
+        this.membership = around.membership();
+        this.ticker = around.sources().ticker();
         this.lane = new Lane("raft-" + directory.identity().node());
         this.rpc = parts.rpc();
         this.tls = parts.tls();
@@ -98,32 +108,20 @@ public final class RaftNode implements AutoCloseable {
                 directory,
                 membership,
                 rpc,
-                new NodeDriver.Parts(lane, applier, parts.replica(), proven, readiness, parts.sources()));
+                new NodeDriver.Parts(lane, around.applier(), parts.replica(), proven, readiness, around.sources()));
         this.keeper = new GroupKeeper(directory, settings.raft(), membership, lane, ratis, group, ticker);
         this.recovery = new Recovery(driver, rpc, lane);
-        this.compaction = new LogCompaction(ratis, group, applier, parts.incoming());
+        this.compaction = new LogCompaction(ratis, group, around.applier(), parts.incoming());
         this.progress = new ProgressWatch(ratis, group, readiness, ticker);
     }
 
     /**
      * Starts the port and begins to look for a cluster. The replica on disk is opened once the other nodes have said that it may be.
      *
-     * @param check what was found in the directory before anything used it
-     * @param tls this node's certificate; its name must be that of the directory's node
-     * @param applier the state that the log builds; on a front end never called but for {@code lastApplied}
      * @throws IOException when the port cannot be bound
      */
-    public static RaftNode start(
-            RaftNodeSettings settings,
-            DataDirectory directory,
-            Optional<ReplicaCheck> check,
-            TlsMaterial tls,
-            Membership membership,
-            LogApplier applier,
-            Sources sources)
-            throws IOException {
-        RaftParts parts = RaftParts.wire(settings, directory, check, tls, membership, applier, sources);
-        RaftNode node = new RaftNode(settings, directory, membership, applier, parts);
+    public static RaftNode start(RaftNodeSettings settings, Surroundings around) throws IOException {
+        RaftNode node = new RaftNode(settings, around, RaftParts.wire(settings, around));
         node.begin(settings);
         return node;
     }

@@ -1,53 +1,37 @@
 package dev.agora.core.raft;
 
-import dev.agora.core.membership.Membership;
 import dev.agora.core.rpc.GrpcNodeRpc;
 import dev.agora.core.rpc.RpcDispatcher;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.UncaughtFailures;
-import dev.agora.spi.TlsMaterial;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Optional;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.ExitUtils;
 
 /** The Ratis server and the node RPC of a {@link RaftNode}, wired to each other and not started yet. Made by the thread that starts the node. */
-record RaftParts(
-        GrpcNodeRpc rpc,
-        PeerTls tls,
-        NextEntry next,
-        IncomingSnapshots incoming,
-        Replica.Parts replica,
-        Sources sources) {
-    /** Makes them from the arguments of {@link RaftNode#start}. */
-    static RaftParts wire(
-            RaftNodeSettings settings,
-            DataDirectory directory,
-            Optional<ReplicaCheck> check,
-            TlsMaterial tls,
-            Membership membership,
-            LogApplier applier,
-            Sources sources)
-            throws IOException {
+record RaftParts(GrpcNodeRpc rpc, PeerTls tls, NextEntry next, IncomingSnapshots incoming, Replica.Parts replica) {
+    static RaftParts wire(RaftNodeSettings settings, RaftNode.Surroundings around) throws IOException {
         prepareProcess();
+        DataDirectory directory = around.directory();
+        Sources sources = around.sources();
         Identity identity = directory.identity();
         RpcDispatcher dispatcher = new RpcDispatcher();
         GrpcNodeRpc rpc = new GrpcNodeRpc(
                 identity.node(),
-                tls,
-                node -> membership
+                around.tls(),
+                node -> around.membership()
                         .view()
                         .member(node)
                         .map(member -> member.metadata().rpc()),
                 dispatcher,
                 settings.rpcInactivity());
-        PeerTls peerTls = new PeerTls(tls);
+        PeerTls peerTls = new PeerTls(around.tls());
         NextEntry next = new NextEntry(sources.ticker());
         IncomingSnapshots incoming = new IncomingSnapshots(sources.ticker());
         LogMark mark = LogMark.open(directory.path(), identity.data());
-        Machines machines = new Machines(applier, mark);
+        Machines machines = new Machines(around.applier(), mark);
         Path storage = directory.path().resolve(DataDirectory.RAFT);
         RaftPeerId peer = PeerNames.peerId(identity.founder());
         RaftServer server = RaftServer.newBuilder()
@@ -68,8 +52,8 @@ record RaftParts(
         RatisProperties.storage(server.getProperties(), storage);
         RatisLog ratis = new RatisLog(server, settings.raft(), machines);
         incoming.serve(rpc, ratis);
-        Replica.Parts replica = new Replica.Parts(ratis, new RatisGroup(ratis), mark, check);
-        return new RaftParts(rpc, peerTls, next, incoming, replica, sources);
+        Replica.Parts replica = new Replica.Parts(ratis, new RatisGroup(ratis), mark, around.check());
+        return new RaftParts(rpc, peerTls, next, incoming, replica);
     }
 
     private static void prepareProcess() {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -52,17 +53,10 @@ final class RatisGroup {
      */
     void open(ClusterEpoch replica, List<Founder> founders) throws IOException {
         if (!isOpen(replica)) {
-            RaftServer server = log.server();
-            RaftClientReply reply = server.groupManagement(GroupManagementRequest.newAdd(
-                    log.client(),
-                    server.getId(),
-                    log.nextCall(),
-                    RaftGroup.valueOf(replica.groupId(), peers(replica.cluster(), founders)),
-                    false));
-            if (!reply.isSuccess()) {
-                throw new IOException(
-                        "the Raft group of cluster " + replica.cluster() + " did not start", reply.getException());
-            }
+            RaftGroup group = RaftGroup.valueOf(replica.groupId(), peers(replica.cluster(), founders));
+            manage(
+                    GroupManagementRequest.newAdd(log.client(), log.server().getId(), log.nextCall(), group, false),
+                    "the Raft group of cluster " + replica.cluster() + " did not start");
         }
         log.started(replica);
     }
@@ -70,13 +64,22 @@ final class RatisGroup {
     /** Closes the group on this node and leaves its files. Blocks; repeats change nothing. */
     void close(ClusterEpoch replica) throws IOException {
         if (isOpen(replica)) {
-            RaftServer server = log.server();
-            RaftClientReply closed = server.groupManagement(GroupManagementRequest.newRemove(
-                    log.client(), server.getId(), log.nextCall(), replica.groupId(), false, false));
-            if (!closed.isSuccess()) {
-                throw new IOException(
-                        "the Raft group of cluster " + replica.cluster() + " did not close", closed.getException());
+            manage(
+                    GroupManagementRequest.newRemove(
+                            log.client(), log.server().getId(), log.nextCall(), replica.groupId(), false, false),
+                    "the Raft group of cluster " + replica.cluster() + " did not close");
+        }
+    }
+
+    /** Ignores an interrupt: Ratis would go on by itself, and a node that stops would close the store under a log that is still being opened. */
+    private void manage(GroupManagementRequest request, String failure) throws IOException {
+        try {
+            RaftClientReply reply = log.server().groupManagementAsync(request).join();
+            if (!reply.isSuccess()) {
+                throw new IOException(failure, reply.getException());
             }
+        } catch (CompletionException failed) {
+            throw new IOException(failure + ": " + failed.getMessage(), failed);
         }
     }
 

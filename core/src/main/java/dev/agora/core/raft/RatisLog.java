@@ -165,14 +165,16 @@ final class RatisLog {
         return known;
     }
 
-    /** The group's part on this server; null before formation and after close. */
+    /** The group's part on this server; null before formation, while it is being opened, and after close. */
     RaftServer.@Nullable Division division() {
         ClusterEpoch present = replica;
         if (present == null) {
             return null;
         }
         try {
-            return server.getDivision(present.groupId());
+            RaftServer.Division division = server.getDivision(present.groupId());
+            // Ratis gives it a role once its log is open.
+            return division.getInfo().getCurrentRole() == null ? null : division;
         } catch (IOException gone) {
             return null;
         }
@@ -196,6 +198,11 @@ final class RatisLog {
     /** The log format in force. */
     int logFormat() {
         return machines.logFormat();
+    }
+
+    /** Whether Ratis is kept from taking snapshots by its count of entries. */
+    void postponeSnapshots(boolean isPostponed) {
+        machines.current().postponeSnapshots(isPostponed);
     }
 
     /** The node stops: nothing waits for space on the disk any more. */
@@ -225,8 +232,7 @@ final class RatisLog {
             case CANDIDATE -> LogStatus.Role.CANDIDATE;
             case LISTENER -> LogStatus.Role.LISTENER;
             case FOLLOWER -> LogStatus.Role.FOLLOWER;
-            // null while the replica is being opened
-            case null, default -> LogStatus.Role.NONE;
+            case UNRECOGNIZED -> LogStatus.Role.NONE;
         };
     }
 

@@ -47,8 +47,6 @@ final class Replica {
     private List<Founder> lastVoters;
 
     private boolean running;
-    /** Whether the last look began to open the replica again, and that did not end. */
-    private boolean isHalfOpen;
 
     private int unfit;
     private int reopened;
@@ -197,7 +195,6 @@ final class Replica {
 
     /** Opens the replica again when it has closed itself or does not know its role; tells whether the beat ends with that. */
     boolean reopens() throws IOException {
-        isHalfOpen = false;
         RaftServer.Division division = ratis.division();
         boolean closed = division == null || division.getInfo().getLifeCycleState() == LifeCycle.State.CLOSED;
         lastVoters = voters(division);
@@ -223,9 +220,7 @@ final class Replica {
                 replica.cluster(),
                 closed ? "it had closed itself" : "the node was given another role");
         group.close(replica);
-        isHalfOpen = true;
         group.open(replica, List.of());
-        isHalfOpen = false;
         lastOnDisk = null;
         return true;
     }
@@ -246,17 +241,10 @@ final class Replica {
         };
     }
 
-    /** The mark of a node that stops. The stop may have broken an opening off; then there is no log to look at, and the mark before holds. */
-    void markLast(MembershipView view) {
-        if (running && !isHalfOpen) {
-            mark(view);
-        }
-    }
-
     /** Notes on disk how far the log is on disk, and what the others say of theirs. */
     void mark(MembershipView view) {
         RaftServer.Division division = ratis.division();
-        if (division == null || !division.getInfo().isAlive()) {
+        if (!running || division == null || !division.getInfo().isAlive()) {
             return;
         }
         RaftPeerId self = division.getId();

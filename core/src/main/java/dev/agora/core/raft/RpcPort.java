@@ -6,11 +6,13 @@ import dev.agora.core.rpc.RpcDispatcher;
 import dev.agora.core.rpc.RpcException;
 import dev.agora.core.rpc.RpcMethods;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -33,6 +35,12 @@ import org.jspecify.annotations.Nullable;
  * names; calls without such a name are refused. Safe for all threads.
  */
 final class RpcPort implements GrpcServices.Customizer {
+    /**
+     * A connection that brings nothing for so long is pinged, and closed when the ping is not answered in the same time. The caller then opens another. Without that, a
+     * connection that has lost packets waits out TCP's back-off, up to two minutes, and gossip does not notice as long as small packets pass.
+     */
+    private static final Duration KEEP_ALIVE = Duration.ofSeconds(4);
+
     private static final Executor RAFT_CALLS = Executors.newCachedThreadPool(
             Thread.ofPlatform().daemon().name("raft-call-", 0).factory());
 
@@ -51,6 +59,8 @@ final class RpcPort implements GrpcServices.Customizer {
     @Override
     public NettyServerBuilder customize(NettyServerBuilder builder, EnumSet<GrpcServices.Type> types) {
         return builder.protocolNegotiator(tls.negotiator())
+                .keepAliveTime(KEEP_ALIVE.toMillis(), TimeUnit.MILLISECONDS)
+                .keepAliveTimeout(KEEP_ALIVE.toMillis(), TimeUnit.MILLISECONDS)
                 .directExecutor()
                 .callExecutor(RpcPort::executor)
                 .fallbackHandlerRegistry(new Methods())

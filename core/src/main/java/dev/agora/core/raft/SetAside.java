@@ -29,9 +29,9 @@ public final class SetAside {
 
     private static final Logger log = LoggerFactory.getLogger(SetAside.class);
     private static final String ORDER = "set-aside";
-    private static final String STORE = "store";
+
     private static final String BLOBS = "blobs";
-    private static final List<String> MOVED = List.of(STORE, DataDirectory.RAFT, LogMark.FILE);
+    private static final List<String> MOVED = List.of(DataDirectory.STORE, DataDirectory.RAFT, LogMark.FILE);
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS").withZone(ZoneOffset.UTC);
 
@@ -51,7 +51,7 @@ public final class SetAside {
     public static Path damagedStore(Path data, WallClock clock) throws IOException {
         Path folder =
                 Files.createDirectories(data.resolve("damaged-" + STAMP.format(Instant.ofEpochMilli(clock.millis()))));
-        Files.move(data.resolve(STORE), folder.resolve(STORE));
+        Files.move(data.resolve(DataDirectory.STORE), folder.resolve(DataDirectory.STORE));
         DurableFiles.sync(folder);
         DurableFiles.sync(data);
         return folder;

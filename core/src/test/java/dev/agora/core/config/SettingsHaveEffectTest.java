@@ -132,7 +132,7 @@ class SettingsHaveEffectTest {
                 : table.getMethod(accessor.name()).getAccessesToSelf();
         return accesses.stream()
                 .map(access -> access.getOriginOwner())
-                .filter(reader -> !reader.getPackageName().equals(CONFIG) && !reader.equals(table))
+                .filter(reader -> !reader.getPackageName().startsWith(CONFIG) && !reader.equals(table))
                 .map(JavaClass::getSimpleName)
                 .collect(Collectors.toSet());
     }

@@ -97,12 +97,13 @@ final class VersionedNodes implements AutoCloseable {
                 "raft",
                 RaftNode.start(
                         settings(listen),
-                        directory,
-                        Optional.empty(),
-                        AUTHORITY.issue(id, List.of()),
-                        view,
-                        store,
-                        new Sources(WallClock.system(), Ticker.system(), RANDOM)));
+                        new RaftNode.Surroundings(
+                                directory,
+                                Optional.empty(),
+                                AUTHORITY.issue(id, List.of()),
+                                view,
+                                store,
+                                new Sources(WallClock.system(), Ticker.system(), RANDOM))));
         raft.prepareJoin(member -> CompletableFuture.completedFuture(null));
         ClusterClock clock = closing.add(
                 "clock",

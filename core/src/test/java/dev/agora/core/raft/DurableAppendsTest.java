@@ -83,7 +83,7 @@ class DurableAppendsTest {
                 .setProperties(properties)
                 .build();
         ratis.start();
-        durable = DurableAppends.around(ratis, new IncomingSnapshots(Ticker.system()));
+        durable = PeerServer.around(ratis, new IncomingSnapshots(Ticker.system()));
         assertConfirms(durable.appendEntriesAsync(entry(1, 0)), 0);
     }
 

@@ -1,6 +1,7 @@
 package dev.agora.core.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -25,7 +26,6 @@ import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.runtime.WallClock;
 import java.io.IOException;
-import java.io.InterruptedIOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,8 +36,12 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.apache.ratis.protocol.GroupManagementRequest;
+import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.junit.jupiter.api.AfterEach;
@@ -46,7 +50,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
-/** What a node says of a replica that does not start. */
+/** The start of a replica that fails, or meets the stop of its node. */
 class NodeDriverTest {
     private static final RandomSource RANDOM = RandomSource.secure();
     private static final HostPort NOWHERE = new HostPort("127.0.0.1", 1);
@@ -56,6 +60,10 @@ class NodeDriverTest {
 
     private final Logger logger = (Logger) LoggerFactory.getLogger(NodeDriver.class);
     private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
+
+    /** What the Raft server makes of the request to start a group. */
+    private Function<GroupManagementRequest, CompletableFuture<RaftClientReply>> opening =
+            _ -> CompletableFuture.failedFuture(new IOException("closed"));
 
     @BeforeEach
     void listen() {
@@ -68,7 +76,7 @@ class NodeDriverTest {
         logger.detachAppender(logged);
     }
 
-    /** Carries out one beat of a member of a cluster, on a Raft server that is interrupted when it shall start a group. */
+    /** Carries out one beat of a member of a cluster. */
     private List<ILoggingEvent> beat(Consumer<NodeDriver> before) throws IOException {
         try (DataDirectory directory =
                         DataDirectory.open(home.resolve("n1"), Optional.of(new NodeId(1)), new NodeId(1), RANDOM);
@@ -88,10 +96,11 @@ class NodeDriverTest {
         RaftServer server = (RaftServer) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {RaftServer.class},
-                (_, method, _) -> switch (method.getName()) {
+                (_, method, arguments) -> switch (method.getName()) {
                     case "getGroupIds" -> List.of();
                     case "getId" -> self;
-                    default -> throw new InterruptedIOException("interrupted in " + method.getName());
+                    case "groupManagementAsync" -> opening.apply((GroupManagementRequest) arguments[0]);
+                    default -> throw new IOException("no " + method.getName());
                 });
         RaftConfig raft = new RaftConfig(
                 Duration.ofMillis(500), Duration.ofSeconds(3), 10 << 20, Duration.ofSeconds(2), 5, 1_000);
@@ -124,7 +133,29 @@ class NodeDriverTest {
     }
 
     @Test
-    void aStopThatInterruptsTheStartOfTheReplicaIsNoErrorAndSendsNobodyToTheData() throws IOException {
+    void finishesAnOpeningThatTheStopInterrupts() throws IOException {
+        AtomicBoolean isOpen = new AtomicBoolean();
+        opening = request -> {
+            Thread lane = Thread.currentThread();
+            lane.interrupt();
+            return CompletableFuture.supplyAsync(() -> {
+                await().until(() -> lane.getState() == Thread.State.WAITING);
+                isOpen.set(true);
+                return RaftClientReply.newBuilder()
+                        .setRequest(request)
+                        .setSuccess()
+                        .build();
+            });
+        };
+
+        List<ILoggingEvent> lines = beat(NodeDriver::stops);
+
+        assertThat(isOpen).isTrue();
+        assertThat(lines).isEmpty();
+    }
+
+    @Test
+    void blamesNoDataWhenAStopEndsTheOpening() throws IOException {
         List<ILoggingEvent> lines = beat(NodeDriver::stops);
 
         assertThat(lines).singleElement().satisfies(line -> {
@@ -135,7 +166,7 @@ class NodeDriverTest {
     }
 
     @Test
-    void aReplicaThatDoesNotStartWhileTheNodeRunsIsAnErrorWithItsRemedy() throws IOException {
+    void namesTheRemedyWhenTheReplicaDoesNotStart() throws IOException {
         List<ILoggingEvent> lines = beat(driver -> {});
 
         assertThat(lines).singleElement().satisfies(line -> {

@@ -1,6 +1,7 @@
 package dev.agora.core.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.crypto.ClusterAuthority;
 import dev.agora.core.crypto.KeyRing;
@@ -18,7 +19,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,48 +36,72 @@ class NodeRpcSilenceIT {
     @TempDir
     private Path home = Path.of("");
 
-    private static CompletableFuture<byte[]> echo(GrpcNodeRpc rpc, Duration limit) {
-        return rpc.call(ONE, "echo", new byte[] {1}, limit).toCompletableFuture();
+    private final Set<Socket> clients = ConcurrentHashMap.newKeySet();
+
+    /** What these clients send is lost. */
+    private final Set<Socket> cut = ConcurrentHashMap.newKeySet();
+
+    private TestCluster cluster;
+    private ServerSocket entrance;
+    private GrpcNodeRpc rpc;
+
+    @BeforeEach
+    void start() throws IOException {
+        cluster = new TestCluster(home, 1000);
+        RaftNode server = cluster.start(1, "n1", List.of()).node();
+        server.rpc().serve("echo", (caller, request) -> request);
+        entrance = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
+        Thread.ofVirtual().start(() -> pass(server.address("127.0.0.1").port()));
+        ClusterAuthority authority =
+                new ClusterAuthority(KeyRing.of(TestKeys.named("a key of the raft tests")), RandomSource.secure());
+        HostPort address = new HostPort("127.0.0.1", entrance.getLocalPort());
+        rpc = new GrpcNodeRpc(
+                SEVEN,
+                authority.issue(SEVEN, List.of()),
+                node -> Optional.of(address),
+                new RpcDispatcher(),
+                Duration.ofMinutes(5));
+        assertThat(echo(LONG)).succeedsWithin(LONG);
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        rpc.close();
+        entrance.close();
+        cluster.close();
     }
 
     @Test
-    void replacesAConnectionOnlyWhenItBringsNoAnswers() throws IOException {
-        ClusterAuthority authority =
-                new ClusterAuthority(KeyRing.of(TestKeys.named("a key of the raft tests")), RandomSource.secure());
-        try (TestCluster cluster = new TestCluster(home, 1000);
-                ServerSocket entrance = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-            RaftNode server = cluster.start(1, "n1", List.of()).node();
-            server.rpc().serve("echo", (caller, request) -> request);
-            CompletableFuture<Integer> swallowed = new CompletableFuture<>();
-            Thread.ofVirtual()
-                    .start(() -> passAllButTheFirst(
-                            entrance, swallowed, server.address("127.0.0.1").port()));
-            HostPort address = new HostPort("127.0.0.1", entrance.getLocalPort());
-            try (GrpcNodeRpc rpc = new GrpcNodeRpc(
-                    SEVEN,
-                    authority.issue(SEVEN, List.of()),
-                    node -> Optional.of(address),
-                    new RpcDispatcher(),
-                    Duration.ofMinutes(5))) {
-                CompletableFuture<byte[]> lost = echo(rpc, LONG);
-                assertThat(swallowed).succeedsWithin(LONG);
-                assertThat(echo(rpc, Duration.ofMillis(100))).failsWithin(LONG);
-                assertThat(lost).isNotDone();
+    void replacesAConnectionOnlyWhenItBringsNoAnswers() {
+        assertThat(rpc.reconnect(ONE)).isFalse();
+        cut.addAll(clients);
+        assertThat(echo(Duration.ofMillis(100))).failsWithin(LONG);
 
-                assertThat(rpc.reconnect(ONE)).isTrue();
-                assertThat(echo(rpc, LONG)).succeedsWithin(LONG);
-                assertThat(rpc.reconnect(ONE)).isFalse();
-            }
-        }
+        assertThat(rpc.reconnect(ONE)).isTrue();
+
+        assertThat(echo(LONG)).succeedsWithin(LONG);
     }
 
-    /** Keeps the first connection without a word and passes the others on. */
-    private static void passAllButTheFirst(ServerSocket entrance, CompletableFuture<Integer> swallowed, int port) {
-        try (Socket first = entrance.accept()) {
-            swallowed.complete(first.getPort());
+    @Test
+    void closesAConnectionWhoseCallerIsNotHeard() {
+        cut.addAll(clients);
+
+        CompletableFuture<byte[]> lost = echo(Duration.ofHours(1));
+
+        await().atMost(LONG).until(lost::isCompletedExceptionally);
+        assertThat(echo(LONG)).succeedsWithin(LONG);
+    }
+
+    private CompletableFuture<byte[]> echo(Duration limit) {
+        return rpc.call(ONE, "echo", new byte[] {1}, limit).toCompletableFuture();
+    }
+
+    private void pass(int port) {
+        try {
             while (true) {
                 Socket client = entrance.accept();
                 Socket server = new Socket(InetAddress.getLoopbackAddress(), port);
+                clients.add(client);
                 Thread.ofVirtual().start(() -> copy(client, server));
                 Thread.ofVirtual().start(() -> copy(server, client));
             }
@@ -81,10 +110,17 @@ class NodeRpcSilenceIT {
         }
     }
 
-    private static void copy(Socket from, Socket to) {
+    private void copy(Socket from, Socket to) {
         try (from;
                 to) {
-            from.getInputStream().transferTo(to.getOutputStream());
+            byte[] bytes = new byte[4096];
+            for (int count = from.getInputStream().read(bytes);
+                    count >= 0;
+                    count = from.getInputStream().read(bytes)) {
+                if (!cut.contains(from)) {
+                    to.getOutputStream().write(bytes, 0, count);
+                }
+            }
         } catch (IOException ended) {
             assertThat(from.isClosed() || to.isClosed()).isTrue();
         }

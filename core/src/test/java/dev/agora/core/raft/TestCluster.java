@@ -117,12 +117,13 @@ final class TestCluster implements AutoCloseable {
                 raft);
         RaftNode started = RaftNode.start(
                 settings,
-                directory,
-                check,
-                AUTHORITY.issue(node, List.of()),
-                new View(node),
-                applier,
-                new Sources(WallClock.system(), Ticker.system(), RANDOM));
+                new RaftNode.Surroundings(
+                        directory,
+                        check,
+                        AUTHORITY.issue(node, List.of()),
+                        new View(node),
+                        applier,
+                        new Sources(WallClock.system(), Ticker.system(), RANDOM)));
         started.prepareJoin(member -> CompletableFuture.completedFuture(null));
         started.keepRemovalsIn(removals);
         Running one = new Running(started, directory, applier);

@@ -7,6 +7,7 @@ import dev.agora.core.model.BlobId;
 import dev.agora.core.model.EmailId;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
+import dev.agora.core.raft.DataDirectory;
 import dev.agora.core.raft.UnusedReplica;
 import dev.agora.core.raft.recovery.History;
 import dev.agora.core.store.BlockChange;
@@ -86,7 +87,8 @@ public final class DirectoryImport {
      * @throws IOException when the directory cannot be read, or the cluster takes no changes now: run it again
      */
     public String run(UnusedReplica source, Optional<History> own) throws IOException {
-        try (RocksStore store = RocksStore.open(source.folder().resolve("store"), (account, types, position) -> {})) {
+        try (RocksStore store =
+                RocksStore.open(source.folder().resolve(DataDirectory.STORE), (account, types, position) -> {})) {
             source.applyLog(store);
             long common = own.map(history -> history.common(store.history())).orElse(0L);
             log.info(

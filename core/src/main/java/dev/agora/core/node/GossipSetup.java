@@ -1,0 +1,47 @@
+package dev.agora.core.node;
+
+import dev.agora.core.config.ClusterConfig;
+import dev.agora.core.gossip.GossipSettings;
+import dev.agora.core.gossip.engine.GossipConfig;
+import dev.agora.core.membership.NodeMetadata;
+import dev.agora.core.model.BootId;
+import dev.agora.core.model.HostPort;
+import dev.agora.core.model.Release;
+import dev.agora.core.raft.Identity;
+import dev.agora.core.store.LogFormats;
+
+/** A node's part in gossip, from its settings. */
+final class GossipSetup {
+    private GossipSetup() {}
+
+    static GossipSettings settings(ClusterConfig cluster, Identity identity, BootId boot) {
+        return new GossipSettings(
+                identity.node(),
+                boot,
+                new HostPort(cluster.bindAddr(), cluster.bindPort().number()),
+                new HostPort(cluster.advertiseAddr(), cluster.bindPort().number()),
+                cluster.seeds().stream().map(GossipSetup::seed).toList(),
+                GossipConfig.lan()
+                        .withHeartbeat(cluster.heartbeat())
+                        .withPhi(cluster.phiSuspect(), cluster.phiConvict()));
+    }
+
+    /** What the node says of itself before it has opened its replica. */
+    static NodeMetadata metadata(ClusterConfig cluster, Identity identity, HostPort busAddress) {
+        return new NodeMetadata(
+                new HostPort(cluster.advertiseAddr(), cluster.rpcPort().number()),
+                busAddress,
+                cluster.replica(),
+                identity.held(),
+                identity.data(),
+                cluster.seeds(),
+                Release.VERSION,
+                LogFormats.CURRENT.highest(),
+                0,
+                0);
+    }
+
+    private static String seed(HostPort seed) {
+        return seed.port() == 0 ? seed.host() : seed.toString();
+    }
+}
