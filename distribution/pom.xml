@@ -29,9 +29,14 @@
     <!-- Two jars bring their native libraries for a dozen systems, which is half of the archive: it has those for Linux on x86-64 and arm64. -->
     <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version>
       <executions><execution><phase>prepare-package</phase><goals><goal>run</goal></goals><configuration><target>
-        <!-- Not compressed: each start copies 16 MB out of it. The archive is compressed as a whole. -->
-        <jar destfile="${project.build.directory}/slim/rocksdbjni.jar" filesetmanifest="merge" compress="false"><zipfileset src="${org.rocksdb:rocksdbjni:jar}" excludes="*.dll,*.jnilib,*-musl.so,*-linux32.so,*-ppc64le.so,*-s390x.so,*-riscv64.so"/></jar>
-        <jar destfile="${project.build.directory}/slim/ratis-thirdparty-misc.jar" filesetmanifest="merge"><zipfileset src="${org.apache.ratis:ratis-thirdparty-misc:jar}" excludes="META-INF/native/*.dll,META-INF/native/*.jnilib"/></jar>
+        <!-- They lie in lib/native, so that no start copies them to the temporary folder, from which a hardened machine runs nothing (ADR 64). -->
+        <unzip dest="${project.build.directory}/slim/native">
+          <filelist><file name="${org.rocksdb:rocksdbjni:jar}"/><file name="${org.apache.ratis:ratis-thirdparty-misc:jar}"/><file name="${dev.agora:agora-coordinator-p2p:jar:plugin}"/>
+            <file name="${io.netty:netty-tcnative-boringssl-static:jar:linux-x86_64}"/><file name="${io.netty:netty-tcnative-boringssl-static:jar:linux-aarch_64}"/></filelist>
+          <patternset includes="librocksdbjni-linux64.so,librocksdbjni-linux-aarch64.so,META-INF/native/**/*.so"/><flattenmapper/>
+        </unzip>
+        <jar destfile="${project.build.directory}/slim/rocksdbjni.jar" filesetmanifest="merge"><zipfileset src="${org.rocksdb:rocksdbjni:jar}" excludes="*.dll,*.jnilib,*.so"/></jar>
+        <jar destfile="${project.build.directory}/slim/ratis-thirdparty-misc.jar" filesetmanifest="merge"><zipfileset src="${org.apache.ratis:ratis-thirdparty-misc:jar}" excludes="META-INF/native/**"/></jar>
         <!-- Signed jars are verified class by class at each start, and stay out of lib/agora.aot: 0.7 s. The JDK asks for signatures under Oracle's licence only. -->
         <jar destfile="${project.build.directory}/slim/bcprov-jdk18on.jar"><manifest><attribute name="Multi-Release" value="true"/></manifest><zipfileset src="${org.bouncycastle:bcprov-jdk18on:jar}" excludes="META-INF/MANIFEST.MF,META-INF/*.SF,META-INF/*.RSA"/></jar>
         <jar destfile="${project.build.directory}/slim/bcpkix-jdk18on.jar"><manifest><attribute name="Multi-Release" value="true"/></manifest><zipfileset src="${org.bouncycastle:bcpkix-jdk18on:jar}" excludes="META-INF/MANIFEST.MF,META-INF/*.SF,META-INF/*.RSA"/></jar>
@@ -60,7 +65,7 @@
         <controlDir>${project.basedir}/src/main/deb/control</controlDir>
         <deb>${project.build.directory}/agora_${project.version}_all.deb</deb>
         <dataSet>
-          <data><src>${archive}</src><type>directory</type><includes>lib/*.jar,plugins/**,grafana/**,docs/**,benchmarks/**,LICENSE,README.md,SECURITY.md</includes><mapper><type>perm</type><prefix>/usr/share/agora</prefix></mapper></data>
+          <data><src>${archive}</src><type>directory</type><includes>lib/*.jar,lib/native/**,plugins/**,grafana/**,docs/**,benchmarks/**,LICENSE,README.md,SECURITY.md</includes><mapper><type>perm</type><prefix>/usr/share/agora</prefix></mapper></data>
           <data><src>${archive}/bin</src><type>directory</type><mapper><type>perm</type><prefix>/usr/share/agora/bin</prefix><filemode>755</filemode></mapper></data>
           <data><src>${archive}/etc/agora.toml</src><type>file</type><mapper><type>perm</type><prefix>/etc/agora</prefix><filemode>640</filemode></mapper></data>
           <data><src>${project.basedir}/src/main/systemd/agora.service</src><type>file</type><mapper><type>perm</type><prefix>/usr/lib/systemd/system</prefix></mapper></data>

@@ -1,4 +1,8 @@
 package dev.agora.coordinator.p2p;
+import java.util.zip.CheckedInputStream;
+import java.util.zip.CRC32;
+import java.net.URL;
+import java.io.File;
 
 import dev.agora.spi.CoordinatorException;
 import dev.agora.spi.CoordinatorException.Kind;
@@ -27,32 +31,50 @@ final class NativeLibrary {
         ZenohLibrary present = loaded;
         if (present == null) {
             String named = System.getProperty(PROPERTY);
-            present = named == null ? carried(resource()) : bind(Path.of(named).toAbsolutePath());
+            present = named == null ? carried(resource(), System.getProperty("java.library.path", "")) : bind(Path.of(named).toAbsolutePath());
             loaded = present;
         }
         return present;
     }
 
-    /**
-     * Loads the library that the jar carries. The system loads files only, so it is written to one that this user alone may read and write, and that
-     * is gone once it is loaded: nobody can put code there that a later start would load.
-     */
-    static ZenohLibrary carried(String resource) {
-        try (InputStream library = NativeLibrary.class.getResourceAsStream(resource)) {
-            if (library == null) {
-                throw failure("this version carries no library for it", null);
-            }
-            Path file = Files.createTempFile("agora-zenoh", null);
-            try {
-                try (OutputStream target = Files.newOutputStream(file)) {
-                    library.transferTo(target);
+    /** Loads the library that the jar carries. The system loads files only, so a copy in one of {@code folders} is taken; Agora's archive has one. */
+    static ZenohLibrary carried(String resource, String folders) {
+        URL library = NativeLibrary.class.getResource(resource);
+        if (library == null) {
+            throw failure("this version carries no library for it", null);
+        }
+        try {
+            for (String folder : folders.split(File.pathSeparator, -1)) {
+                Path copy = Path.of(folder).resolve(Path.of(resource).getFileName());
+                // The jar may have been replaced by a newer one.
+                if (copy.isAbsolute() && Files.isReadable(copy) && checksum(copy.toUri().toURL()) == checksum(library)) {
+                    return bind(copy);
                 }
-                return bind(file);
-            } finally {
-                Files.delete(file);
             }
+            return extracted(library);
         } catch (IOException e) {
             throw failure("the library could not be extracted: " + e, e);
+        }
+    }
+
+    private static long checksum(URL file) throws IOException {
+        try (CheckedInputStream bytes = new CheckedInputStream(file.openStream(), new CRC32())) {
+            bytes.transferTo(OutputStream.nullOutputStream());
+            return bytes.getChecksum().getValue();
+        }
+    }
+
+    /** Uses a file that this user alone may read and write, and that is gone once it is loaded: nobody can put code there that a later start would load. */
+    private static ZenohLibrary extracted(URL library) throws IOException {
+        Path file = Files.createTempFile("agora-zenoh", null);
+        try {
+            try (InputStream source = library.openStream();
+                    OutputStream target = Files.newOutputStream(file)) {
+                source.transferTo(target);
+            }
+            return bind(file);
+        } finally {
+            Files.delete(file);
         }
     }
 

@@ -39,7 +39,7 @@ class NativeLibraryTest {
 
     @Test
     void aPlatformWithoutALibraryIsAConfigErrorWithTheRemedy() {
-        assertThatThrownBy(() -> NativeLibrary.carried("/META-INF/native/toaster/libagora_zenoh.so"))
+        assertThatThrownBy(() -> NativeLibrary.carried("/META-INF/native/toaster/libagora_zenoh.so", ""))
                 .isInstanceOf(CoordinatorException.class)
                 .hasMessageContainingAll("carries no library", "src/main/rust/build");
     }
@@ -47,8 +47,15 @@ class NativeLibraryTest {
     @Test
     void theLibraryOfTheJarLeavesNoFile() throws IOException {
         List<Path> before = extracted();
-        assertThat(NativeLibrary.carried(NativeLibrary.resource())).isNotNull();
+        assertThat(NativeLibrary.carried(NativeLibrary.resource(), "")).isNotNull();
         await().until(() -> before.containsAll(extracted())); // other processes may load theirs just now
+    }
+
+    @Test
+    void passesOverACopyThatDiffersFromTheJars() throws IOException {
+        Files.writeString(folder.resolve(Path.of(NativeLibrary.resource()).getFileName()), "an older one");
+
+        assertThat(NativeLibrary.carried(NativeLibrary.resource(), folder.toString())).isNotNull();
     }
 
     private static List<Path> extracted() throws IOException {

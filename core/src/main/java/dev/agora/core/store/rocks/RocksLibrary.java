@@ -1,50 +1,21 @@
 package dev.agora.core.store.rocks;
 
-import java.io.IOException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import org.rocksdb.NativeLibraryLoader;
 import org.rocksdb.RocksDB;
 
-/**
- * Loads RocksDB's native library, and removes the copy of 16 MB that this takes: RocksDB would leave it in the temporary folder for good when the
- * process is killed, and a node that is restarted again and again would fill the disk.
- */
+/** Loads RocksDB's native library from {@code java.library.path}, which {@code bin/agora} sets, or else out of RocksDB's jar. Safe for all threads. */
 final class RocksLibrary {
-    private static boolean isLoaded;
-
     private RocksLibrary() {}
 
-    /** Loads it at the first call. @throws StoreException when the temporary folder cannot hold it */
-    static synchronized void load() {
-        if (isLoaded) {
-            return;
-        }
+    /** Loads it at the first call. @throws StoreException when there is none that runs on this machine */
+    static void load() {
         try {
-            Path folder = Files.createTempDirectory("agora-rocksdb-");
-            try {
-                NativeLibraryLoader.getInstance().loadLibrary(folder.toString());
-                RocksDB.loadLibrary();
-            } finally {
-                remove(folder);
-            }
-        } catch (IOException | RuntimeException failed) {
+            RocksDB.loadLibrary();
+        } catch (UnsatisfiedLinkError | RuntimeException failed) {
             throw new StoreException(
-                    "RocksDB's library cannot be put into " + System.getProperty("java.io.tmpdir") + " ("
-                            + failed.getMessage() + "); make room there, or name another folder with -Djava.io.tmpdir",
+                    "RocksDB's library cannot be loaded from " + System.getProperty("java.library.path") + " on "
+                            + System.getProperty("os.name") + " " + System.getProperty("os.arch") + " (" + failed.getMessage()
+                            + "); Agora needs Linux with glibc on x86-64 or arm64, and its archive on a file system that is not mounted noexec",
                     failed);
         }
-        isLoaded = true;
-    }
-
-    /** What is mapped into memory stays there without its file. */
-    private static void remove(Path folder) throws IOException {
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
-            for (Path file : files) {
-                Files.delete(file);
-            }
-        }
-        Files.delete(folder);
     }
 }

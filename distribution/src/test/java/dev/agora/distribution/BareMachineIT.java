@@ -1,4 +1,5 @@
 package dev.agora.distribution;
+import java.nio.file.Files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,15 +13,15 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node on a system that has no IPv6, as in most containers. */
-class WithoutIpv6IT {
+/** A node without IPv6 and without a temporary folder, as in a container whose root is read-only. */
+class BareMachineIT {
     private static final Duration LIMIT = Duration.ofSeconds(90);
 
     @TempDir
     private Path folder = Path.of("");
 
     @Test
-    void listensOnAllAddressesThereAre() throws IOException {
+    void servesWithAllItsNativeLibraries() throws IOException {
         NodePorts ports = NodePorts.free(1).getFirst();
         Process node = Archive.agora(
                         List.of(
@@ -34,14 +35,18 @@ class WithoutIpv6IT {
                                 "--imap.tls-port=0",
                                 "--jmap.port=0",
                                 "--data.path=" + folder.resolve("data")),
-                        "-Djava.net.preferIPv4Stack=true")
+                        "-Djava.net.preferIPv4Stack=true -Djava.io.tmpdir=" + folder.resolve("absent"))
                 .redirectOutput(folder.resolve("node.log").toFile())
                 .start();
         try {
             Awaitility.await("IMAP answers; the node's words are in " + folder.resolve("node.log"))
                     .atMost(LIMIT)
                     .ignoreExceptionsInstanceOf(IOException.class)
-                    .untilAsserted(() -> assertThat(greeting(ports)).startsWith("* OK"));
+                    .untilAsserted(() -> {
+assertThat(greeting(ports)).startsWith("* OK");
+assertThat(Files.readString(Path.of("/proc/" + node.pid() + "/maps")))
+.contains("native/libagora_zenoh", "native/libnetty_tcnative", "native/liborg_apache_ratis_thirdparty_netty_tcnative");
+});
         } finally {
             node.destroyForcibly().onExit().orTimeout(20, TimeUnit.SECONDS).join();
         }

@@ -1,0 +1,37 @@
+package dev.agora.distribution;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.agora.core.model.Release;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Where {@code bin/agora} lies, and what its environment says to the JVM. {@code --version} gets the options of a node. */
+class LauncherIT {
+    @Test
+    void startsFromAFolderWithASpaceInItsName(@TempDir Path folder) throws Exception {
+        Path bin = Files.createDirectories(folder.resolve("my mail/bin"));
+        for (String script : List.of("agora", "find-java")) {
+            Files.copy(Archive.home().resolve("bin").resolve(script), bin.resolve(script), StandardCopyOption.COPY_ATTRIBUTES);
+        }
+        Files.createSymbolicLink(bin.resolveSibling("lib"), Archive.home().resolve("lib"));
+
+        assertThat(Tool.run(bin.resolve("agora").toString(), "--version")).contains(Release.VERSION);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"AGORA_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"})
+    void takesTheCollectorThatTheOperatorChose(String variable) throws Exception {
+        String agora = Archive.home().resolve("bin/agora").toString();
+        String collector = variable + "=-XX:+UseParallelGC";
+
+        assertThat(Tool.run("env", collector, agora, "--version")).contains(Release.VERSION);
+        assertThat(Tool.run("env", collector, agora, "cluster", "key", "generate")).isNotBlank();
+    }
+}
