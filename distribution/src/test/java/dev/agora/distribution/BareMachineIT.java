@@ -1,10 +1,10 @@
 package dev.agora.distribution;
-import java.nio.file.Files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -43,10 +43,13 @@ class BareMachineIT {
                     .atMost(LIMIT)
                     .ignoreExceptionsInstanceOf(IOException.class)
                     .untilAsserted(() -> {
-assertThat(greeting(ports)).startsWith("* OK");
-assertThat(Files.readString(Path.of("/proc/" + node.pid() + "/maps")))
-.contains("native/libagora_zenoh", "native/libnetty_tcnative", "native/liborg_apache_ratis_thirdparty_netty_tcnative");
-});
+                        assertThat(greeting(ports)).startsWith("* OK");
+                        assertThat(Files.readString(Path.of("/proc/" + node.pid() + "/maps")))
+                                .contains(
+                                        "native/libagora_zenoh",
+                                        "native/libnetty_tcnative",
+                                        "native/liborg_apache_ratis_thirdparty_netty_tcnative");
+                    });
         } finally {
             node.destroyForcibly().onExit().orTimeout(20, TimeUnit.SECONDS).join();
         }

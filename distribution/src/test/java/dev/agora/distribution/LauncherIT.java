@@ -18,7 +18,10 @@ class LauncherIT {
     void startsFromAFolderWithASpaceInItsName(@TempDir Path folder) throws Exception {
         Path bin = Files.createDirectories(folder.resolve("my mail/bin"));
         for (String script : List.of("agora", "find-java")) {
-            Files.copy(Archive.home().resolve("bin").resolve(script), bin.resolve(script), StandardCopyOption.COPY_ATTRIBUTES);
+            Files.copy(
+                    Archive.home().resolve("bin").resolve(script),
+                    bin.resolve(script),
+                    StandardCopyOption.COPY_ATTRIBUTES);
         }
         Files.createSymbolicLink(bin.resolveSibling("lib"), Archive.home().resolve("lib"));
 
@@ -32,6 +35,7 @@ class LauncherIT {
         String collector = variable + "=-XX:+UseParallelGC";
 
         assertThat(Tool.run("env", collector, agora, "--version")).contains(Release.VERSION);
-        assertThat(Tool.run("env", collector, agora, "cluster", "key", "generate")).isNotBlank();
+        assertThat(Tool.run("env", collector, agora, "cluster", "key", "generate"))
+                .isNotBlank();
     }
 }

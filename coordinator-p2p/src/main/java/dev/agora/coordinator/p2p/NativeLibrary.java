@@ -1,17 +1,17 @@
 package dev.agora.coordinator.p2p;
-import java.util.zip.CheckedInputStream;
-import java.util.zip.CRC32;
-import java.net.URL;
-import java.io.File;
 
 import dev.agora.spi.CoordinatorException;
 import dev.agora.spi.CoordinatorException.Kind;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,7 +31,9 @@ final class NativeLibrary {
         ZenohLibrary present = loaded;
         if (present == null) {
             String named = System.getProperty(PROPERTY);
-            present = named == null ? carried(resource(), System.getProperty("java.library.path", "")) : bind(Path.of(named).toAbsolutePath());
+            present = named == null
+                    ? carried(resource(), System.getProperty("java.library.path", ""))
+                    : bind(Path.of(named).toAbsolutePath());
             loaded = present;
         }
         return present;
@@ -47,7 +49,9 @@ final class NativeLibrary {
             for (String folder : folders.split(File.pathSeparator, -1)) {
                 Path copy = Path.of(folder).resolve(Path.of(resource).getFileName());
                 // The jar may have been replaced by a newer one.
-                if (copy.isAbsolute() && Files.isReadable(copy) && checksum(copy.toUri().toURL()) == checksum(library)) {
+                if (copy.isAbsolute()
+                        && Files.isReadable(copy)
+                        && checksum(copy.toUri().toURL()) == checksum(library)) {
                     return bind(copy);
                 }
             }

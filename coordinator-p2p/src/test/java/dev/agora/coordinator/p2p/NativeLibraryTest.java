@@ -55,7 +55,8 @@ class NativeLibraryTest {
     void passesOverACopyThatDiffersFromTheJars() throws IOException {
         Files.writeString(folder.resolve(Path.of(NativeLibrary.resource()).getFileName()), "an older one");
 
-        assertThat(NativeLibrary.carried(NativeLibrary.resource(), folder.toString())).isNotNull();
+        assertThat(NativeLibrary.carried(NativeLibrary.resource(), folder.toString()))
+                .isNotNull();
     }
 
     private static List<Path> extracted() throws IOException {

@@ -22,7 +22,8 @@ public interface DiskGauge {
             File place = present.toFile();
             long total = place.getTotalSpace();
             if (total == 0) {
-                throw new IOException("the file system of " + present + " does not tell its size");
+                throw new IOException(
+                        "the file system of " + present + " does not tell its size; put data.path on a disk");
             }
             return new DiskSpace(place.getUsableSpace(), total);
         };

@@ -94,11 +94,13 @@ public final class Roles implements AutoCloseable {
 
     /** A sentence for each task whose listed nodes are all away. Without I/O. */
     public List<String> warnings() {
-        return duties.stream()
-                .filter(duty -> !listed.getOrDefault(duty.name, List.of()).isEmpty())
-                .filter(duty -> candidates(duty.task).isEmpty())
-                .map(Duty::orphanWords)
-                .toList();
+        return duties.stream().filter(this::isOrphaned).map(Duty::orphanWords).toList();
+    }
+
+    /** A task that any node may run is no cause for a warning, not even on the last node while it stops. */
+    private boolean isOrphaned(Duty duty) {
+        return !listed.getOrDefault(duty.name, List.of()).isEmpty()
+                && candidates(duty.task).isEmpty();
     }
 
     private List<Member> candidates(Task task) {
@@ -114,9 +116,8 @@ public final class Roles implements AutoCloseable {
         Set<BootId> live =
                 parts.membership.view().live().stream().map(Member::boot).collect(Collectors.toSet());
         for (Duty duty : duties) {
-            List<Member> candidates = candidates(duty.task);
-            duty.tellWhenNobodyMay(candidates.isEmpty());
-            if (candidates.stream().anyMatch(member -> member.id().equals(self.id()))) {
+            duty.tellWhenNobodyMay(isOrphaned(duty));
+            if (candidates(duty.task).stream().anyMatch(member -> member.id().equals(self.id()))) {
                 duty.tell(new TaskPlan.Event.Seen(duty.row(), live));
             }
         }

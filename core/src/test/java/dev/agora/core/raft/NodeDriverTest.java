@@ -3,10 +3,6 @@ package dev.agora.core.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import dev.agora.core.config.RaftConfig;
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.Membership;
@@ -25,6 +21,7 @@ import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.runtime.WallClock;
+import dev.agora.spi.tck.LogLines;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
@@ -44,11 +41,8 @@ import org.apache.ratis.protocol.GroupManagementRequest;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.slf4j.LoggerFactory;
 
 /** The start of a replica that fails, or meets the stop of its node. */
 class NodeDriverTest {
@@ -58,37 +52,24 @@ class NodeDriverTest {
     @TempDir
     private Path home = Path.of("");
 
-    private final Logger logger = (Logger) LoggerFactory.getLogger(NodeDriver.class);
-    private final ListAppender<ILoggingEvent> logged = new ListAppender<>();
-
     /** What the Raft server makes of the request to start a group. */
     private Function<GroupManagementRequest, CompletableFuture<RaftClientReply>> opening =
             _ -> CompletableFuture.failedFuture(new IOException("closed"));
 
-    @BeforeEach
-    void listen() {
-        logged.start();
-        logger.addAppender(logged);
-    }
-
-    @AfterEach
-    void stopListening() {
-        logger.detachAppender(logged);
-    }
-
     /** Carries out one beat of a member of a cluster. */
-    private List<ILoggingEvent> beat(Consumer<NodeDriver> before) throws IOException {
+    private List<String> beat(Consumer<NodeDriver> before) throws IOException {
         try (DataDirectory directory =
                         DataDirectory.open(home.resolve("n1"), Optional.of(new NodeId(1)), new NodeId(1), RANDOM);
-                Lane lane = new Lane("raft-1")) {
+                Lane lane = new Lane("raft-1");
+                LogLines logged = new LogLines(NodeDriver.class.getName())) {
             directory.change(empty -> empty.founded(new Founding(RANDOM.clusterId(), List.of(empty.founder()))));
             NodeDriver driver = driver(directory, lane);
             before.accept(driver);
             CompletableFuture.runAsync(driver::beat, lane::execute)
                     .orTimeout(30, TimeUnit.SECONDS)
                     .join();
+            return logged.all();
         }
-        return logged.list;
     }
 
     private NodeDriver driver(DataDirectory directory, Lane lane) throws IOException {
@@ -148,7 +129,7 @@ class NodeDriverTest {
             });
         };
 
-        List<ILoggingEvent> lines = beat(NodeDriver::stops);
+        List<String> lines = beat(NodeDriver::stops);
 
         assertThat(isOpen).isTrue();
         assertThat(lines).isEmpty();
@@ -156,23 +137,20 @@ class NodeDriverTest {
 
     @Test
     void blamesNoDataWhenAStopEndsTheOpening() throws IOException {
-        List<ILoggingEvent> lines = beat(NodeDriver::stops);
+        List<String> lines = beat(NodeDriver::stops);
 
-        assertThat(lines).singleElement().satisfies(line -> {
-            assertThat(line.getLevel()).isEqualTo(Level.INFO);
-            assertThat(line.getFormattedMessage()).contains("the node stops").doesNotContain("move");
-            assertThat(line.getThrowableProxy()).isNull();
-        });
+        assertThat(lines).singleElement().asString().startsWith("INFO").endsWith("the node stops");
     }
 
     @Test
     void namesTheRemedyWhenTheReplicaDoesNotStart() throws IOException {
-        List<ILoggingEvent> lines = beat(driver -> {});
+        List<String> lines = beat(driver -> {});
 
-        assertThat(lines).singleElement().satisfies(line -> {
-            assertThat(line.getLevel()).isEqualTo(Level.ERROR);
-            assertThat(line.getFormattedMessage()).contains("does not start", "move", home.toString());
-        });
+        assertThat(lines)
+                .singleElement()
+                .asString()
+                .startsWith("ERROR")
+                .contains("does not start", "move", home.toString());
     }
 
     /** A node that sees only itself. */

@@ -13,7 +13,8 @@ final class RocksLibrary {
         } catch (UnsatisfiedLinkError | RuntimeException failed) {
             throw new StoreException(
                     "RocksDB's library cannot be loaded from " + System.getProperty("java.library.path") + " on "
-                            + System.getProperty("os.name") + " " + System.getProperty("os.arch") + " (" + failed.getMessage()
+                            + System.getProperty("os.name") + " " + System.getProperty("os.arch") + " ("
+                            + failed.getMessage()
                             + "); Agora needs Linux with glibc on x86-64 or arm64, and its archive on a file system that is not mounted noexec",
                     failed);
         }
