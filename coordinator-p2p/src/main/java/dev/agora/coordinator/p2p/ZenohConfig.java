@@ -99,10 +99,9 @@ final class ZenohConfig {
         }
     }
 
-    /** {@code tcp/127.0.0.1:7447}, IPv6 in brackets. */
-    static String endpoint(String protocol, PeerAddress address) {
-        String host = address.host().contains(":") ? "[" + address.host() + "]" : address.host();
-        return protocol + "/" + host + ":" + address.port();
+    /** {@code tcp/127.0.0.1:7447}. An IPv6 address has no brackets: Zenoh 1.10 would take them for a part of the name that the peer's certificate must have. */
+    private static String endpoint(String protocol, PeerAddress address) {
+        return protocol + "/" + address.host() + ":" + address.port();
     }
 
     private static void putTls(ObjectNode tls, TlsMaterial material) {

@@ -30,7 +30,7 @@ class ZenohConfigTest {
         JsonNode config = compose("", Optional.empty());
         assertThat(config.at("/listen/endpoints").toString()).isEqualTo("[\"tcp/10.0.0.7:7447\"]");
         assertThat(config.at("/connect/endpoints").toString())
-                .isEqualTo("[\"tcp/10.0.0.8:7447\",\"tcp/[fd00::9]:7448\"]");
+                .isEqualTo("[\"tcp/10.0.0.8:7447\",\"tcp/fd00::9:7448\"]");
         assertThat(config.at("/connect/timeout_ms").asInt()).isEqualTo(-1);
         assertThat(config.at("/scouting/multicast/enabled").asBoolean()).isFalse();
         assertThat(config.at("/transport/link/tx/lease").asInt()).isEqualTo(2_000);

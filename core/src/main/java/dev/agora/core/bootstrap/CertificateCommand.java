@@ -57,7 +57,7 @@ final class CertificateCommand implements Runnable {
                 names = "--key",
                 required = true,
                 paramLabel = "FILE",
-                description = "Its private key, PKCS #8 in PEM, not encrypted.")
+                description = "Its private key in PEM, not encrypted.")
         private String key = "";
 
         Add(Environment environment) {

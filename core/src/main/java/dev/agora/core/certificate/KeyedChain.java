@@ -1,4 +1,5 @@
 package dev.agora.core.certificate;
+import dev.agora.core.crypto.Pem;
 
 import dev.agora.core.model.Sha256;
 import java.io.ByteArrayInputStream;
@@ -35,8 +36,7 @@ public record KeyedChain(
     private static final int MOST_NAMES = 100;
     private static final Duration SOON = Duration.ofDays(14);
     private static final int LATE_SHARE = 6;
-    private static final String KEY_BEGIN = "-----BEGIN PRIVATE KEY-----";
-    private static final String KEY_END = "-----END PRIVATE KEY-----";
+    
     private static final byte[] PROBE = "agora key check".getBytes(StandardCharsets.US_ASCII);
 
     /** Copies the list. */
@@ -44,15 +44,16 @@ public record KeyedChain(
         names = List.copyOf(names);
     }
 
-    /** Reads and checks them. @throws IllegalArgumentException with what is wrong and the remedy */
-    public static KeyedChain of(String chainPem, String keyPem) {
+    /** Reads and checks two texts in PEM, which may be one file that has both. @throws IllegalArgumentException with what is wrong and the remedy */
+    public static KeyedChain of(String chainText, String keyText) {
+        String chainPem = Pem.withoutKeys(chainText); // The chain is stored unsealed.
         X509Certificate own = own(chainPem);
-        requirePair(own, key(keyPem, own.getPublicKey().getAlgorithm()));
+        byte[] key = Pem.privateKey(keyText);
+        requirePair(own, key(key, own.getPublicKey().getAlgorithm()));
         try {
             String fingerprint = HexFormat.of().formatHex(Sha256.of(own.getEncoded()));
             return new KeyedChain(
-                    chainPem,
-                    keyPem,
+                    chainPem, Pem.encode("PRIVATE KEY", key),
                     names(own),
                     fingerprint,
                     own.getNotBefore().toInstant(),
@@ -107,17 +108,10 @@ public record KeyedChain(
         }
     }
 
-    private static PrivateKey key(String keyPem, String algorithm) {
-        int begin = keyPem.indexOf(KEY_BEGIN);
-        int end = keyPem.indexOf(KEY_END);
-        if (begin < 0 || end < begin) {
-            throw new IllegalArgumentException("the private key is not in PKCS #8 PEM without a passphrase ("
-                    + KEY_BEGIN + "): convert it with 'openssl pkcs8 -topk8 -nocrypt'");
-        }
+    private static PrivateKey key(byte[] der, String algorithm) {
         try {
-            byte[] der = Base64.getMimeDecoder().decode(keyPem.substring(begin + KEY_BEGIN.length(), end));
             return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(der));
-        } catch (GeneralSecurityException | IllegalArgumentException malformed) {
+        } catch (GeneralSecurityException malformed) {
             throw new IllegalArgumentException(
                     "the private key cannot be read as one of kind " + algorithm + ", as the certificate needs it: "
                             + malformed.getMessage(),

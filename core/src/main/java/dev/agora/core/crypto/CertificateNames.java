@@ -33,6 +33,7 @@ final class CertificateNames {
             throw new IllegalArgumentException(
                     "'" + host + "' is neither an IP address nor a host name; a certificate cannot carry it");
         }
-        return new GeneralName(GeneralName.dNSName, host);
+        // A certificate's names have no dot for the root; rustls matches none that has.
+        return new GeneralName(GeneralName.dNSName, host.endsWith(".") ? host.substring(0, host.length() - 1) : host);
     }
 }

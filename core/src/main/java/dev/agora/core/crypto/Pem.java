@@ -1,4 +1,11 @@
 package dev.agora.core.crypto;
+import org.bouncycastle.util.encoders.DecoderException;
+import org.bouncycastle.openssl.PEMParser;
+import org.bouncycastle.openssl.PEMKeyPair;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import java.util.regex.Pattern;
+import java.io.StringReader;
+import java.io.IOException;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -7,6 +14,9 @@ import java.util.Base64;
 public final class Pem {
     private static final int LINE_CHARACTERS = 64;
 
+    private static final Pattern KEY_BLOCK =
+            Pattern.compile("-----BEGIN ([A-Z ]*(?:PRIVATE KEY|PARAMETERS))-----.*?-----END \\1-----\\s*", Pattern.DOTALL);
+
     private Pem() {}
 
     /** A block with that label, such as {@code CERTIFICATE}. */
@@ -14,5 +24,30 @@ public final class Pem {
         String body = Base64.getMimeEncoder(LINE_CHARACTERS, "\n".getBytes(StandardCharsets.US_ASCII))
                 .encodeToString(der);
         return "-----BEGIN " + label + "-----\n" + body + "\n-----END " + label + "-----\n";
+    }
+
+
+    /**
+     * The first private key in a text, as PKCS #8. It may be in that form, in RSA's PKCS #1 or in SEC 1, and among other blocks.
+     *
+     * @throws IllegalArgumentException when there is none, or it is encrypted or damaged; the message says the remedy
+     */
+    public static byte[] privateKey(String text) {
+        try (PEMParser blocks = new PEMParser(new StringReader(text))) {
+            for (Object block = blocks.readObject(); block != null; block = blocks.readObject()) {
+                if ((block instanceof PEMKeyPair pair ? pair.getPrivateKeyInfo() : block) instanceof PrivateKeyInfo key) {
+                    return key.getEncoded();
+                }
+            }
+        } catch (IOException | DecoderException damaged) {
+            throw new IllegalArgumentException("the private key cannot be read as PEM: " + damaged.getMessage(), damaged);
+        }
+        throw new IllegalArgumentException(
+                "there is no private key in PEM without a passphrase; 'openssl pkey -in key.pem' takes a passphrase off");
+    }
+
+    /** A text without the blocks of private keys and their parameters. */
+    public static String withoutKeys(String text) {
+        return KEY_BLOCK.matcher(text).replaceAll("");
     }
 }

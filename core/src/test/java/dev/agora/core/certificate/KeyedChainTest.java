@@ -1,4 +1,18 @@
 package dev.agora.core.certificate;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.cert.X509CertificateHolder;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.sec.ECPrivateKey;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.asn1.ASN1Object;
+import java.util.Date;
+import java.security.KeyPairGenerator;
+import java.security.KeyPair;
+import java.math.BigInteger;
+import dev.agora.core.crypto.Pem;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -48,13 +62,35 @@ class KeyedChainTest {
         assertThatThrownBy(() -> KeyedChain.of("-----BEGIN CERTIFICATE-----\nAAAA\n", ONE.privateKeyPem()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("PEM");
-        assertThatThrownBy(() -> KeyedChain.of(ONE.chainPem(), "-----BEGIN EC PRIVATE KEY-----"))
+        assertThatThrownBy(() -> KeyedChain.of(ONE.chainPem(), ONE.chainPem()))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageContaining("openssl pkcs8");
+                .hasMessageContaining("openssl pkey");
         assertThatThrownBy(() ->
                         KeyedChain.of(ONE.chainPem(), "-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----\n"))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("private key cannot be read");
+    }
+
+    /** The forms of cert-manager and acme.sh; one file for both is HAProxy's and Cyrus's way. */
+    @ParameterizedTest
+    @ValueSource(strings = {"RSA", "EC"})
+    void takesAnOlderFormOfKeyFromOneFileWithTheChain(String algorithm) throws Exception {
+        KeyPair pair = KeyPairGenerator.getInstance(algorithm).generateKeyPair();
+        X500Name name = new X500Name("CN=mail.example.org");
+        X509CertificateHolder certificate = new JcaX509v3CertificateBuilder(name, BigInteger.ONE, Date.from(NOW), Date.from(NOW.plusSeconds(1)), name, pair.getPublic())
+                .build(new JcaContentSignerBuilder(algorithm.equals("RSA") ? "SHA256withRSA" : "SHA256withECDSA").build(pair.getPrivate()));
+        String chainPem = Pem.encode("CERTIFICATE", certificate.getEncoded());
+        PrivateKeyInfo key = PrivateKeyInfo.getInstance(pair.getPrivate().getEncoded());
+        ASN1Object bare = algorithm.equals("RSA")
+                ? key.parsePrivateKey().toASN1Primitive()
+                : new ECPrivateKey(384, ECPrivateKey.getInstance(key.parsePrivateKey()).getKey(), key.getPrivateKeyAlgorithm().getParameters());
+        String both = chainPem + Pem.encode(algorithm + " PRIVATE KEY", bare.getEncoded());
+
+        KeyedChain chain = KeyedChain.of(both, both);
+
+        assertThat(chain.chainPem()).isEqualTo(chainPem);
+        assertThat(chain.keyPem()).startsWith("-----BEGIN PRIVATE KEY-----");
+        assertThat(KeyedChain.of(chain.chainPem(), chain.keyPem())).isEqualTo(chain);
     }
 
     @Test

@@ -55,6 +55,15 @@ class ClusterAuthorityTest {
     }
 
     @Test
+    void leavesTheRootsDotOutOfAName() throws Exception {
+        TlsMaterial issued = authority(KeyRing.of(KEY), 1).issue(NODE, List.of("mx.example.org."));
+
+        assertThat(certificate(issued.chainPem()).getSubjectAlternativeNames())
+                .extracting(name -> String.valueOf(name.get(1)))
+                .contains("mx.example.org");
+    }
+
+    @Test
     void holdsForAsLongAsTheAuthorityWhateverTheCalendarSays() throws Exception {
         X509Certificate leaf =
                 certificate(authority(KeyRing.of(KEY), 1).issue(NODE, List.of()).chainPem());

@@ -240,7 +240,7 @@ class ClientCertificatesTest {
         assertThatThrownBy(() -> start(FileUse.ALONE, "secret").close())
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining(files.key().toString())
-                .hasMessageContaining("PKCS #8");
+                .hasMessageContaining("no private key in PEM");
     }
 
     private static void awaitShown(ClientCertificates certificates, KeyedChain chain) {
