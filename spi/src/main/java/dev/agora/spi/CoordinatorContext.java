@@ -17,7 +17,7 @@ public interface CoordinatorContext {
     /** The parsed and validated settings of the singleton, defaults filled in. */
     CoordinatorSettings settings();
 
-    /** Where this node's own coordinator transport shall listen; host as advertised. Local, never part of the singleton. */
+    /** Where this node's own coordinator transport shall listen: the advertised host, or {@code cluster.bind-addr} when that host is not this machine's. Local, never part of the singleton. */
     PeerAddress localAddress();
 
     /** The live members other than this node, read anew at each call. */

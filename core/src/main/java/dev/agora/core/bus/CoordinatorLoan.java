@@ -13,7 +13,7 @@ import java.util.function.Supplier;
  * What this node lends to whichever coordinator is chosen.
  *
  * @param node this node
- * @param localAddress where this node's coordinator transport listens, host as advertised, a real port
+ * @param localAddress where this node's coordinator transport listens, with a real port
  * @param membership where the peers come from
  * @param tls gives what TLS between nodes takes at present, empty in a cluster without a key
  * @param clock wall clock

@@ -1,4 +1,8 @@
 package dev.agora.core.node;
+import org.slf4j.LoggerFactory;
+import org.slf4j.Logger;
+import java.net.NetworkInterface;
+import java.net.InetAddress;
 
 import dev.agora.core.config.ClusterConfig;
 import dev.agora.core.model.HostPort;
@@ -6,9 +10,11 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 
-/** Where the peer-to-peer coordinator shall listen; port 0 takes one that is free now. */
+/** Where the peer-to-peer coordinator is reached, and where it listens. Port 0 takes one that is free now. */
 final class BusPort {
-    private BusPort() {}
+    private static final Logger log = LoggerFactory.getLogger(BusPort.class);
+
+private BusPort() {}
 
     static HostPort of(ClusterConfig cluster) throws IOException {
         int port = cluster.busPort().number();
@@ -19,5 +25,25 @@ final class BusPort {
             probe.bind(new InetSocketAddress(0));
             return new HostPort(cluster.advertiseAddr(), probe.getLocalPort());
         }
+    }
+
+
+    /**
+     * Where to listen in order to be reached at {@code advertised}: there, or else at {@code cluster.bind-addr}. Behind NAT the advertised address is not this
+     * machine's, and Debian resolves a machine's own name to 127.0.1.1. May wait for DNS.
+     */
+    static HostPort listening(HostPort advertised, String bindAddr) {
+        try {
+            InetAddress address = InetAddress.getByName(advertised.host());
+            boolean isReached = address.isLoopbackAddress()
+                    ? address.getHostAddress().equals(advertised.host())
+                    : NetworkInterface.getByInetAddress(address) != null;
+            if (isReached) {
+                return advertised;
+            }
+        } catch (IOException unknown) {
+            log.debug("{} is not known here yet, so the coordinator listens on {}", advertised.host(), bindAddr, unknown);
+        }
+        return new HostPort(bindAddr, advertised.port());
     }
 }

@@ -86,7 +86,7 @@ record ClusterCoordinator(CoordinatorMaker maker, CoordinatorSwitch follower, Me
 
     private Member end(NodeId node, int port) {
         NodeMetadata now = self.metadata();
-        HostPort address = new HostPort(around.busAddress.host(), port);
+        HostPort address = new HostPort("127.0.0.1", port); // Each node's certificate has it.
         NodeMetadata listening = new NodeMetadata(
                 now.rpc(),
                 address,

@@ -144,7 +144,8 @@ public final class NodeAssembly {
                         raft.rpc(),
                         sources,
                         new EpochFile(directory.path())));
-        Reception reception = new Reception(identity.node(), serve(replication, bus, tls, busAddress, node), node);
+        HostPort listening = BusPort.listening(busAddress, cluster.bindAddr());
+Reception reception = new Reception(identity.node(), serve(replication, bus, tls, listening, node), node);
         describeRegularly(replication);
         closing.add("membership announcement", membership::stop);
         alarms.started().ifPresent(reason -> {
