@@ -26,7 +26,8 @@ final class ZenohErrors {
         if (lower.contains("cannot assign requested address") || lower.contains("addrnotavailable")) {
             return CoordinatorException.config(
                     "NO_SUCH_ADDRESS",
-                    "cannot listen at " + where + ": this machine has no such address; mend cluster.bind-addr or cluster.advertise-addr");
+                    "cannot listen at " + where
+                            + ": this machine has no such address; mend cluster.bind-addr or cluster.advertise-addr");
         }
         if (lower.contains("permission denied")) {
             return CoordinatorException.config(

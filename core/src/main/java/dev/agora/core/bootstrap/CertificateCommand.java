@@ -2,6 +2,7 @@ package dev.agora.core.bootstrap;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.config.EditedFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -81,7 +82,7 @@ final class CertificateCommand implements Runnable {
                                     + " are taken",
                             ExitCode.USAGE);
                 }
-                return Files.readString(file);
+                return EditedFile.read(file);
             } catch (IOException unreadable) {
                 throw new CommandFailure(
                         option + " " + file + " cannot be read as text: " + unreadable, ExitCode.USAGE);

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.config.EditedFile;
 import dev.agora.core.config.SecretReference;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -82,7 +83,7 @@ final class CoordinatorValueOptions {
             if (Files.size(resolved) > MAX_FILE_BYTES) {
                 throw new CommandFailure(resolved + " is larger than " + MAX_FILE_BYTES + " bytes", ExitCode.USAGE);
             }
-            JsonNode value = new ObjectMapper().readTree(Files.readString(resolved));
+            JsonNode value = new ObjectMapper().readTree(EditedFile.read(resolved));
             if (!value.isObject()) {
                 throw new CommandFailure(
                         resolved

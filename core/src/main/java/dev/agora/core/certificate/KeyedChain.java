@@ -1,6 +1,6 @@
 package dev.agora.core.certificate;
-import dev.agora.core.crypto.Pem;
 
+import dev.agora.core.crypto.Pem;
 import dev.agora.core.model.Sha256;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +15,6 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Base64;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
@@ -36,7 +35,7 @@ public record KeyedChain(
     private static final int MOST_NAMES = 100;
     private static final Duration SOON = Duration.ofDays(14);
     private static final int LATE_SHARE = 6;
-    
+
     private static final byte[] PROBE = "agora key check".getBytes(StandardCharsets.US_ASCII);
 
     /** Copies the list. */
@@ -53,7 +52,8 @@ public record KeyedChain(
         try {
             String fingerprint = HexFormat.of().formatHex(Sha256.of(own.getEncoded()));
             return new KeyedChain(
-                    chainPem, Pem.encode("PRIVATE KEY", key),
+                    chainPem,
+                    Pem.encode("PRIVATE KEY", key),
                     names(own),
                     fingerprint,
                     own.getNotBefore().toInstant(),

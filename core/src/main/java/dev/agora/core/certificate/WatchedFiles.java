@@ -1,5 +1,6 @@
 package dev.agora.core.certificate;
 
+import dev.agora.core.config.EditedFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,7 +35,7 @@ public final class WatchedFiles {
         if (now.equals(seen)) {
             return Optional.empty();
         }
-        KeyedChain read = KeyedChain.of(Files.readString(chain), Files.readString(key));
+        KeyedChain read = KeyedChain.of(EditedFile.read(chain), EditedFile.read(key));
         seen = now;
         return Optional.of(read);
     }

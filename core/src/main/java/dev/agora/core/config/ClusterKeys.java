@@ -40,7 +40,11 @@ final class ClusterKeys {
                                 "",
                                 "Nodes to ask for the cluster at start; without a port, this node's own cluster.bind-port, 1179 and 7911 are tried.")
                         .older("seed-nodes"),
-                row("cluster.bind-addr", KeyType.ADDRESS, "[::]", "Address on which gossip and node RPC listen; behind NAT, also the peer-to-peer coordinator.")
+                row(
+                                "cluster.bind-addr",
+                                KeyType.ADDRESS,
+                                "[::]",
+                                "Address on which gossip and node RPC listen; behind NAT, also the peer-to-peer coordinator.")
                         .older("rpc-bind-addr"),
                 row(
                                 "cluster.advertise-addr",

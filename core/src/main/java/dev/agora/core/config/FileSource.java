@@ -2,6 +2,7 @@ package dev.agora.core.config;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -27,7 +28,7 @@ final class FileSource {
                         problem(shownName, 0, "is larger than " + MAX_FILE_BYTES + " bytes; is it a settings file?"));
                 return reading;
             }
-            String text = Files.readString(file);
+            String text = EditedFile.read(file);
             if (toml) {
                 TomlSource.read(text, shownName, reading);
             } else {
@@ -44,6 +45,8 @@ final class FileSource {
                     "cannot be read as " + (toml ? "TOML" : "YAML")
                             + "; check the quotes, brackets and indentation here"
                             + (toml ? ", and that no key is given twice" : "")));
+        } catch (CharacterCodingException encoded) {
+            reading.problems.add(problem(shownName, 0, "is not in UTF-8; save it in that encoding"));
         } catch (IOException unreadable) {
             reading.problems.add(problem(
                     shownName,

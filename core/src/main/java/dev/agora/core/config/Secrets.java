@@ -1,7 +1,6 @@
 package dev.agora.core.config;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -83,7 +82,7 @@ final class Secrets {
                 throw new UnresolvedException(
                         "the file " + file + " it refers to is larger than " + MAX_SECRET_BYTES + " bytes");
             }
-            return Files.readString(file, StandardCharsets.UTF_8).stripTrailing();
+            return EditedFile.read(file).stripTrailing();
         } catch (IOException unreadable) {
             throw new UnresolvedException("the file " + file + " it refers to cannot be read ("
                     + unreadable.getClass().getSimpleName() + "); create it, or make it readable for this user");

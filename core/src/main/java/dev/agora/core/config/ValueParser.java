@@ -90,7 +90,7 @@ final class ValueParser {
     }
 
     private static List<String> entries(String text) {
-        return Arrays.stream(text.split(";", -1))
+        return Arrays.stream(text.split("[;,]", -1))
                 .map(String::strip)
                 .filter(entry -> !entry.isEmpty())
                 .toList();

@@ -1,21 +1,21 @@
 package dev.agora.core.crypto;
-import org.bouncycastle.util.encoders.DecoderException;
-import org.bouncycastle.openssl.PEMParser;
-import org.bouncycastle.openssl.PEMKeyPair;
-import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
-import java.util.regex.Pattern;
-import java.io.StringReader;
-import java.io.IOException;
 
+import java.io.IOException;
+import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
+import java.util.regex.Pattern;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.openssl.PEMKeyPair;
+import org.bouncycastle.openssl.PEMParser;
+import org.bouncycastle.util.encoders.DecoderException;
 
 /** Text form of certificates and keys. Source: RFC 7468. */
 public final class Pem {
     private static final int LINE_CHARACTERS = 64;
 
-    private static final Pattern KEY_BLOCK =
-            Pattern.compile("-----BEGIN ([A-Z ]*(?:PRIVATE KEY|PARAMETERS))-----.*?-----END \\1-----\\s*", Pattern.DOTALL);
+    private static final Pattern KEY_BLOCK = Pattern.compile(
+            "-----BEGIN ([A-Z ]*(?:PRIVATE KEY|PARAMETERS))-----.*?-----END \\1-----\\s*", Pattern.DOTALL);
 
     private Pem() {}
 
@@ -26,7 +26,6 @@ public final class Pem {
         return "-----BEGIN " + label + "-----\n" + body + "\n-----END " + label + "-----\n";
     }
 
-
     /**
      * The first private key in a text, as PKCS #8. It may be in that form, in RSA's PKCS #1 or in SEC 1, and among other blocks.
      *
@@ -35,12 +34,14 @@ public final class Pem {
     public static byte[] privateKey(String text) {
         try (PEMParser blocks = new PEMParser(new StringReader(text))) {
             for (Object block = blocks.readObject(); block != null; block = blocks.readObject()) {
-                if ((block instanceof PEMKeyPair pair ? pair.getPrivateKeyInfo() : block) instanceof PrivateKeyInfo key) {
+                if ((block instanceof PEMKeyPair pair ? pair.getPrivateKeyInfo() : block)
+                        instanceof PrivateKeyInfo key) {
                     return key.getEncoded();
                 }
             }
         } catch (IOException | DecoderException damaged) {
-            throw new IllegalArgumentException("the private key cannot be read as PEM: " + damaged.getMessage(), damaged);
+            throw new IllegalArgumentException(
+                    "the private key cannot be read as PEM: " + damaged.getMessage(), damaged);
         }
         throw new IllegalArgumentException(
                 "there is no private key in PEM without a passphrase; 'openssl pkey -in key.pem' takes a passphrase off");

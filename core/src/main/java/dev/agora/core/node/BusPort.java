@@ -1,20 +1,20 @@
 package dev.agora.core.node;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import java.net.NetworkInterface;
-import java.net.InetAddress;
 
 import dev.agora.core.config.ClusterConfig;
 import dev.agora.core.model.HostPort;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.net.ServerSocket;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Where the peer-to-peer coordinator is reached, and where it listens. Port 0 takes one that is free now. */
 final class BusPort {
     private static final Logger log = LoggerFactory.getLogger(BusPort.class);
 
-private BusPort() {}
+    private BusPort() {}
 
     static HostPort of(ClusterConfig cluster) throws IOException {
         int port = cluster.busPort().number();
@@ -26,7 +26,6 @@ private BusPort() {}
             return new HostPort(cluster.advertiseAddr(), probe.getLocalPort());
         }
     }
-
 
     /**
      * Where to listen in order to be reached at {@code advertised}: there, or else at {@code cluster.bind-addr}. Behind NAT the advertised address is not this
@@ -42,7 +41,8 @@ private BusPort() {}
                 return advertised;
             }
         } catch (IOException unknown) {
-            log.debug("{} is not known here yet, so the coordinator listens on {}", advertised.host(), bindAddr, unknown);
+            log.debug(
+                    "{} is not known here yet, so the coordinator listens on {}", advertised.host(), bindAddr, unknown);
         }
         return new HostPort(bindAddr, advertised.port());
     }

@@ -145,7 +145,7 @@ public final class NodeAssembly {
                         sources,
                         new EpochFile(directory.path())));
         HostPort listening = BusPort.listening(busAddress, cluster.bindAddr());
-Reception reception = new Reception(identity.node(), serve(replication, bus, tls, listening, node), node);
+        Reception reception = new Reception(identity.node(), serve(replication, bus, tls, listening, node), node);
         describeRegularly(replication);
         closing.add("membership announcement", membership::stop);
         alarms.started().ifPresent(reason -> {

@@ -1,34 +1,34 @@
 package dev.agora.core.certificate;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
-import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
-import org.bouncycastle.cert.X509CertificateHolder;
-import org.bouncycastle.asn1.x500.X500Name;
-import org.bouncycastle.asn1.sec.ECPrivateKey;
-import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
-import org.bouncycastle.asn1.ASN1Object;
-import java.util.Date;
-import java.security.KeyPairGenerator;
-import java.security.KeyPair;
-import java.math.BigInteger;
-import dev.agora.core.crypto.Pem;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.agora.core.crypto.Pem;
 import dev.agora.core.crypto.SelfSigned;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.spi.TlsMaterial;
 import java.io.IOException;
+import java.math.BigInteger;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.security.KeyPair;
+import java.security.KeyPairGenerator;
 import java.time.Instant;
+import java.util.Date;
 import java.util.List;
+import org.bouncycastle.asn1.ASN1Object;
+import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
+import org.bouncycastle.asn1.sec.ECPrivateKey;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.cert.X509CertificateHolder;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A chain and its key: what fits, what is refused and how, and files that are replaced. */
 class KeyedChainTest {
@@ -77,13 +77,18 @@ class KeyedChainTest {
     void takesAnOlderFormOfKeyFromOneFileWithTheChain(String algorithm) throws Exception {
         KeyPair pair = KeyPairGenerator.getInstance(algorithm).generateKeyPair();
         X500Name name = new X500Name("CN=mail.example.org");
-        X509CertificateHolder certificate = new JcaX509v3CertificateBuilder(name, BigInteger.ONE, Date.from(NOW), Date.from(NOW.plusSeconds(1)), name, pair.getPublic())
-                .build(new JcaContentSignerBuilder(algorithm.equals("RSA") ? "SHA256withRSA" : "SHA256withECDSA").build(pair.getPrivate()));
+        X509CertificateHolder certificate = new JcaX509v3CertificateBuilder(
+                        name, BigInteger.ONE, Date.from(NOW), Date.from(NOW.plusSeconds(1)), name, pair.getPublic())
+                .build(new JcaContentSignerBuilder(algorithm.equals("RSA") ? "SHA256withRSA" : "SHA256withECDSA")
+                        .build(pair.getPrivate()));
         String chainPem = Pem.encode("CERTIFICATE", certificate.getEncoded());
         PrivateKeyInfo key = PrivateKeyInfo.getInstance(pair.getPrivate().getEncoded());
         ASN1Object bare = algorithm.equals("RSA")
                 ? key.parsePrivateKey().toASN1Primitive()
-                : new ECPrivateKey(384, ECPrivateKey.getInstance(key.parsePrivateKey()).getKey(), key.getPrivateKeyAlgorithm().getParameters());
+                : new ECPrivateKey(
+                        384,
+                        ECPrivateKey.getInstance(key.parsePrivateKey()).getKey(),
+                        key.getPrivateKeyAlgorithm().getParameters());
         String both = chainPem + Pem.encode(algorithm + " PRIVATE KEY", bare.getEncoded());
 
         KeyedChain chain = KeyedChain.of(both, both);

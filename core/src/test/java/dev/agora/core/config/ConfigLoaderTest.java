@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.model.HostPort;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Settings from all sources: precedence, older names, all problems at once. */
 class ConfigLoaderTest {
@@ -66,6 +68,40 @@ class ConfigLoaderTest {
             case PATH -> "elsewhere";
             case URL -> "https://mail.example.org";
         };
+    }
+
+    @Test
+    void readsFilesAsWindowsSavesThem() throws IOException {
+        file("key", "\uFEFF" + KEY + "\r\n");
+        file("agora.toml", "\uFEFF[cluster]\r\nkey = \"file:key\"\r\n");
+
+        assertThat(loaded("--config=agora.toml").cluster().key().map(Secret::reveal))
+                .hasValue(KEY);
+    }
+
+    @Test
+    void namesTheEncodingThatAFileMustHave() throws IOException {
+        Files.writeString(directory.resolve("agora.toml"), "[cluster]", StandardCharsets.UTF_16);
+
+        assertThat(problems(load("--config=agora.toml")))
+                .singleElement()
+                .asString()
+                .contains("UTF-8");
+    }
+
+    @Test
+    void takesCommasInAList() {
+        AgoraConfig config = loaded("--encryption-key=" + KEY, "--rpc-advertise-addr=c", "--seed-nodes=a:1, b:2");
+
+        assertThat(config.cluster().seeds()).containsExactly(new HostPort("a", 1), new HostPort("b", 2));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0.0.0.0", "::", "mail_1"})
+    void refusesToAdvertiseWhatNobodyCanCall(String address) {
+        LoadResult result = load("--encryption-key=" + KEY, "--seed-nodes=a", "--rpc-advertise-addr=" + address);
+
+        assertThat(problems(result)).singleElement().asString().contains("advertise-addr", address);
     }
 
     @ParameterizedTest

@@ -11,6 +11,7 @@ class BusPortTest {
     @ParameterizedTest
     @CsvSource({"127.0.0.2, 127.0.0.2", "203.0.113.9, 0.0.0.0", "localhost, 0.0.0.0", "absent.invalid, 0.0.0.0"})
     void listensOnTheBindAddressUnlessTheHostIsReachedHere(String advertised, String listening) {
-        assertThat(BusPort.listening(new HostPort(advertised, 8911), "0.0.0.0")).isEqualTo(new HostPort(listening, 8911));
+        assertThat(BusPort.listening(new HostPort(advertised, 8911), "0.0.0.0"))
+                .isEqualTo(new HostPort(listening, 8911));
     }
 }
