@@ -38,21 +38,15 @@ public final class ApiPage {
 
             These methods take `ifInState`, and the others refuse it: %s.
 
-            The check is not part of the replicated write. The node first catches up with the cluster, then compares, then writes. So:
-
-            - Every change that was acknowledged before the call began is noticed, on whichever node it was made.
-            - Of two calls with `ifInState` for the same thing on the same node, the second is refused.
-            - A change that commits between the comparison and the write is not noticed, if it comes from another node or has no `ifInState`. Both are then carried out, in the
-              order of the log. That window is as long as one commit; for a password, add the time to hash it.
-            - Two switches of the coordinator never overlap: the log refuses one that begins while another is under way.
+            The replicated log compares the state and makes the change in one step. Of two calls that change the same state, one passes, on whichever nodes they are made
+            ([ADR 63](adr/0063-the-log-compares-the-state-that-an-administrator-saw.md)). A coordinator that is being switched is in no state that a call can name.
             """;
 
     private ApiPage() {}
 
     /** The text of the page. */
     public static String render() {
-        String checked = Arrays.stream(StateCheck.Subject.values())
-                .flatMap(subject -> subject.methods().stream())
+        String checked = StateCheck.METHODS.stream()
                 .map(method -> "`" + method.wireName() + "`")
                 .collect(Collectors.joining(", "));
         return HEAD

@@ -10,8 +10,6 @@ import dev.agora.core.admin.AdminServer;
 import dev.agora.core.admin.AdminStream;
 import dev.agora.core.admin.AdminTransfer;
 import dev.agora.core.admin.web.SignIn;
-import dev.agora.core.mail.WriteResult;
-import dev.agora.core.model.AccountId;
 import dev.agora.core.security.AccessTokens;
 import dev.agora.core.security.AccountService;
 import dev.agora.core.security.AdminRole;
@@ -28,7 +26,6 @@ final class AdminCommands {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
     private static final Duration LONGEST_TOKEN = Duration.ofDays(3650);
-    private static final int SHORTEST_PASSWORD = 8;
 
     private final AccountService accounts;
     private final AccessTokens tokens;
@@ -58,33 +55,27 @@ final class AdminCommands {
 
     private Map<String, AdminHandler> handlers() {
         return Map.of(
-                "x:Account/add",
-                        arguments ->
-                                account(accounts.add(AdminHandler.required(arguments, "address"), password(arguments))),
-                "x:Account/setPassword",
-                        arguments -> account(
-                                accounts.setPassword(AdminHandler.required(arguments, "address"), password(arguments))),
-                "x:Account/get", arguments -> list(),
-                "x:Cluster/leave", departure::leave,
-                "x:Cluster/remove", departure::remove,
-                "x:Coordinator/list", arguments -> coordinator.list(),
-                "x:Coordinator/get", arguments -> coordinator.get(),
-                "x:Coordinator/test", coordinator::test);
+                "x:Account/get",
+                arguments -> list(),
+                "x:Cluster/leave",
+                departure::leave,
+                "x:Cluster/remove",
+                departure::remove,
+                "x:Coordinator/list",
+                arguments -> coordinator.list(),
+                "x:Coordinator/get",
+                arguments -> coordinator.get(),
+                "x:Coordinator/test",
+                coordinator::test);
     }
 
     /** All handlers, these of other parts included. */
     Map<String, AdminHandler> with(Map<String, AdminHandler> others) {
         Map<String, AdminHandler> all = new HashMap<>(handlers());
         all.putAll(others);
-        all.put("x:Account/disable", arguments -> enable(arguments, false));
-        all.put("x:Account/enable", arguments -> enable(arguments, true));
-        all.put("x:Account/setQuota", this::quota);
-        all.put("x:Account/setAlias", this::alias);
-        all.put("x:Account/share", this::share);
-        all.put("x:Account/setRole", this::role);
+        all.putAll(new AccountAdmin(accounts).handlers());
         all.put("x:Account/issueToken", this::token);
         all.put("x:Account/signIn", this::signIn);
-        all.put("x:Account/delete", arguments -> account(accounts.delete(AdminHandler.required(arguments, "address"))));
         return all;
     }
 
@@ -93,50 +84,6 @@ final class AdminCommands {
         Map<String, AdminStream> streams =
                 Map.of("x:Coordinator/set", coordinator::set, "x:Event/tail", tail::stream, "x:Cluster/verify", verify);
         return new AdminServer.Commands(all, streams, transfers);
-    }
-
-    /** The new password of an account. @throws AdminException when it is short and {@code force} is not true */
-    static String password(JsonNode arguments) throws AdminException {
-        String password = AdminHandler.required(arguments, "password");
-        if (password.codePointCount(0, password.length()) < SHORTEST_PASSWORD
-                && !arguments.path("force").asBoolean()) {
-            throw new AdminException("the password has fewer than " + SHORTEST_PASSWORD
-                    + " characters: give a longer one, or insist with --force on the command line");
-        }
-        return password;
-    }
-
-    private JsonNode enable(JsonNode arguments, boolean isEnabled) throws AdminException {
-        return account(accounts.setEnabled(AdminHandler.required(arguments, "address"), isEnabled));
-    }
-
-    private JsonNode quota(JsonNode arguments) throws AdminException {
-        JsonNode octets = arguments.path("octets");
-        if (!octets.isIntegralNumber() || octets.asLong() < 0) {
-            throw new AdminException("octets must be a number from 0, which stands for no bound");
-        }
-        return account(accounts.setQuota(AdminHandler.required(arguments, "address"), octets.asLong()));
-    }
-
-    private JsonNode alias(JsonNode arguments) throws AdminException {
-        return account(accounts.setAlias(
-                AdminHandler.required(arguments, "address"),
-                AdminHandler.required(arguments, "alias"),
-                arguments.path("present").asBoolean()));
-    }
-
-    private JsonNode share(JsonNode arguments) throws AdminException {
-        return account(accounts.share(
-                AdminHandler.required(arguments, "address"),
-                AdminHandler.required(arguments, "with"),
-                AccountService.Sharing.valueOf(AdminHandler.required(arguments, "sharing"))));
-    }
-
-    private JsonNode role(JsonNode arguments) throws AdminException {
-        String word = AdminHandler.required(arguments, "role");
-        AdminRole role = AdminRole.of(word)
-                .orElseThrow(() -> new AdminException("'" + word + "' is no role: give admin, viewer or none"));
-        return account(accounts.setRole(AdminHandler.required(arguments, "address"), role));
     }
 
     private JsonNode token(JsonNode arguments) throws AdminException {
@@ -176,14 +123,6 @@ final class AdminCommands {
                         + " that may log in; 'agora account list' shows all, and which are disabled");
             case LoginOutcome.Unavailable(String reason) -> throw new AdminException(reason);
         };
-    }
-
-    private static JsonNode account(WriteResult<AccountId> result) throws AdminException {
-        WriteResult.Done<AccountId> done =
-                AdminWrites.done(result, "look with 'agora account list' before trying again");
-        return JSON.objectNode()
-                .put("id", done.value().value())
-                .put("position", done.position().value());
     }
 
     private List<AccountService.Account> all() throws AdminException {

@@ -125,8 +125,7 @@ final class Administration {
                 .handlers());
         Map<String, AdminTransfer> transfers = transfers(imports);
         replication.rows().refuse(handlers, transfers);
-        return new StateCheck(new AdminStates(parts.accounts, replication.served(), parts.writer::catchUp))
-                .guard(commands.all(handlers, verification(sources), transfers));
+        return StateCheck.guard(commands.all(handlers, verification(sources), transfers));
     }
 
     /** Lets other nodes verify this node's replica; returns the command that verifies all replicas. */

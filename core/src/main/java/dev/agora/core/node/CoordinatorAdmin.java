@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.AdminHandler;
 import dev.agora.core.admin.AdminSink;
+import dev.agora.core.admin.StateCheck;
 import dev.agora.core.bus.BusHealth;
 import dev.agora.core.bus.ClusterBus;
 import dev.agora.core.bus.switching.CoordinatorChange;
@@ -22,6 +23,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** {@code agora coordinator get|set|test|list} on a running node. Secrets are never shown. Safe for all threads; blocks. */
 final class CoordinatorAdmin {
@@ -31,10 +33,12 @@ final class CoordinatorAdmin {
 
     private final ClusterCoordinator coordinator;
     private final ClusterBus bus;
+    private final CoordinatorState state;
 
-    CoordinatorAdmin(ClusterCoordinator coordinator, ClusterBus bus) {
+    CoordinatorAdmin(ClusterCoordinator coordinator, ClusterBus bus, CoordinatorState state) {
         this.coordinator = coordinator;
         this.bus = bus;
+        this.state = state;
     }
 
     JsonNode list() {
@@ -48,7 +52,7 @@ final class CoordinatorAdmin {
         stored.ifPresent(row -> {
             answer.put("@type", row.value().type());
             answer.put("epoch", row.epoch());
-            answer.put("state", AdminStates.of(row));
+            answer.put("state", CoordinatorState.of(row));
             Optional<Map<String, String>> fields = coordinator.follower().presentFields();
             answer.set(
                     "fields",
@@ -77,13 +81,18 @@ final class CoordinatorAdmin {
     JsonNode set(JsonNode arguments, AdminSink items) throws AdminException {
         String type = AdminHandler.required(arguments, "type");
         Map<String, String> fields = fields(arguments);
-        CoordinatorChange.Result result = new CoordinatorChange(coordinator.follower()).set(type, fields, progress -> {
+        Consumer<CoordinatorChange.Progress> tell = progress -> {
             ObjectNode item = JSON.objectNode();
             item.put("epoch", progress.epoch());
             item.put("phase", progress.phase());
             item.set("nodes", nodes(progress.nodes()));
             boolean unusedRead = items.send(item);
-        });
+        };
+        CoordinatorChange change = new CoordinatorChange(coordinator.follower());
+        Optional<String> expected = StateCheck.expected(arguments);
+        CoordinatorChange.Result result = expected.isPresent()
+                ? change.replace(state.require(expected.get()), type, fields, tell)
+                : change.set(type, fields, tell);
         ObjectNode answer = JSON.objectNode().put("@type", type);
         return switch (result) {
             case CoordinatorChange.Result.Switched(long epoch) ->
@@ -94,6 +103,8 @@ final class CoordinatorAdmin {
                 answer.put("outcome", "rolled back").put("epoch", epoch);
                 yield answer.set("reasons", reasons(reasons));
             }
+            case CoordinatorChange.Result.Overtaken(String reason) ->
+                throw expected.isPresent() ? CoordinatorState.mismatch() : new AdminException(reason);
             case CoordinatorChange.Result.Refused(String reason) -> throw new AdminException(reason);
             case CoordinatorChange.Result.Unknown(String reason) -> throw new AdminException(reason);
         };

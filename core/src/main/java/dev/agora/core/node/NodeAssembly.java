@@ -262,7 +262,8 @@ public final class NodeAssembly {
                         services,
                         accounts,
                         security,
-                        new CoordinatorAdmin(coordinator, bus),
+                        new CoordinatorAdmin(
+                                coordinator, bus, new CoordinatorState(replication.served(), writer::catchUp)),
                         tail,
                         history,
                         status(

@@ -10,17 +10,8 @@ public interface AccountService {
     /** Creates an account with an INBOX; {@code address} is {@code user@domain}. */
     WriteResult<AccountId> add(String address, String password);
 
-    /** Sets a password. */
-    WriteResult<AccountId> setPassword(String address, String password);
-
-    /** Lets an account log in, or no longer: its sessions end on all nodes. It keeps its password, and mail still comes to it. */
-    WriteResult<AccountId> setEnabled(String address, boolean isEnabled);
-
-    /** Bounds the octets of an account's messages; 0 for no bound. What is there already stays. */
-    WriteResult<AccountId> setQuota(String address, long octets);
-
-    /** Gives an account another address by which it gets mail and logs in, or takes it away. */
-    WriteResult<AccountId> setAlias(String address, String alias, boolean isPresent);
+    /** Changes the account that has this address or alias. */
+    AccountEditor edit(String address);
 
     /** Lets the user {@code with} use the account too, or ends that. */
     WriteResult<AccountId> share(String address, String with, Sharing sharing);
@@ -35,14 +26,8 @@ public interface AccountService {
         WRITE
     }
 
-    /** Gives an account a role in the administration, or takes it away. */
-    WriteResult<AccountId> setRole(String address, AdminRole role);
-
     /** The role of an account, as far as this node knows; none when there is no such account. */
     AdminRole role(AccountId account);
-
-    /** Deletes an account with its mail. Its sessions end on all nodes. */
-    WriteResult<AccountId> delete(String address);
 
     /** The account as if it had logged in, for an administrator who gives it a token. */
     Authenticator.LoginOutcome vouch(String address);

@@ -12,6 +12,7 @@ import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
 import dev.agora.core.model.Sha256;
 import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.store.AccountState;
 import dev.agora.core.store.Applied;
 import dev.agora.core.store.Command;
 import dev.agora.core.store.MailReads;
@@ -28,10 +29,10 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Accounts and credentials in the replicated store. Verified passwords are remembered for a short while under a hash with a secret of this
@@ -111,29 +112,13 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
 
     @Override
     public WriteResult<AccountId> add(String address, String password) {
-        return withHash(address, password, hash -> new Command.CreateAccount(lower(address), hash));
+        return withHash(
+                address, password, hash -> answer(writer.write(new Command.CreateAccount(lower(address), hash))));
     }
 
     @Override
-    public WriteResult<AccountId> setPassword(String address, String password) {
-        return withHash(address, password, hash -> new Command.SetPassword(lower(address), hash));
-    }
-
-    @Override
-    public WriteResult<AccountId> setEnabled(String address, boolean isEnabled) {
-        return answer(writer.write(new Command.SetEnabled(lower(address), isEnabled)));
-    }
-
-    @Override
-    public WriteResult<AccountId> setQuota(String address, long octets) {
-        return answer(writer.write(new Command.SetQuota(lower(address), octets)));
-    }
-
-    @Override
-    public WriteResult<AccountId> setAlias(String address, String alias, boolean isPresent) {
-        return isPresent && !isAddress(alias)
-                ? new WriteResult.Refused<>(WriteResult.Reason.INVALID, notAnAddress(alias))
-                : answer(writer.write(new Command.SetAlias(lower(address), lower(alias), isPresent)));
+    public AccountEditor edit(String address) {
+        return new Editor(lower(address), null);
     }
 
     @Override
@@ -165,21 +150,6 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
     }
 
     @Override
-    public WriteResult<AccountId> setRole(String address, AdminRole role) {
-        if (!writer.catchUp()) {
-            return new WriteResult.Unavailable<>("this node cannot confirm with the others which accounts there are");
-        }
-        Optional<StoredAccount> account = store.read(reads -> reads.account(lower(address)));
-        if (account.isEmpty()) {
-            return new WriteResult.Refused<>(WriteResult.Reason.NOT_FOUND, "there is no account '" + address + "'");
-        }
-        ObjectChange change = new ObjectChange(ObjectChange.ONLY, Optional.of(role.encode()));
-        return Writes.answer(
-                writer.write(new Command.SetObjects(account.get().id(), ObjectKind.ADMIN_ROLE, List.of(change))),
-                _ -> account.get().id());
-    }
-
-    @Override
     public AdminRole role(AccountId account) {
         return store.read(reads -> role(reads, account));
     }
@@ -191,40 +161,24 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
     }
 
     @Override
-    public WriteResult<AccountId> delete(String address) {
-        return answer(writer.write(new Command.DeleteAccount(lower(address))));
-    }
-
-    @Override
     public Optional<List<Account>> list() {
         return writer.catchUp()
                 ? Optional.of(store.read(reads -> reads.accounts().stream()
-                        .map(account -> listed(account, role(reads, account.id())))
+                        .map(account -> listed(reads, account))
                         .toList()))
                 : Optional.empty();
     }
 
-    private static Account listed(StoredAccount account, AdminRole role) {
-        long quota = account.storage().quota();
-        // The state tells nothing of the password: the hash has a salt that no reader of the state knows.
-        String settings = List.of(
-                        account.id().value(),
-                        account.aliases(),
-                        account.isDisabled(),
-                        quota,
-                        role,
-                        account.passwordHash())
-                .toString();
+    private static Account listed(MailReads reads, StoredAccount account) {
         return new Account(
                 account.id(),
                 account.address(),
                 account.aliases(),
                 account.isDisabled(),
                 account.storage().octets(),
-                quota,
-                role,
-                UUID.nameUUIDFromBytes(settings.getBytes(StandardCharsets.UTF_8))
-                        .toString());
+                account.storage().quota(),
+                role(reads, account.id()),
+                AccountState.of(reads, account));
     }
 
     @Override
@@ -379,13 +333,14 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
         verified.invalidateAll();
     }
 
-    private WriteResult<AccountId> withHash(String address, String password, Function<String, Command> command) {
+    private WriteResult<AccountId> withHash(
+            String address, String password, Function<String, WriteResult<AccountId>> write) {
         Optional<String> problem = problem(address, password);
         if (problem.isPresent()) {
             return new WriteResult.Refused<>(WriteResult.Reason.INVALID, problem.get());
         }
         Optional<String> hash = gate.run(ADMINISTRATION, () -> hashes(password));
-        return hash.map(value -> answer(writer.write(command.apply(value))))
+        return hash.map(write)
                 .orElseGet(() -> new WriteResult.Unavailable<>("too many passwords are being hashed: try again later"));
     }
 
@@ -399,25 +354,7 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
     }
 
     private static WriteResult<AccountId> answer(CommitOutcome<Applied> outcome) {
-        return switch (outcome) {
-            case CommitOutcome.Committed<Applied>(Applied applied) ->
-                switch (applied.result()) {
-                    case OperationResult.AccountChanged changed ->
-                        new WriteResult.Done<>(changed.account(), applied.position());
-                    case OperationResult.Refused refused ->
-                        new WriteResult.Refused<>(
-                                refused.reason() == OperationResult.Reason.EXISTS
-                                        ? WriteResult.Reason.EXISTS
-                                        : WriteResult.Reason.NOT_FOUND,
-                                refused.text());
-                    default -> throw new IllegalStateException("an account command came to " + applied.result());
-                };
-            case CommitOutcome.Rejected<Applied>(String reason) ->
-                new WriteResult.Refused<>(WriteResult.Reason.INVALID, reason);
-            case CommitOutcome.NotLeader<Applied> notLeader ->
-                new WriteResult.Unavailable<>("no node that leads can be reached: try again");
-            case CommitOutcome.Unknown<Applied>(String reason) -> new WriteResult.Unknown<>(reason);
-        };
+        return Writes.answer(outcome, result -> ((OperationResult.AccountChanged) result).account());
     }
 
     private static Optional<String> problem(String address, String password) {
@@ -462,5 +399,69 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
 
     private static String lower(String address) {
         return address.toLowerCase(Locale.ROOT);
+    }
+
+    private final class Editor implements AccountEditor {
+        private final String address;
+        /** Null when any state will do. */
+        private final @Nullable String expected;
+
+        Editor(String address, @Nullable String expected) {
+            this.address = address;
+            this.expected = expected;
+        }
+
+        @Override
+        public AccountEditor ifInState(String state) {
+            return new Editor(address, state);
+        }
+
+        @Override
+        public WriteResult<AccountId> setPassword(String password) {
+            return withHash(address, password, hash -> answer(write(new Command.SetPassword(address, hash))));
+        }
+
+        @Override
+        public WriteResult<AccountId> setEnabled(boolean isEnabled) {
+            return answer(write(new Command.SetEnabled(address, isEnabled)));
+        }
+
+        @Override
+        public WriteResult<AccountId> setQuota(long octets) {
+            return answer(write(new Command.SetQuota(address, octets)));
+        }
+
+        @Override
+        public WriteResult<AccountId> setAlias(String alias, boolean isPresent) {
+            return isPresent && !isAddress(alias)
+                    ? new WriteResult.Refused<>(WriteResult.Reason.INVALID, notAnAddress(alias))
+                    : answer(write(new Command.SetAlias(address, lower(alias), isPresent)));
+        }
+
+        @Override
+        public WriteResult<AccountId> setRole(AdminRole role) {
+            if (!writer.catchUp()) {
+                return new WriteResult.Unavailable<>(
+                        "this node cannot confirm with the others which accounts there are");
+            }
+            Optional<StoredAccount> account = store.read(reads -> reads.account(address));
+            if (account.isEmpty()) {
+                return new WriteResult.Refused<>(
+                        expected == null ? WriteResult.Reason.NOT_FOUND : WriteResult.Reason.OTHER_STATE,
+                        "there is no account '" + address + "'");
+            }
+            AccountId id = account.get().id();
+            ObjectChange change = new ObjectChange(ObjectChange.ONLY, Optional.of(role.encode()));
+            return Writes.answer(write(new Command.SetObjects(id, ObjectKind.ADMIN_ROLE, List.of(change))), _ -> id);
+        }
+
+        @Override
+        public WriteResult<AccountId> delete() {
+            return answer(write(new Command.DeleteAccount(address)));
+        }
+
+        private CommitOutcome<Applied> write(Command command) {
+            return writer.write(expected == null ? command : new Command.IfAccountInState(address, expected, command));
+        }
     }
 }

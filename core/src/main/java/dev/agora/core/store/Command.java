@@ -184,6 +184,9 @@ public sealed interface Command {
     /** Does {@code command} if the account's objects of a type stand at {@code state}, else refuses it. */
     record IfInState(AccountId account, ChangeType type, Position state, Command command) implements Command {}
 
+    /** Does {@code command} if the account with that address has the {@link AccountState} {@code state}, else refuses it. */
+    record IfAccountInState(String address, String state, Command command) implements Command {}
+
     /** Does the next step of a job, named by the operation that began it. */
     record Continue(AccountId account, OperationId job) implements Command {}
 

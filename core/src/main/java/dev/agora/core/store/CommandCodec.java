@@ -13,6 +13,7 @@ import dev.agora.core.wireformat.store.CreateAccountRecord;
 import dev.agora.core.wireformat.store.DeleteAccountRecord;
 import dev.agora.core.wireformat.store.EntryRecord;
 import dev.agora.core.wireformat.store.FormatVersionRecord;
+import dev.agora.core.wireformat.store.IfAccountInStateRecord;
 import dev.agora.core.wireformat.store.IfInStateRecord;
 import dev.agora.core.wireformat.store.OperationRecord;
 import dev.agora.core.wireformat.store.PurgeRecord;
@@ -95,6 +96,7 @@ public final class CommandCodec {
                         .setAccount(c.account().value())
                         .setContent(MessageCodec.record(c.content())));
             case Command.IfInState c -> record.setIfInState(record(c));
+            case Command.IfAccountInState c -> record.setIfAccountInState(record(c));
             case Command.Continue c -> record.setContinue(record(c));
             case Command.Purge c -> record.setPurge(PurgeRecord.newBuilder().setGraceMillis(c.graceMillis()));
             case Command.Announced c ->
@@ -156,6 +158,7 @@ public final class CommandCodec {
                         new AccountId(r.getUpload().getAccount()),
                         MessageCodec.body(r.getUpload().getContent()));
             case IF_IN_STATE -> ifInState(id, r.getIfInState());
+            case IF_ACCOUNT_IN_STATE -> ifAccountInState(id, r.getIfAccountInState());
             case CONTINUE -> continueJob(r.getContinue());
             case PURGE -> new Command.Purge(r.getPurge().getGraceMillis());
             case ANNOUNCED ->
@@ -194,13 +197,11 @@ public final class CommandCodec {
     }
 
     private static IfInStateRecord record(Command.IfInState command) {
-        OperationRecord.Builder operation = OperationRecord.newBuilder();
-        put(operation, command.command());
         return IfInStateRecord.newBuilder()
                 .setAccount(command.account().value())
                 .setType(command.type().ordinal())
                 .setPosition(command.state().value())
-                .setOperation(operation)
+                .setOperation(inner(command.command()))
                 .build();
     }
 
@@ -218,13 +219,30 @@ public final class CommandCodec {
                 command(id, record.getOperation()));
     }
 
-    private static AsHolderRecord record(Command.AsHolder command) {
+    private static IfAccountInStateRecord record(Command.IfAccountInState command) {
+        return IfAccountInStateRecord.newBuilder()
+                .setAddress(command.address())
+                .setState(command.state())
+                .setOperation(inner(command.command()))
+                .build();
+    }
+
+    private static Command ifAccountInState(OperationId id, IfAccountInStateRecord record) {
+        return new Command.IfAccountInState(record.getAddress(), record.getState(), command(id, record.getOperation()));
+    }
+
+    /** A command that another one holds. It has no id and no time of its own. */
+    private static OperationRecord inner(Command command) {
         OperationRecord.Builder operation = OperationRecord.newBuilder();
-        put(operation, command.command());
+        put(operation, command);
+        return operation.build();
+    }
+
+    private static AsHolderRecord record(Command.AsHolder command) {
         return AsHolderRecord.newBuilder()
                 .setTask(command.task())
                 .setToken(command.token())
-                .setOperation(operation)
+                .setOperation(inner(command.command()))
                 .build();
     }
 

@@ -51,6 +51,7 @@ public record CommittedChange(
             case Command.ChangeMailbox change -> moved(change.account(), applied);
             case Command.DropMailbox drop -> moved(drop.account(), applied);
             case Command.IfInState conditional -> of(conditional.command(), applied);
+            case Command.IfAccountInState conditional -> of(conditional.command(), applied);
             case Command.AsHolder fenced -> of(fenced.command(), applied);
             case Command.SetObjects set when set.isRevocation() -> revoked(set.account());
             case Command.SetObjects set ->

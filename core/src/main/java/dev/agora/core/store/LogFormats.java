@@ -26,20 +26,24 @@ public record LogFormats(int highest, Map<Class<? extends Command>, Integer> sin
     /** From this format on, each step of a COPY or MOVE checks the quota, and a COPY that is refused in a later step removes its copies. */
     public static final int WHOLE_COPIES = 7;
 
+    /** From this format on, the change of an account may name the state that it expects. */
+    public static final int ACCOUNT_STATES = 8;
+
     /** The formats of this version. */
     public static final LogFormats CURRENT = new LogFormats(
-            WHOLE_COPIES,
-            Map.of(
-                    Command.ChangeEmails.class, 3,
-                    Command.ChangeMailbox.class, 3,
-                    Command.DropMailbox.class, 3,
-                    Command.SetObjects.class, 3,
-                    Command.Upload.class, 3,
-                    Command.IfInState.class, 3,
-                    Command.ClaimTask.class, 4,
-                    Command.ReportTask.class, 4,
-                    Command.AsHolder.class, 4,
-                    Command.RemoveTombstones.class, 4));
+            ACCOUNT_STATES,
+            Map.ofEntries(
+                    Map.entry(Command.ChangeEmails.class, 3),
+                    Map.entry(Command.ChangeMailbox.class, 3),
+                    Map.entry(Command.DropMailbox.class, 3),
+                    Map.entry(Command.SetObjects.class, 3),
+                    Map.entry(Command.Upload.class, 3),
+                    Map.entry(Command.IfInState.class, 3),
+                    Map.entry(Command.ClaimTask.class, 4),
+                    Map.entry(Command.ReportTask.class, 4),
+                    Map.entry(Command.AsHolder.class, 4),
+                    Map.entry(Command.RemoveTombstones.class, 4),
+                    Map.entry(Command.IfAccountInState.class, ACCOUNT_STATES)));
 
     /** Copies the map. */
     public LogFormats {
@@ -51,6 +55,9 @@ public record LogFormats(int highest, Map<Class<? extends Command>, Integer> sin
         int own = since.getOrDefault(command.getClass(), FIRST);
         if (command instanceof Command.SetObjects set && set.kind() == ObjectKind.APP_PASSWORD) {
             return Math.max(own, EXACT_CHANGES);
+        }
+        if (command instanceof Command.IfAccountInState conditional) {
+            return Math.max(own, of(conditional.command()));
         }
         return command instanceof Command.AsHolder fenced ? Math.max(own, of(fenced.command())) : own;
     }

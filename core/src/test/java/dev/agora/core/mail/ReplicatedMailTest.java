@@ -74,7 +74,7 @@ class ReplicatedMailTest {
         assertThat(accounts.verify("ann@example.org", "old")).isEqualTo(new LoginOutcome.Denied(true));
         assertThat(accounts.verify("ann@example.org", "guess")).isEqualTo(new LoginOutcome.Denied(false));
 
-        done(accounts.setPassword("ann@example.org", "old"));
+        done(accounts.edit("ann@example.org").setPassword("old"));
 
         assertThat(accounts.verify("ann@example.org", "old")).isInstanceOf(LoginOutcome.Accepted.class);
     }
@@ -92,7 +92,7 @@ class ReplicatedMailTest {
         assertThat(accounts.verify("ann@example.org", "wrong")).isInstanceOf(LoginOutcome.Denied.class);
         assertThat(accounts.verify("nobody@example.org", "secret")).isInstanceOf(LoginOutcome.Denied.class);
 
-        done(accounts.setPassword("ann@example.org", "other"));
+        done(accounts.edit("ann@example.org").setPassword("other"));
 
         assertThat(accounts.verify("ann@example.org", "secret")).isInstanceOf(LoginOutcome.Denied.class);
         assertThat(accounts.verify("ann@example.org", "other")).isInstanceOf(LoginOutcome.Accepted.class);
@@ -101,12 +101,12 @@ class ReplicatedMailTest {
     @Test
     void aDisabledAccountDoesNotLogInAndKeepsItsPassword() {
         assertThat(accounts.verify("ann@example.org", "secret")).isInstanceOf(LoginOutcome.Accepted.class);
-        done(accounts.setEnabled("Ann@example.org", false));
+        done(accounts.edit("Ann@example.org").setEnabled(false));
         assertThat(accounts.verify("ann@example.org", "secret")).isInstanceOf(LoginOutcome.Denied.class);
-        done(accounts.setPassword("ann@example.org", "other"));
+        done(accounts.edit("ann@example.org").setPassword("other"));
         assertThat(accounts.verify("ann@example.org", "other")).isInstanceOf(LoginOutcome.Denied.class);
 
-        done(accounts.setEnabled("ann@example.org", true));
+        done(accounts.edit("ann@example.org").setEnabled(true));
 
         assertThat(accounts.verify("ann@example.org", "other")).isInstanceOf(LoginOutcome.Accepted.class);
         assertThat(accounts.list().orElseThrow().getFirst().isDisabled()).isFalse();
@@ -121,12 +121,12 @@ class ReplicatedMailTest {
         assertThat(otherNode.recognize(ann, login.credential())).isEqualTo(login);
         assertThat(otherNode.vouch("ann@example.org")).isEqualTo(login);
 
-        done(accounts.setEnabled("ann@example.org", false));
+        done(accounts.edit("ann@example.org").setEnabled(false));
         assertThat(otherNode.recognize(ann, login.credential())).isInstanceOf(LoginOutcome.Denied.class);
         assertThat(otherNode.vouch("ann@example.org")).isInstanceOf(LoginOutcome.Denied.class);
 
-        done(accounts.setEnabled("ann@example.org", true));
-        done(accounts.setPassword("ann@example.org", "secret"));
+        done(accounts.edit("ann@example.org").setEnabled(true));
+        done(accounts.edit("ann@example.org").setPassword("secret"));
         assertThat(accounts.isCurrent(ann, login.credential())).isFalse();
         assertThat(otherNode.recognize(ann, login.credential())).isInstanceOf(LoginOutcome.Denied.class);
     }
@@ -184,7 +184,7 @@ class ReplicatedMailTest {
     void refusesMailOverTheQuotaUntilThereIsRoomAgain() {
         var recipient = recipient("ann@example.org");
         MailboxInfo inbox = node.inbox(ann);
-        done(accounts.setQuota("ann@example.org", 1000));
+        done(accounts.edit("ann@example.org").setQuota(1000));
         append(new byte[600], "\\Deleted");
 
         assertThat(delivery.deliver("bob@there.net", List.of(recipient), spool(new byte[600])))
@@ -256,10 +256,10 @@ class ReplicatedMailTest {
 
         assertThat(mail.mailbox(ann, "work")).isEmpty();
         assertThat(mail.storage(ann).octets()).isZero();
-        done(accounts.setAlias("ann@example.org", "Anna@example.org", true));
+        done(accounts.edit("ann@example.org").setAlias("Anna@example.org", true));
         assertThat(recipient("anna@example.org").account()).isEqualTo(ann);
         append(MESSAGE);
-        done(accounts.delete("ann@example.org"));
+        done(accounts.edit("ann@example.org").delete());
         assertThat(accounts.verify("ann@example.org", "secret")).isInstanceOf(LoginOutcome.Denied.class);
         Awaitility.await("nothing of it is left")
                 .atMost(Duration.ofMinutes(1))

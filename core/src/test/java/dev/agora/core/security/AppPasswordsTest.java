@@ -177,7 +177,7 @@ final class AppPasswordsTest {
     void survivesAChangeOfTheMainPassword() {
         LoginOutcome.Accepted login = accepted(phone);
 
-        done(accounts.setPassword(ANN, "another password"));
+        done(accounts.edit(ANN).setPassword("another password"));
 
         assertThat(accounts.isCurrent(ann, login.credential())).isTrue();
         assertThat(accepted(phone)).isEqualTo(login);
@@ -187,11 +187,11 @@ final class AppPasswordsTest {
     void restsWhileTheAccountIsDisabled() {
         LoginOutcome.Accepted login = accepted(phone);
 
-        done(accounts.setEnabled(ANN, false));
+        done(accounts.edit(ANN).setEnabled(false));
 
         assertThat(accounts.isCurrent(ann, login.credential())).isFalse();
         assertThat(accounts.verify(ANN, phone)).isEqualTo(new LoginOutcome.Denied());
-        done(accounts.setEnabled(ANN, true));
+        done(accounts.edit(ANN).setEnabled(true));
         assertThat(accepted(phone)).isEqualTo(login);
     }
 
@@ -199,7 +199,7 @@ final class AppPasswordsTest {
     void endsWithTheAccount() {
         String credential = accepted(phone).credential();
 
-        done(accounts.delete(ANN));
+        done(accounts.edit(ANN).delete());
         done(accounts.add(ANN, MAIN));
 
         assertThat(accounts.isCurrent(ann, credential)).isFalse();

@@ -42,6 +42,9 @@ final class SampleCommands {
         all.put("set-quota", new Command.SetQuota("ann@example.org", 5_000_000_000L));
         all.put("announced", new Command.Announced(ACCOUNT, MAILBOX, 5_000_000_000L));
         all.put("set-alias", new Command.SetAlias("ann@example.org", "anna@example.org", true));
+        all.put(
+                "if-account-in-state",
+                new Command.IfAccountInState("ann@example.org", "0f", new Command.SetQuota("ann@example.org", 7)));
         all.put("delete-account", new Command.DeleteAccount("ann@example.org"));
         all.put("create-mailbox", new Command.CreateMailbox(ACCOUNT, "work/now", "sent"));
         all.put("delete-mailbox", new Command.DeleteMailbox(ACCOUNT, "work"));

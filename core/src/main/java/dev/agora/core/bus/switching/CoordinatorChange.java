@@ -1,9 +1,12 @@
 package dev.agora.core.bus.switching;
 
 import dev.agora.core.membership.CoordinatorReport;
+import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.store.Applied;
 import dev.agora.core.store.CoordinatorStep;
 import dev.agora.core.store.CoordinatorValue;
+import dev.agora.core.store.OperationResult;
 import dev.agora.core.store.StoredCoordinator;
 import dev.agora.core.store.StoredCoordinator.Outcome;
 import dev.agora.core.store.StoredCoordinator.Phase;
@@ -49,6 +52,9 @@ public final class CoordinatorChange {
         /** Nothing was changed, for that reason. */
         record Refused(String reason) implements Result {}
 
+        /** Nothing was changed, because another change is under way or came between. */
+        record Overtaken(String reason) implements Result {}
+
         /** The value stays as it was; the reasons are by node. */
         record RolledBack(long epoch, SortedMap<NodeId, String> reasons) implements Result {}
 
@@ -58,17 +64,28 @@ public final class CoordinatorChange {
 
     /** Sets the value; {@code progress} is told of each move, on this thread. */
     public Result set(String type, Map<String, String> given, Consumer<Progress> progress) {
+        return present.present()
+                .map(row -> change(row, type, given, progress))
+                .orElseGet(
+                        () -> new Result.Refused(
+                                "the cluster has not stored its first coordinator yet: it does so when a leader is elected; try again in a moment"));
+    }
+
+    /** Sets the value only in place of the one that is in force in {@code seen}. The log decides, so of two such calls one is overtaken. */
+    public Result replace(StoredCoordinator seen, String type, Map<String, String> given, Consumer<Progress> progress) {
+        // The last epoch of such a row is that of its target: the log would take the step once the target is in force.
+        return seen.phase() instanceof Phase.Prepare
+                ? new Result.Overtaken("another change of the coordinator is under way")
+                : change(seen, type, given, progress);
+    }
+
+    private Result change(
+            StoredCoordinator before, String type, Map<String, String> given, Consumer<Progress> progress) {
         Optional<String> problem = problem(type, given);
         if (problem.isPresent()) {
             return new Result.Refused(problem.get());
         }
-        Optional<StoredCoordinator> row = present.present();
-        if (row.isEmpty()) {
-            return new Result.Refused(
-                    "the cluster has not stored its first coordinator yet: it does so when a leader is elected; try again in a moment");
-        }
         Map<String, String> shared = present.maker().shared(type, given);
-        StoredCoordinator before = row.get();
         boolean isSame = before.phase() instanceof Phase.Stable
                 && before.value().type().equals(type)
                 && present.fields().open(before.value()).filter(shared::equals).isPresent();
@@ -81,8 +98,17 @@ public final class CoordinatorChange {
         } catch (IllegalArgumentException tooLarge) {
             return new Result.Refused(Objects.requireNonNullElse(tooLarge.getMessage(), "too large"));
         }
-        Optional<String> refusal = present.write(new CoordinatorStep.Prepare(before.lastEpoch(), target));
-        return refusal.<Result>map(Result.Refused::new).orElseGet(() -> follow(before.lastEpoch() + 1, progress));
+        return switch (present.write(new CoordinatorStep.Prepare(before.lastEpoch(), target))) {
+            case CommitOutcome.Committed<Applied>(Applied applied) ->
+                applied.result() instanceof OperationResult.Refused refused
+                        ? new Result.Overtaken(refused.text())
+                        : follow(before.lastEpoch() + 1, progress);
+            case CommitOutcome.Rejected<Applied>(String reason) -> new Result.Refused(reason);
+            case CommitOutcome.NotLeader<Applied> _ ->
+                new Result.Refused("no node that leads can be reached: nothing was changed, try again");
+            case CommitOutcome.Unknown<Applied>(String reason) ->
+                new Result.Unknown(reason + "; it may have been done: look with 'agora coordinator get'");
+        };
     }
 
     private Optional<String> problem(String type, Map<String, String> given) {

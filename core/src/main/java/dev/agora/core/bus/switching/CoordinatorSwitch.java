@@ -140,21 +140,11 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
         return reports;
     }
 
-    /** Brings a step into the log; blocks. Empty when it was carried out, else why not. */
-    Optional<String> write(CoordinatorStep step) {
+    /** Brings a step into the log; blocks. */
+    CommitOutcome<Applied> write(CoordinatorStep step) {
         CommitOutcome<Applied> outcome = rows.write(step);
         lane.execute(this::beat);
-        return switch (outcome) {
-            case CommitOutcome.Committed<Applied>(Applied applied) ->
-                applied.result() instanceof OperationResult.Refused(var reason, String text)
-                        ? Optional.of(text)
-                        : Optional.empty();
-            case CommitOutcome.Rejected<Applied>(String reason) -> Optional.of(reason);
-            case CommitOutcome.NotLeader<Applied> _ ->
-                Optional.of("no node that leads can be reached: nothing was changed, try again");
-            case CommitOutcome.Unknown<Applied>(String reason) ->
-                Optional.of(reason + "; it may have been done: look with 'agora coordinator get'");
-        };
+        return outcome;
     }
 
     CoordinatorMaker maker() {
@@ -270,10 +260,15 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
 
     private void propose(CoordinatorStep step) {
         try {
-            proposing.execute(() -> write(step)
-                    .ifPresentOrElse(
-                            refusal -> log.debug("coordinator: {} was not logged: {}", step, refusal),
-                            () -> log.info("coordinator: {}", words(step))));
+            proposing.execute(() -> {
+                CommitOutcome<Applied> outcome = write(step);
+                if (outcome instanceof CommitOutcome.Committed<Applied>(Applied applied)
+                        && applied.result() instanceof OperationResult.Done) {
+                    log.info("coordinator: {}", words(step));
+                } else {
+                    log.debug("coordinator: {} was not logged: {}", step, outcome);
+                }
+            });
         } catch (RejectedExecutionException closed) {
             log.debug("coordinator: closed before {} was logged", step);
         }

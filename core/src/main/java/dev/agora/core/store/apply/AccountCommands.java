@@ -3,6 +3,7 @@ package dev.agora.core.store.apply;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.OperationId;
+import dev.agora.core.store.AccountState;
 import dev.agora.core.store.Command;
 import dev.agora.core.store.Job;
 import dev.agora.core.store.Keys;
@@ -109,6 +110,17 @@ final class AccountCommands {
         return put(
                 writes,
                 account.withStorage(new StoredAccount.Storage(account.storage().octets(), command.octets())));
+    }
+
+    static void requireState(WriteSet writes, Command.IfAccountInState condition) {
+        MailReads reads = new MailReads(writes);
+        Optional<String> state = reads.account(condition.address()).map(account -> AccountState.of(reads, account));
+        if (!state.equals(Optional.of(condition.state()))) {
+            throw new Refusal(
+                    Reason.OTHER_STATE,
+                    "somebody else has " + (state.isPresent() ? "changed" : "deleted") + " the account "
+                            + condition.address() + " meanwhile");
+        }
     }
 
     private static StoredAccount account(WriteSet writes, String address) {

@@ -150,6 +150,10 @@ public final class EntryApplier {
                     requireState(c);
                     yield run(c.command(), index);
                 }
+                case Command.IfAccountInState c -> {
+                    AccountCommands.requireState(writes, c);
+                    yield run(c.command(), index);
+                }
                 case Command.Continue c -> resume(c, index);
                 case Command.Announced c -> MailboxCommands.announced(writes, c);
                 case Command.Purge c -> Purge.apply(writes, c.graceMillis(), place.now());

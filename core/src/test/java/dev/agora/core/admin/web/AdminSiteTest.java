@@ -72,8 +72,8 @@ final class AdminSiteTest {
     void start(@TempDir Path folder) {
         node = new SingleNodeMail(folder);
         Stream.of(ADMIN, VIEWER, NOBODY).forEach(address -> node.accounts.add(address, PASSWORD));
-        node.accounts.setRole(ADMIN, AdminRole.ADMIN);
-        node.accounts.setRole(VIEWER, AdminRole.VIEWER);
+        node.accounts.edit(ADMIN).setRole(AdminRole.ADMIN);
+        node.accounts.edit(VIEWER).setRole(AdminRole.VIEWER);
         KeyRing ring = KeyRing.of(TestKeys.named("a key of the administration's tests"));
         tokens = new AccessTokens(
                 new SecretSealer(ring, RandomSource.secure()::bytes), node.accounts, WallClock.system());
@@ -211,8 +211,8 @@ final class AdminSiteTest {
         String admin = signIn(ADMIN);
         String viewer = signIn(VIEWER);
 
-        node.accounts.setPassword(ADMIN, "another password");
-        node.accounts.setRole(VIEWER, AdminRole.NONE);
+        node.accounts.edit(ADMIN).setPassword("another password");
+        node.accounts.edit(VIEWER).setRole(AdminRole.NONE);
 
         assertThat(send("GET", "/session", "", "Cookie", admin).statusCode()).isEqualTo(401);
         assertThat(send("GET", "/session", "", "Cookie", viewer).statusCode()).isEqualTo(403);
@@ -282,9 +282,9 @@ final class AdminSiteTest {
         try (Stream<String> lines =
                 client.send(request, HttpResponse.BodyHandlers.ofLines()).body()) {
             var _ = switch (lost) {
-                case "password" -> node.accounts.setPassword(VIEWER, "another password");
-                case "account" -> node.accounts.setEnabled(VIEWER, false);
-                default -> node.accounts.setRole(VIEWER, AdminRole.NONE);
+                case "password" -> node.accounts.edit(VIEWER).setPassword("another password");
+                case "account" -> node.accounts.edit(VIEWER).setEnabled(false);
+                default -> node.accounts.edit(VIEWER).setRole(AdminRole.NONE);
             };
 
             assertThat(CompletableFuture.supplyAsync(lines::toList)).succeedsWithin(Duration.ofSeconds(30));

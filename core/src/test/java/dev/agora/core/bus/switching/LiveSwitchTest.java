@@ -8,8 +8,12 @@ import dev.agora.core.bus.switching.CoordinatorChange.Result;
 import dev.agora.core.membership.CoordinatorReport.Stage;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.store.CoordinatorStep;
+import dev.agora.core.store.StoredCoordinator;
 import dev.agora.core.store.StoredCoordinator.Phase;
+import dev.agora.core.store.apply.CoordinatorSteps;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -48,6 +52,10 @@ class LiveSwitchTest {
 
     private Result set(int node, String type, Map<String, String> fields) {
         return new CoordinatorChange(node(node).follower).set(type, fields, progress -> {});
+    }
+
+    private Result replace(int node, StoredCoordinator seen, String type) {
+        return new CoordinatorChange(node(node).follower).replace(seen, type, Map.of(), progress -> {});
     }
 
     private SwitchNode node(int id) {
@@ -129,6 +137,21 @@ class LiveSwitchTest {
         assertThat(set(1, "First", Map.of("listen", "here"))).isEqualTo(new Result.Unchanged(1));
         assertThat(cluster.row())
                 .hasValueSatisfying(row -> assertThat(row.revision()).isEqualTo(1));
+    }
+
+    /** Goal: of two writers who saw epoch 1, one passes. Method: the second has read the row before the first began, or while it prepared. */
+    @Test
+    void refusesToReplaceAValueThatAnotherChangeOvertook() {
+        startThree();
+        StoredCoordinator seen = cluster.row().orElseThrow();
+        StoredCoordinator preparing =
+                CoordinatorSteps.after(Optional.of(seen), new CoordinatorStep.Prepare(1, seen.value()), Instant.EPOCH);
+
+        assertThat(replace(1, seen, "Second")).isEqualTo(new Result.Switched(2));
+
+        assertThat(replace(2, preparing, "First")).isInstanceOf(Result.Overtaken.class);
+        assertThat(replace(2, seen, "Second")).isInstanceOf(Result.Overtaken.class);
+        awaitStable(2);
     }
 
     @Test

@@ -218,7 +218,7 @@ class DirectoryImportTest {
     void restoresTheAdministrators() throws IOException {
         try (SingleNodeMail old = open("old")) {
             old.write(new Command.CreateAccount(ANN, "hash"));
-            old.accounts.setRole(ANN, AdminRole.ADMIN);
+            old.accounts.edit(ANN).setRole(AdminRole.ADMIN);
         }
         try (SingleNodeMail kept = open("kept")) {
             restore(kept);
