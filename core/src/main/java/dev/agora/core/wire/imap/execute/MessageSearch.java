@@ -4,6 +4,7 @@ import dev.agora.core.mail.MessageRead;
 import dev.agora.core.mail.MessageRow;
 import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.mime.Summary;
+import dev.agora.core.model.Position;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.wire.imap.command.SearchKey;
 import dev.agora.core.wire.imap.content.MessageContent;
@@ -16,17 +17,37 @@ import java.util.function.Supplier;
 
 /** Finds the messages of the selected mailbox that match a key. Confined to one command. */
 final class MessageSearch {
+    private static final Position LATEST = new Position(Long.MAX_VALUE);
+
     private final Client client;
     private final SelectedMailbox mailbox;
     private final List<String> unavailable = new ArrayList<>();
+    private boolean lacksExpunged;
 
     MessageSearch(Client client) {
         this.client = client;
         this.mailbox = client.selected();
     }
 
-    /** What matches; empty when the command was answered with a reason, or nobody waits any more. */
+    /**
+     * What matches; empty when the command was answered with a reason, or nobody waits any more. A message that another client has expunged matches nothing
+     * (RFC 2180 §4.3), because the indexes of flags and words no longer know it.
+     */
     Optional<UidSet> find(String tag, SearchKey key) {
+        return matching(tag, key).map(found -> {
+            // Read after the search, so that an expunge during the search counts too.
+            UidSet present = mailbox.presentAt(LATEST);
+            lacksExpunged = present.size() < mailbox.uids().size();
+            return found.and(present);
+        });
+    }
+
+    /** Ends the command that searched, and tells when expunged messages were left out (RFC 5530 §3). */
+    void ok(String tag, String command) {
+        client.ok(tag, lacksExpunged ? "[EXPUNGEISSUED] " + command : command);
+    }
+
+    private Optional<UidSet> matching(String tag, SearchKey key) {
         if (SearchKey.asksModSeq(key)) {
             client.useCondstore();
         }

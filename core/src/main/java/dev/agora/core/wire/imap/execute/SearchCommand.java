@@ -15,14 +15,16 @@ import java.util.Set;
 final class SearchCommand {
     private final Client client;
     private final SelectedMailbox mailbox;
+    private final MessageSearch messages;
 
     SearchCommand(Client client) {
         this.client = client;
         this.mailbox = client.selected();
+        this.messages = new MessageSearch(client);
     }
 
     void search(ImapCommand.Search search) {
-        Optional<UidSet> found = new MessageSearch(client).find(search.tag(), search.key());
+        Optional<UidSet> found = messages.find(search.tag(), search.key());
         if (found.isEmpty()) {
             return;
         }
@@ -40,7 +42,7 @@ final class SearchCommand {
             Set<SearchReturn> returns = search.extended() ? search.returns() : Set.of(SearchReturn.ALL);
             writer.esearch(search.tag(), search.uid(), returns, search.page(), numbers, modSeq);
         }
-        client.ok(search.tag(), "SEARCH");
+        messages.ok(search.tag(), "SEARCH");
     }
 
     /** All that was found, or only what the reply names when it names some (RFC 9051 §6.4.4.1, RFC 9394 §3.2). */

@@ -62,6 +62,11 @@ final class SelectedMailbox {
         return view.uids();
     }
 
+    /** Those that were still there at a position, whether or not the client was told of the others. */
+    UidSet presentAt(Position position) {
+        return view.present().without(client.mail.gone(client.account(), id(), view.upTo(), position));
+    }
+
     /** Those with a system flag. */
     UidSet withFlag(String flag) {
         return client.mail.withFlag(client.account(), id(), flag).and(uids());

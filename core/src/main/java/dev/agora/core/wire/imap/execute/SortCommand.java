@@ -25,19 +25,19 @@ import java.util.function.Supplier;
 final class SortCommand {
     private static final Summary NOTHING = Summary.of(MessageBytes.of(new byte[0]));
 
-    private final Client client;
     private final SelectedMailbox mailbox;
+    private final MessageSearch messages;
     private final MailboxWriter writer;
 
     SortCommand(Client client) {
-        this.client = client;
         this.mailbox = client.selected();
+        this.messages = new MessageSearch(client);
         this.writer = new MailboxWriter(client.out);
     }
 
     void sort(ImapCommand.Sort sort) {
 
-        Optional<UidSet> found = new MessageSearch(client).find(sort.tag(), sort.key());
+        Optional<UidSet> found = messages.find(sort.tag(), sort.key());
         if (found.isPresent()) {
             // A key that is named again decides nothing.
             Set<SortKey.Field> named = EnumSet.noneOf(SortKey.Field.class);
@@ -51,12 +51,12 @@ final class SortCommand {
             OptionalLong modSeq =
                     SearchKey.asksModSeq(sort.key()) ? mailbox.highestModSeq(found.get()) : OptionalLong.empty();
             writer.sort(all.stream().sorted(order(keys)).map(Compared::number).toList(), modSeq);
-            client.ok(sort.tag(), "SORT");
+            messages.ok(sort.tag(), "SORT");
         }
     }
 
     void threads(ImapCommand.Threads threads) {
-        Optional<UidSet> found = new MessageSearch(client).find(threads.tag(), threads.key());
+        Optional<UidSet> found = messages.find(threads.tag(), threads.key());
         if (found.isPresent()) {
             List<ThreadNode.Member> all = new ArrayList<>();
             mailbox.withSummaries(
@@ -65,7 +65,7 @@ final class SortCommand {
                             number(row, threads.uid()),
                             SortFields.of(summary.get().orElse(NOTHING), row.internalDate()))));
             writer.threads(Threading.of(threads.algorithm(), all));
-            client.ok(threads.tag(), "THREAD");
+            messages.ok(threads.tag(), "THREAD");
         }
     }
 

@@ -57,7 +57,8 @@ final class StoreCommand {
             client.out.untagged("OK This node lacks the change as yet, and tells the flags later");
         } else if (result instanceof WriteResult.Done<FlagsStored>(FlagsStored stored, Position position)) {
             mailbox.updates().learn(store.change().flags());
-            UidSet changed = there(uids, position).without(stored.modified());
+            // What others had expunged by then was not changed.
+            UidSet changed = uids.and(mailbox.presentAt(position)).without(stored.modified());
             UidSet silent = store.silent() ? changed.without(raced) : UidSet.EMPTY;
             tell(changed.without(silent), mailbox.updates().flagItems(store.uid(), false));
             if (client.enabled.isCondstore) {
@@ -87,13 +88,6 @@ final class StoreCommand {
 
     private void tell(UidSet uids, List<FetchItem> items) {
         mailbox.messages(uids, row -> mailbox.updates().flags(row, items));
-    }
-
-    /** Those that were there when the flags changed: what others had expunged by then was not changed. */
-    private UidSet there(UidSet uids, Position changed) {
-        return uids.and(mailbox.view().present())
-                .without(client.mail.gone(
-                        client.account(), mailbox.id(), mailbox.view().upTo(), changed));
     }
 
     /** Which messages were left as they are (RFC 7162 §3.1.3), as the command named them. */
