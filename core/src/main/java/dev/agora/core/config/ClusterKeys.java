@@ -163,6 +163,16 @@ final class ClusterKeys {
                         .unit("nodes")
                         .effects("fewer failures are survived", "each write waits for more nodes"),
                 row(
+                                "raft.snapshot-entries",
+                                KeyType.NUMBER,
+                                "100000",
+                                "Log entries after which a snapshot is taken and the log is shortened; a large log is shortened sooner.")
+                        .between(500, 1_000_000)
+                        .unit("entries")
+                        .effects(
+                                "a node that was briefly away must copy the whole store",
+                                "the log takes more room, and a start takes longer"),
+                row(
                                 "reads.when-isolated",
                                 KeyType.CHOICE,
                                 "serve",

@@ -22,9 +22,6 @@ import org.jspecify.annotations.Nullable;
 public final class ConfigLoader {
     private static final String ROLES = "cluster.roles.";
 
-    /** System property of the system tests: entries between snapshots, so that short runs have some. */
-    private static final String SNAPSHOT_ENTRIES = "agora.test.snapshot-entries";
-
     private final Path workingDirectory;
     private final CoordinatorRules coordinatorRules;
     private final List<ConfigProblem> warnings = new ArrayList<>();
@@ -166,7 +163,7 @@ public final class ConfigLoader {
                 values.get("raft.batch-max", Long.class),
                 values.duration("rpc.timeout"),
                 values.number("raft.max-voters"),
-                Long.getLong(SNAPSHOT_ENTRIES, RaftConfig.DEFAULT_SNAPSHOT_ENTRIES),
+                values.get("raft.snapshot-entries", Long.class),
                 values.duration("raft.dead-voter-timeout"));
     }
 

@@ -10,7 +10,7 @@ import java.time.Duration;
  * @param batchMaxBytes most bytes per append to a follower ({@code raft.batch-max}); never below the largest entry
  * @param rpcTimeout silence after which a call between nodes fails ({@code rpc.timeout})
  * @param maxVoters how many nodes vote at most ({@code raft.max-voters})
- * @param snapshotEntries entries after which a snapshot is taken and the log before it purged
+ * @param snapshotEntries entries after which a snapshot is taken and the log before it purged ({@code raft.snapshot-entries})
  * @param deadVoterTimeout absence after which a voter is removed while a majority lives ({@code raft.dead-voter-timeout}); zero = never
  */
 public record RaftConfig(
@@ -36,7 +36,7 @@ public record RaftConfig(
         }
         if (maxVoters < 1 || snapshotEntries < 1 || batchMaxBytes < 1) {
             throw new IllegalArgumentException(
-                    "raft.max-voters, the snapshot interval and raft.batch-max must be positive: " + maxVoters + ", "
+                    "raft.max-voters, raft.snapshot-entries and raft.batch-max must be positive: " + maxVoters + ", "
                             + snapshotEntries + ", " + batchMaxBytes);
         }
         if (deadVoterTimeout.isNegative()) {

@@ -52,7 +52,8 @@ class ConfigLoaderTest {
     private static String otherValue(ConfigKey key) {
         return switch (key.type()) {
             case TEXT -> KEY;
-            case NUMBER -> key.defaultValue().equals("3") ? "4" : "3";
+            case NUMBER ->
+                Long.toString(Math.max(key.minimum(), key.defaultValue().equals("3") ? 4 : 3));
             case DECIMAL -> key.name().endsWith("suspect") ? "6.5" : "12.5";
             case DURATION -> Long.toString(key.minimum() + 7);
             case SIZE -> "2MiB";

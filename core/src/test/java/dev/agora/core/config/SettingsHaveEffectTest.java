@@ -108,7 +108,6 @@ class SettingsHaveEffectTest {
                 "CoordinatorConfig.typeWasSet",
                 "CoordinatorConfig.fields",
                 "RaftConfig.rpcTimeout",
-                "RaftConfig.snapshotEntries",
                 "JmapConfig.tls",
                 "ClusterConfig.roles",
                 "AgoraConfig.effective");

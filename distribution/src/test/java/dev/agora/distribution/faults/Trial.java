@@ -24,7 +24,7 @@ final class Trial implements AutoCloseable {
     private static final int FIRST_MAILS = 10;
 
     /** Snapshots are taken, and the log before them is purged, some times a minute. */
-    private static final String OPTIONS = "-Dagora.test.snapshot-entries=500";
+    private static final String SNAPSHOT_ENTRIES = "500";
 
     private final List<Fault> faults;
     private final Network network;
@@ -38,8 +38,10 @@ final class Trial implements AutoCloseable {
         this.network = network;
         List<NodeProcess> nodes = new ArrayList<>();
         for (int node = 1; node <= size; node++) {
-            nodes.add(
-                    new NodeProcess(node, network.site(node), folder, OPTIONS, Scene.seedInRing(network, node, size)));
+            NodeProcess process =
+                    new NodeProcess(node, network.site(node), folder, "", Scene.seedInRing(network, node, size));
+            process.environment("AGORA_RAFT_SNAPSHOT_ENTRIES", SNAPSHOT_ENTRIES);
+            nodes.add(process);
         }
         cluster = new ProcessCluster(nodes);
     }
