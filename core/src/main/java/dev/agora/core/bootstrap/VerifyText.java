@@ -1,15 +1,16 @@
 package dev.agora.core.bootstrap;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.agora.core.model.BlobId;
+import dev.agora.core.store.blob.BlobFiles;
+import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 
 /** The answer of {@code cluster verify} in words: the verdict, a row for each replica, and the remedies. Stateless. */
 final class VerifyText {
-    /** Digits of a blob's digest that name its folder. */
-    private static final int FOLDER_DIGITS = 2;
-
     private VerifyText() {}
 
     static String of(JsonNode verdict) {
@@ -77,8 +78,8 @@ final class VerifyText {
         return text.toString();
     }
 
-    private static String file(String blob) {
-        return "blobs/" + blob.substring(0, FOLDER_DIGITS) + "/" + blob.substring(FOLDER_DIGITS);
+    private static Path file(String blob) {
+        return BlobFiles.relativePath(BlobId.of(HexFormat.of().parseHex(blob)));
     }
 
     private static String remedy(List<JsonNode> replicas) {

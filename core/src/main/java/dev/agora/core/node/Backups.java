@@ -19,6 +19,7 @@ import dev.agora.core.store.LargeBlob;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.OperationWriter;
 import dev.agora.core.store.Store;
+import dev.agora.core.store.blob.BlobFiles;
 import dev.agora.core.store.rocks.RocksStore;
 import java.io.IOException;
 import java.io.InputStream;
@@ -139,9 +140,7 @@ final class Backups {
                 return lacking;
             }
             for (LargeBlob blob : portion) {
-                String name = blob.blob().toString();
-                Path link =
-                        scratch.resolve("blobs").resolve(name.substring(0, 2)).resolve(name.substring(2));
+                Path link = scratch.resolve(BlobFiles.relativePath(blob.blob()));
                 if (!Files.exists(link)) {
                     Files.createDirectories(link.getParent());
                     lacking += parts.bodies.link(blob, link) ? 0 : 1;
@@ -157,7 +156,7 @@ final class Backups {
                 offer(file, client);
             }
         }
-        for (String part : List.of("store", "blobs")) {
+        for (String part : List.of("store", BlobFiles.FOLDER)) {
             Path folder = scratch.resolve(part);
             for (Path entry : Files.exists(folder) ? sorted(folder) : List.<Path>of()) {
                 for (Path file : Files.isDirectory(entry) ? sorted(entry) : List.of(entry)) {

@@ -23,7 +23,7 @@ final class MessageBlobs {
 
     static Bodies start(AgoraConfig config, Closing closing, Parts parts, Sources sources) throws IOException {
         Duration timeout = config.rpc().timeout();
-        BlobFiles files = BlobFiles.open(config.dataPath().resolve("blobs"), sources.ticker());
+        BlobFiles files = BlobFiles.open(config.dataPath().resolve(BlobFiles.FOLDER), sources.ticker());
         Blobs blobs = closing.add(
                 "blobs",
                 new Blobs(

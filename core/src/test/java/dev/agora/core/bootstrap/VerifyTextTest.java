@@ -32,6 +32,14 @@ class VerifyTextTest {
                 .contains("Node 3 was not checked: it stops.");
     }
 
+    @Test
+    void namesTheFileOfABadBlob() throws Exception {
+        String rest = "cd".repeat(31);
+        String replica = "{\"node\":3,\"state\":\"different\",\"firstBadBlobs\":{\"ab" + rest + "\":\"missing\"}}";
+
+        assertThat(text("different", SAME, replica)).contains("  missing  blobs/ab/" + rest + "\n");
+    }
+
     private static String text(String state, String... replicas) throws Exception {
         return VerifyText.of(new ObjectMapper()
                 .readTree(

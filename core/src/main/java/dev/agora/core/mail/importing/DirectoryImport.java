@@ -22,10 +22,10 @@ import dev.agora.core.store.Store;
 import dev.agora.core.store.StoredAccount;
 import dev.agora.core.store.StoredEmail;
 import dev.agora.core.store.StoredMailbox;
+import dev.agora.core.store.blob.BlobFiles;
 import dev.agora.core.store.rocks.RocksStore;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -310,13 +310,7 @@ public final class DirectoryImport {
         if (inline.isPresent()) {
             return Optional.of(Bodies.take(blob, inline.get()));
         }
-        String name = blob.toString();
-        Path file = origin.replica
-                .folder()
-                .resolve("blobs")
-                .resolve(name.substring(0, 2))
-                .resolve(name.substring(2));
-        return bodies.takeFile(file, blob);
+        return bodies.takeFile(origin.replica.folder().resolve(BlobFiles.relativePath(blob)), blob);
     }
 
     private OperationResult write(Command command) throws IOException {

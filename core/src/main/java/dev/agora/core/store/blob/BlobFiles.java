@@ -35,6 +35,9 @@ import org.slf4j.LoggerFactory;
  * it. Safe for all threads; the directory belongs to one process.
  */
 public final class BlobFiles {
+    /** The folder of the files, in a data directory and in a backup. */
+    public static final String FOLDER = "blobs";
+
     private static final Logger log = LoggerFactory.getLogger(BlobFiles.class);
     private static final int BUFFER_BYTES = 128 * 1024;
     private static final int PREFIX = 2;
@@ -76,6 +79,11 @@ public final class BlobFiles {
         return files;
     }
 
+    /** Where a blob is, seen from a data directory or a backup: {@code blobs/ab/cdef…}. */
+    public static Path relativePath(BlobId blob) {
+        return below(Path.of(FOLDER), blob);
+    }
+
     /** A new name in {@code tmp}, for a message that comes in. */
     public Path newTemporary() {
         return temporary.resolve("spool-" + names.incrementAndGet());
@@ -101,6 +109,10 @@ public final class BlobFiles {
 
     /** Where a blob is or will be. */
     Path path(BlobId blob) {
+        return below(root, blob);
+    }
+
+    private static Path below(Path root, BlobId blob) {
         String name = blob.toString();
         return root.resolve(name.substring(0, PREFIX)).resolve(name.substring(PREFIX));
     }
