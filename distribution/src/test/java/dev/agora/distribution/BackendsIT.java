@@ -3,6 +3,7 @@ package dev.agora.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.awaitility.Awaitility;
@@ -45,6 +46,27 @@ class BackendsIT {
             JsonNode feeds = listening.status().orElseThrow().path("feeds");
             assertThat(feeds.path("busFirst").asLong()).as(feeds.toString()).isPositive();
             assertThat(feeds.path("logFirst").asLong(-1)).as(feeds.toString()).isZero();
+            if (kind.equals("kafka")) {
+                showsARemark(listening, broker);
+            }
+        }
+    }
+
+    /** The topic exists with other partitions than are asked for, which the plug-in remarks on. */
+    private static void showsARemark(NodeProcess node, BrokerProcess broker) throws IOException {
+        String remark = "instead of 7";
+        node.run(
+                "coordinator",
+                "set",
+                "--type=Kafka",
+                "--field=brokers=127.0.0.1:" + broker.port(),
+                "--field=partitions=7");
+
+        assertThat(node.run("cluster", "status")).containsPattern("coordinator +Kafka up\nremark .*" + remark);
+        node.run("account", "role", ProcessCluster.ADDRESS, "admin");
+        try (WebPage page = WebPage.open(node.run("ui").lines().toList().getFirst())) {
+            page.go("Cluster › Coordinator");
+            page.await(".notice:has-text('Remark:'):has-text('" + remark + "')");
         }
     }
 
