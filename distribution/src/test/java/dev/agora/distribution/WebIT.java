@@ -1,6 +1,7 @@
 package dev.agora.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -33,6 +34,7 @@ class WebIT {
         try (ProcessCluster cluster = ProcessCluster.start(folder, "");
                 BrokerProcess broker = BrokerProcess.start("nats", folder)) {
             NodeProcess node = cluster.node(1);
+            refusesWhatCannotWork(node);
             node.run("account", "role", ProcessCluster.ADDRESS, "admin");
             String link = node.run("ui").lines().toList().getFirst();
             try (WebPage page = WebPage.open(link)) {
@@ -76,6 +78,17 @@ class WebIT {
                 assertThat(page.faults()).isEqualTo(List.of());
             }
         }
+    }
+
+    private static void refusesWhatCannotWork(NodeProcess node) {
+        ObjectNode mailOnly = JsonNodeFactory.instance.objectNode().put("address", ProcessCluster.ADDRESS);
+        ObjectNode none = JsonNodeFactory.instance.objectNode().put("type", "Disabled");
+        ObjectNode misshapen =
+                JsonNodeFactory.instance.objectNode().put("type", "Nats").put("fields", "host:4222");
+
+        assertThatThrownBy(() -> node.ask("x:Account/signIn", mailOnly)).hasMessageContaining("without a role");
+        assertThatThrownBy(() -> node.ask("x:Coordinator/test", none)).hasMessageContaining("no connection to test");
+        assertThatThrownBy(() -> node.ask("x:Coordinator/test", misshapen)).hasMessageContaining("must be an object");
     }
 
     /** Each node has made its own. */

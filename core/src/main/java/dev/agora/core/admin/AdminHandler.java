@@ -1,6 +1,7 @@
 package dev.agora.core.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.OptionalLong;
 
 /** What one command does. Called on a virtual thread, by several connections at once; may block. */
 @FunctionalInterface
@@ -21,5 +22,15 @@ public interface AdminHandler {
             throw new AdminException("the argument '" + name + "' is missing");
         }
         return value;
+    }
+
+    /** A whole number from {@code least} to {@code most}; empty when the argument is absent, out of that range or anything else. */
+    static OptionalLong number(JsonNode arguments, String name, long least, long most) {
+        JsonNode given = arguments.path(name);
+        boolean fits = given.isIntegralNumber()
+                && given.canConvertToLong()
+                && given.asLong() >= least
+                && given.asLong() <= most;
+        return fits ? OptionalLong.of(given.asLong()) : OptionalLong.empty();
     }
 }

@@ -202,7 +202,7 @@ public enum AdminMethod {
     BLOCKED_ADDRESS_BLOCK(
             "x:BlockedAddress/block",
             Access.CHANGE,
-            "Blocks an address or a range on all nodes; without forMillis until it is lifted.",
+            "Blocks an address or a range on all nodes; without forMillis until it is lifted. Over HTTP, a range that has the address of the caller is refused.",
             "{\"address\":\"198.51.100.0/28\",\"reason\":\"guesses passwords\",\"forMillis\":86400000}",
             "blocked {address}: {reason}"),
     /** The end of a block. */

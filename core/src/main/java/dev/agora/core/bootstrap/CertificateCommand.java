@@ -84,7 +84,8 @@ final class CertificateCommand implements Runnable {
                 return Files.readString(file);
             } catch (IOException unreadable) {
                 throw new CommandFailure(
-                        option + " " + file + " cannot be read as text: " + unreadable, ExitCode.USAGE);
+                        option + " " + file + " cannot be read as text: " + NodeOptions.reason(unreadable),
+                        ExitCode.USAGE);
             }
         }
 

@@ -6,7 +6,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.admin.AdminClient;
 import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.PartChannel;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -89,7 +92,13 @@ final class NodeOptions {
     /** Why something failed, in one line; of a file that cannot be used also how that shows. */
     static String reason(Throwable failure) {
         String message = String.valueOf(failure.getMessage());
-        return failure instanceof FileSystemException ? failure.getClass().getSimpleName() + ": " + message : message;
+        return switch (failure) {
+            case NoSuchFileException _ -> "there is no file or directory " + message;
+            case AccessDeniedException _ -> "this user may not use " + message;
+            case FileSystemException _ -> failure.getClass().getSimpleName() + ": " + message;
+            case CharacterCodingException _ -> "it is not in UTF-8";
+            default -> message;
+        };
     }
 
     /** Whether the operator wants JSON. */

@@ -10,6 +10,7 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.security.AccountEditor;
 import dev.agora.core.security.AccountService;
 import dev.agora.core.security.AdminRole;
+import java.util.Arrays;
 import java.util.Map;
 
 /** The administration's methods that make, change and delete accounts. Safe for all threads; may block on a commit. */
@@ -46,25 +47,28 @@ record AccountAdmin(AccountService accounts) {
     }
 
     private JsonNode quota(JsonNode arguments) throws AdminException {
-        JsonNode octets = arguments.path("octets");
-        if (!octets.isIntegralNumber() || octets.asLong() < 0) {
-            throw new AdminException("octets must be a number from 0, which stands for no bound");
-        }
-        return account(edit(arguments).setQuota(octets.asLong()));
+        long octets = AdminHandler.number(arguments, "octets", 0, Long.MAX_VALUE)
+                .orElseThrow(
+                        () -> new AdminException("octets must be a whole number below 2^63; 0 stands for no bound"));
+        return account(edit(arguments).setQuota(octets));
     }
 
     private JsonNode alias(JsonNode arguments) throws AdminException {
-        return account(edit(arguments)
-                .setAlias(
-                        AdminHandler.required(arguments, "alias"),
-                        arguments.path("present").asBoolean()));
+        JsonNode present = arguments.path("present");
+        if (!present.isBoolean()) {
+            throw new AdminException("present must be true to add the alias, or false to take it away");
+        }
+        return account(edit(arguments).setAlias(AdminHandler.required(arguments, "alias"), present.asBoolean()));
     }
 
     private JsonNode share(JsonNode arguments) throws AdminException {
+        String word = AdminHandler.required(arguments, "sharing");
+        AccountService.Sharing sharing = Arrays.stream(AccountService.Sharing.values())
+                .filter(known -> known.name().equals(word))
+                .findFirst()
+                .orElseThrow(() -> new AdminException("'" + word + "' is no way of sharing: give READ, WRITE or NONE"));
         return account(accounts.share(
-                AdminHandler.required(arguments, "address"),
-                AdminHandler.required(arguments, "with"),
-                AccountService.Sharing.valueOf(AdminHandler.required(arguments, "sharing"))));
+                AdminHandler.required(arguments, "address"), AdminHandler.required(arguments, "with"), sharing));
     }
 
     private JsonNode role(JsonNode arguments) throws AdminException {

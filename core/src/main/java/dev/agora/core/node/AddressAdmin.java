@@ -41,20 +41,33 @@ record AddressAdmin(AddressBlocking blocking, MemberAddresses members) {
                 _ -> failures());
     }
 
-    private JsonNode block(JsonNode arguments) throws AdminException {
-        AddressRange range = range(arguments);
-        long millis = arguments.path("forMillis").asLong(0);
-        if (millis < 0 || millis > LONGEST.toMillis()) {
-            throw new AdminException(
-                    "a block lasts at most " + LONGEST.toDays() + " days; leave out --for for one without an end");
+    /** How long a block lasts; empty for one without an end. */
+    static Optional<Duration> time(JsonNode arguments) throws AdminException {
+        if (!arguments.hasNonNull("forMillis")) {
+            return Optional.empty();
         }
-        Optional<Duration> time = Optional.of(Duration.ofMillis(millis)).filter(Duration::isPositive);
+        long millis = AdminHandler.number(arguments, "forMillis", 0, LONGEST.toMillis())
+                .orElseThrow(() -> new AdminException("a block lasts a whole number of milliseconds, at most "
+                        + LONGEST.toDays() + " days; give no time for one without an end"));
+        return Optional.of(Duration.ofMillis(millis)).filter(Duration::isPositive);
+    }
+
+    /** Why an address is blocked. It is shown in terminals, which would obey a control character. */
+    static String reason(JsonNode arguments) throws AdminException {
         String reason = arguments.path("reason").asText("");
         if (reason.length() > BlockChange.MAX_REASON) {
             throw new AdminException(
                     "the reason has " + reason.length() + " characters: give at most " + BlockChange.MAX_REASON);
         }
-        BlockAnswer answer = blocking.block(range, time, reason.isEmpty() ? "by an administrator" : reason);
+        if (reason.chars().anyMatch(Character::isISOControl)) {
+            throw new AdminException("the reason has a control character: give one line of text");
+        }
+        return reason.isEmpty() ? "by an administrator" : reason;
+    }
+
+    private JsonNode block(JsonNode arguments) throws AdminException {
+        AddressRange range = range(arguments);
+        BlockAnswer answer = blocking.block(range, time(arguments), reason(arguments));
         ObjectNode result = row(answer.change(), answer.isStored());
         warn(result, range);
         return result;
@@ -99,7 +112,7 @@ record AddressAdmin(AddressBlocking blocking, MemberAddresses members) {
                 () -> range.overlaps(LOOPBACK_4) || range.overlaps(LOOPBACK_6),
                 warnings,
                 "it has loopback addresses: clients that come from them on the nodes' own machines are kept out, an MTA that"
-                        + " delivers by LMTP included");
+                        + " delivers by LMTP and the web interface included");
         warnIf(
                 () -> members.test(range),
                 warnings,

@@ -86,11 +86,15 @@ final class AdminCommands {
         return new AdminServer.Commands(all, streams, transfers);
     }
 
+    /** How long a token is good. */
+    static Duration validity(JsonNode arguments) throws AdminException {
+        return Duration.ofDays(AdminHandler.number(arguments, "days", 1, LONGEST_TOKEN.toDays())
+                .orElseThrow(() ->
+                        new AdminException("a token is good for 1 to " + LONGEST_TOKEN.toDays() + " whole days")));
+    }
+
     private JsonNode token(JsonNode arguments) throws AdminException {
-        Duration validity = Duration.ofDays(arguments.path("days").asLong());
-        if (!validity.isPositive() || validity.compareTo(LONGEST_TOKEN) > 0) {
-            throw new AdminException("a token is good for 1 to " + LONGEST_TOKEN.toDays() + " days");
-        }
+        Duration validity = validity(arguments);
         LoginOutcome.Accepted user = vouch(AdminHandler.required(arguments, "address"));
         return JSON.textNode(tokens.issue(user.account(), user.credential(), AccessTokens.Use.PROGRAM, validity));
     }
@@ -111,6 +115,10 @@ final class AdminCommands {
                                 + " make one with 'agora account role ADDRESS admin'"))
                 : named;
         LoginOutcome.Accepted user = vouch(address);
+        if (accounts.role(user.account()) == AdminRole.NONE) {
+            throw new AdminException(address + " is a mail account without a role: 'agora account role " + address
+                    + " admin' gives it one");
+        }
         String token = signIn.link(user.account(), user.credential());
         return JSON.objectNode().put("address", address).put("url", url + "#sign-in=" + token);
     }

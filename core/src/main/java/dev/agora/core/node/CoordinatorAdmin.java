@@ -10,6 +10,7 @@ import dev.agora.core.admin.AdminSink;
 import dev.agora.core.admin.StateCheck;
 import dev.agora.core.bus.BusHealth;
 import dev.agora.core.bus.ClusterBus;
+import dev.agora.core.bus.CoordinatorLoader;
 import dev.agora.core.bus.switching.CoordinatorChange;
 import dev.agora.core.bus.switching.CoordinatorProbe;
 import dev.agora.core.config.EffectiveSetting;
@@ -113,6 +114,9 @@ final class CoordinatorAdmin {
     JsonNode test(JsonNode arguments) throws AdminException {
         String given = arguments.path("type").asText("");
         String type = given.isEmpty() ? presentType() : given;
+        if (type.equals(CoordinatorLoader.DISABLED)) {
+            throw new AdminException("without a coordinator there is no connection to test: the nodes call each other");
+        }
         Map<String, String> fields = given.isEmpty() ? presentFields() : fields(arguments);
         List<CoordinatorProbe.Step> steps;
         try {
@@ -148,6 +152,9 @@ final class CoordinatorAdmin {
 
     /** The fields that were given; a secret that came as it is shown stays what it is. */
     private Map<String, String> fields(JsonNode arguments) throws AdminException {
+        if (arguments.hasNonNull("fields") && !arguments.get("fields").isObject()) {
+            throw new AdminException("fields must be an object, such as {\"addresses\":\"host:4222\"}");
+        }
         boolean isPresent = coordinator
                 .follower()
                 .present()

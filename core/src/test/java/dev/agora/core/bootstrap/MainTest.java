@@ -63,6 +63,17 @@ class MainTest {
     }
 
     @Test
+    void saysInWordsThatAFileIsMissing() {
+        String missing = directory.resolve("missing.pem").toString();
+
+        run("certificate", "add", "--cert=" + missing, "--key=" + missing);
+
+        assertThat(err.toString(StandardCharsets.UTF_8))
+                .contains("there is no file or directory " + missing)
+                .doesNotContain("Exception");
+    }
+
+    @Test
     void servesWithoutASubcommandAndTakesSettingsNamedLikeOne() {
         assertThat(run("--cluster.zone", "demo", "--rpc-port=7999")).isEqualTo(ExitCode.OK);
         assertThat(run("serve", "--rpc-port", "7999")).isEqualTo(ExitCode.OK);

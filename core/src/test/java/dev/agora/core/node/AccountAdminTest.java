@@ -14,6 +14,7 @@ import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.security.AccountEditor;
 import dev.agora.core.security.AccountService;
 import dev.agora.core.security.AdminRole;
+import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -52,6 +53,16 @@ class AccountAdminTest {
     @Test
     void acceptsAShortPasswordByForce() throws AdminException {
         assertThat(AccountAdmin.password(given("x").put("force", true))).isEqualTo("x");
+    }
+
+    @Test
+    void refusesArgumentsThatItWouldMisread() {
+        BigInteger wraps = BigInteger.TWO.pow(64).add(BigInteger.ONE);
+        ObjectNode share = given("unused").put("address", ADA).put("with", ADA).put("sharing", "read");
+
+        assertThatThrownBy(() -> call("setQuota", read().put("octets", wraps))).hasMessageContaining("whole number");
+        assertThatThrownBy(() -> call("setAlias", read().put("present", "yes"))).hasMessageContaining("true to add");
+        assertThatThrownBy(() -> call("share", share)).hasMessageContaining("give READ, WRITE or NONE");
     }
 
     @Test

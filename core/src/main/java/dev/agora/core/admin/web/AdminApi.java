@@ -10,6 +10,7 @@ import dev.agora.core.admin.AdminSink;
 import dev.agora.core.admin.AdminStream;
 import dev.agora.core.admin.AdminTrail;
 import dev.agora.core.mail.objects.MailObjects;
+import dev.agora.core.security.AddressRange;
 import dev.agora.core.wire.jmap.call.Arguments;
 import dev.agora.core.wire.jmap.call.CallContext;
 import dev.agora.core.wire.jmap.call.Capability;
@@ -18,6 +19,7 @@ import dev.agora.core.wire.jmap.call.JmapProcessor;
 import dev.agora.core.wire.jmap.call.JmapRequest;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.MethodError;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -52,6 +54,21 @@ public final class AdminApi {
     /** Whether a request has calls that viewers may not make. */
     boolean changes(JmapRequest request) {
         return processor.writes(request);
+    }
+
+    /** Whether a request would block its own sender, who could then neither read the answer nor lift the block. */
+    static boolean blocks(JmapRequest request, InetAddress sender) {
+        return request.calls().stream()
+                .filter(call -> call.method().equals(AdminMethod.BLOCKED_ADDRESS_BLOCK.wireName()))
+                .anyMatch(call -> covers(call.arguments().path("address").asText(), sender));
+    }
+
+    private static boolean covers(String range, InetAddress address) {
+        try {
+            return AddressRange.parse(range).contains(address);
+        } catch (IllegalArgumentException malformed) {
+            return false; // The method refuses it, and says why.
+        }
     }
 
     ObjectNode answer(JmapRequest request, Administrator who) {

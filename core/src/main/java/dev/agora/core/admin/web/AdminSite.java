@@ -54,6 +54,12 @@ public final class AdminSite implements HttpService {
                     if (who.role() != AdminRole.ADMIN && api.changes(calls)) {
                         throw RequestError.http(403, who.user().name() + " is a viewer, who changes nothing");
                     }
+                    if (AdminApi.blocks(calls, exchange.peer())) {
+                        throw RequestError.http(
+                                403,
+                                "you come from " + exchange.peer().getHostAddress()
+                                        + ", so this block would shut you out: give a smaller range, or use 'agora address block' on a node");
+                    }
                     AdminReplies.json(exchange, api.answer(calls, who));
                 });
             }

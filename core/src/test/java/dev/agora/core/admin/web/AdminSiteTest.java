@@ -187,6 +187,17 @@ final class AdminSiteTest {
     }
 
     @Test
+    void refusesABlockThatWouldShutOutItsSender() throws Exception {
+        String block = calling("x:BlockedAddress/block").replace("{}", "{\"address\":\"0.0.0.0/0\"}");
+
+        HttpResponse<String> answer = send("POST", "/api", block, "Cookie", signIn(ADMIN), "Origin", site);
+
+        assertThat(answer.statusCode()).isEqualTo(403);
+        assertThat(answer.body()).contains("127.0.0.1", "agora address block");
+        assertThat(calls).isEmpty();
+    }
+
+    @Test
     void refusesWhoHasNoRoleOrIsNobody() throws Exception {
         String login = "{\"name\":\"" + NOBODY + "\",\"password\":\"" + PASSWORD + "\"}";
         assertThat(send("POST", "/session", login, "Origin", site).statusCode()).isEqualTo(403);
