@@ -7,8 +7,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.AdminHandler;
 import dev.agora.core.admin.AdminSink;
+import dev.agora.core.admin.StateCheck;
 import dev.agora.core.bus.BusHealth;
 import dev.agora.core.bus.ClusterBus;
+import dev.agora.core.bus.CoordinatorLoader;
 import dev.agora.core.bus.switching.CoordinatorChange;
 import dev.agora.core.bus.switching.CoordinatorProbe;
 import dev.agora.core.config.EffectiveSetting;
@@ -22,6 +24,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /** {@code agora coordinator get|set|test|list} on a running node. Secrets are never shown. Safe for all threads; blocks. */
 final class CoordinatorAdmin {
@@ -31,10 +34,12 @@ final class CoordinatorAdmin {
 
     private final ClusterCoordinator coordinator;
     private final ClusterBus bus;
+    private final CoordinatorState state;
 
-    CoordinatorAdmin(ClusterCoordinator coordinator, ClusterBus bus) {
+    CoordinatorAdmin(ClusterCoordinator coordinator, ClusterBus bus, CoordinatorState state) {
         this.coordinator = coordinator;
         this.bus = bus;
+        this.state = state;
     }
 
     JsonNode list() {
@@ -48,7 +53,7 @@ final class CoordinatorAdmin {
         stored.ifPresent(row -> {
             answer.put("@type", row.value().type());
             answer.put("epoch", row.epoch());
-            answer.put("state", AdminStates.of(row));
+            answer.put("state", CoordinatorState.of(row));
             Optional<Map<String, String>> fields = coordinator.follower().presentFields();
             answer.set(
                     "fields",
@@ -77,13 +82,18 @@ final class CoordinatorAdmin {
     JsonNode set(JsonNode arguments, AdminSink items) throws AdminException {
         String type = AdminHandler.required(arguments, "type");
         Map<String, String> fields = fields(arguments);
-        CoordinatorChange.Result result = new CoordinatorChange(coordinator.follower()).set(type, fields, progress -> {
+        Consumer<CoordinatorChange.Progress> tell = progress -> {
             ObjectNode item = JSON.objectNode();
             item.put("epoch", progress.epoch());
             item.put("phase", progress.phase());
             item.set("nodes", nodes(progress.nodes()));
             boolean unusedRead = items.send(item);
-        });
+        };
+        CoordinatorChange change = new CoordinatorChange(coordinator.follower());
+        Optional<String> expected = StateCheck.expected(arguments);
+        CoordinatorChange.Result result = expected.isPresent()
+                ? change.replace(state.require(expected.get()), type, fields, tell)
+                : change.set(type, fields, tell);
         ObjectNode answer = JSON.objectNode().put("@type", type);
         return switch (result) {
             case CoordinatorChange.Result.Switched(long epoch) ->
@@ -94,6 +104,8 @@ final class CoordinatorAdmin {
                 answer.put("outcome", "rolled back").put("epoch", epoch);
                 yield answer.set("reasons", reasons(reasons));
             }
+            case CoordinatorChange.Result.Overtaken(String reason) ->
+                throw expected.isPresent() ? CoordinatorState.mismatch() : new AdminException(reason);
             case CoordinatorChange.Result.Refused(String reason) -> throw new AdminException(reason);
             case CoordinatorChange.Result.Unknown(String reason) -> throw new AdminException(reason);
         };
@@ -102,6 +114,9 @@ final class CoordinatorAdmin {
     JsonNode test(JsonNode arguments) throws AdminException {
         String given = arguments.path("type").asText("");
         String type = given.isEmpty() ? presentType() : given;
+        if (type.equals(CoordinatorLoader.DISABLED)) {
+            throw new AdminException("without a coordinator there is no connection to test: the nodes call each other");
+        }
         Map<String, String> fields = given.isEmpty() ? presentFields() : fields(arguments);
         List<CoordinatorProbe.Step> steps;
         try {
@@ -137,6 +152,9 @@ final class CoordinatorAdmin {
 
     /** The fields that were given; a secret that came as it is shown stays what it is. */
     private Map<String, String> fields(JsonNode arguments) throws AdminException {
+        if (arguments.hasNonNull("fields") && !arguments.get("fields").isObject()) {
+            throw new AdminException("fields must be an object, such as {\"addresses\":\"host:4222\"}");
+        }
         boolean isPresent = coordinator
                 .follower()
                 .present()

@@ -72,8 +72,8 @@ final class AdminSiteTest {
     void start(@TempDir Path folder) {
         node = new SingleNodeMail(folder);
         Stream.of(ADMIN, VIEWER, NOBODY).forEach(address -> node.accounts.add(address, PASSWORD));
-        node.accounts.setRole(ADMIN, AdminRole.ADMIN);
-        node.accounts.setRole(VIEWER, AdminRole.VIEWER);
+        node.accounts.edit(ADMIN).setRole(AdminRole.ADMIN);
+        node.accounts.edit(VIEWER).setRole(AdminRole.VIEWER);
         KeyRing ring = KeyRing.of(TestKeys.named("a key of the administration's tests"));
         tokens = new AccessTokens(
                 new SecretSealer(ring, RandomSource.secure()::bytes), node.accounts, WallClock.system());
@@ -187,6 +187,17 @@ final class AdminSiteTest {
     }
 
     @Test
+    void refusesABlockThatWouldShutOutItsSender() throws Exception {
+        String block = calling("x:BlockedAddress/block").replace("{}", "{\"address\":\"0.0.0.0/0\"}");
+
+        HttpResponse<String> answer = send("POST", "/api", block, "Cookie", signIn(ADMIN), "Origin", site);
+
+        assertThat(answer.statusCode()).isEqualTo(403);
+        assertThat(answer.body()).contains("127.0.0.1", "agora address block");
+        assertThat(calls).isEmpty();
+    }
+
+    @Test
     void refusesWhoHasNoRoleOrIsNobody() throws Exception {
         String login = "{\"name\":\"" + NOBODY + "\",\"password\":\"" + PASSWORD + "\"}";
         assertThat(send("POST", "/session", login, "Origin", site).statusCode()).isEqualTo(403);
@@ -211,8 +222,8 @@ final class AdminSiteTest {
         String admin = signIn(ADMIN);
         String viewer = signIn(VIEWER);
 
-        node.accounts.setPassword(ADMIN, "another password");
-        node.accounts.setRole(VIEWER, AdminRole.NONE);
+        node.accounts.edit(ADMIN).setPassword("another password");
+        node.accounts.edit(VIEWER).setRole(AdminRole.NONE);
 
         assertThat(send("GET", "/session", "", "Cookie", admin).statusCode()).isEqualTo(401);
         assertThat(send("GET", "/session", "", "Cookie", viewer).statusCode()).isEqualTo(403);
@@ -282,9 +293,9 @@ final class AdminSiteTest {
         try (Stream<String> lines =
                 client.send(request, HttpResponse.BodyHandlers.ofLines()).body()) {
             var _ = switch (lost) {
-                case "password" -> node.accounts.setPassword(VIEWER, "another password");
-                case "account" -> node.accounts.setEnabled(VIEWER, false);
-                default -> node.accounts.setRole(VIEWER, AdminRole.NONE);
+                case "password" -> node.accounts.edit(VIEWER).setPassword("another password");
+                case "account" -> node.accounts.edit(VIEWER).setEnabled(false);
+                default -> node.accounts.edit(VIEWER).setRole(AdminRole.NONE);
             };
 
             assertThat(CompletableFuture.supplyAsync(lines::toList)).succeedsWithin(Duration.ofSeconds(30));
