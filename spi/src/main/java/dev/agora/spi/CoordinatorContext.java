@@ -6,7 +6,10 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 
-/** What core lends to a coordinator for its life. All members are safe for all threads. */
+/**
+ * The settings and resources that core gives a coordinator for its lifetime. All members are safe
+ * for all threads.
+ */
 public interface CoordinatorContext {
     /** This node's id, positive, unique in the cluster. */
     int nodeId();

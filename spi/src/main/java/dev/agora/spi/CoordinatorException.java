@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 public final class CoordinatorException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** Who can mend a failure. */
+    /** The kind of a failure, which says who can mend it. */
     public enum Kind {
         /** The operator: a setting, a right, a certificate. Not retried. */
         CONFIG,

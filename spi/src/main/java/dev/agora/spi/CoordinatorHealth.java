@@ -4,7 +4,7 @@ import java.time.Instant;
 
 /** State of a coordinator as it sees itself; an immutable snapshot. */
 public sealed interface CoordinatorHealth {
-    /** Connected and subscribed; since when. */
+    /** The coordinator is connected and subscribed. */
     record Up(Instant since) implements CoordinatorHealth {}
 
     /** Usable in part: some peers or some operations are missing; the reason names them. */

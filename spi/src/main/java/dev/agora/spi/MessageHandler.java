@@ -1,6 +1,9 @@
 package dev.agora.spi;
 
-/** Takes what arrives on the topic; called by a coordinator's receiving thread, one call at a time per subscription. */
+/**
+ * Receives the payloads of the topic. A coordinator's receiving thread calls it, one call at a time
+ * per subscription.
+ */
 @FunctionalInterface
 public interface MessageHandler {
     /**

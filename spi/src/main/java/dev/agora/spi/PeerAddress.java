@@ -1,7 +1,7 @@
 package dev.agora.spi;
 
 /**
- * Where another node of the cluster listens for the coordinator's own transport.
+ * The address at which a node listens for the coordinator's own transport.
  *
  * @param nodeId the peer's node id, positive
  * @param host address or name, IPv6 without brackets

@@ -17,7 +17,7 @@ public record Reading(String name, Kind kind, double value) {
 
     private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_]{0,47}");
 
-    /** How values follow each other. */
+    /** Whether a reading is a counter or a gauge. */
     public enum Kind {
         /** Only grows; it may begin at 0 again with a new connection. */
         COUNTER,

@@ -5,7 +5,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where a server listens.
+ * The host and port of a server.
  *
  * @param host name or address, IPv6 without brackets
  * @param port TCP port, 1 to 65535

@@ -11,7 +11,10 @@ import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** No backend: takes nothing and says why; events travel by node RPC alone. Immutable. */
+/**
+ * Stands in when there is no backend: refuses every payload with the reason, so events travel by
+ * node RPC alone. Immutable.
+ */
 final class AbsentCoordinator implements Coordinator {
     private final String reason;
     private final Instant since;

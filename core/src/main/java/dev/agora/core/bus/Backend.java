@@ -8,7 +8,7 @@ import dev.agora.spi.Subscription;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A started coordinator, the bus's subscription to it, and its {@code @type} for people. Immutable. */
+/** A started coordinator, its {@code @type}, and the bus's subscription to it. Immutable. */
 record Backend(String type, Coordinator coordinator, Subscription subscription) {
     private static final Logger log = LoggerFactory.getLogger(Backend.class);
 

@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The coordinators that the bus has open: the one in use, during a live switch the next one beside it, and after the switch the old one until
- * all nodes have switched. All open ones are heard; published is to the one in use and to the old one. Safe for all threads without locks;
- * opening and closing block their caller.
+ * Holds the open coordinators: the one in use and, during a live switch, the next or the previous
+ * one. The bus receives from all of them, and publishes to the one in use and to the previous one.
+ * Safe for all threads without locks; opening and closing block their caller.
  */
 final class Backends {
     private static final Logger log = LoggerFactory.getLogger(Backends.class);
@@ -148,7 +148,7 @@ final class Backends {
     /** A backend and the number of the switch that it belongs to. */
     private record Numbered(long epoch, Backend backend) {}
 
-    /** What is open at one moment. */
+    /** An immutable snapshot of the open coordinators. */
     private record Open(
             Backend primary,
             boolean inUse,

@@ -14,7 +14,10 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 
-/** The context of a coordinator in a running node: peers are a live view of membership. Immutable; safe for all threads. */
+/**
+ * The context of a coordinator in a running node. Its peers are a live view of membership.
+ * Immutable; safe for all threads.
+ */
 record BusCoordinatorContext(CoordinatorLoan loan, CoordinatorSettings settings) implements CoordinatorContext {
     @Override
     public int nodeId() {

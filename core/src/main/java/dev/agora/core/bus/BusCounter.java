@@ -1,6 +1,6 @@
 package dev.agora.core.bus;
 
-/** What the bus counts since start. */
+/** The counters of the bus. Each counts from the start of the process. */
 public enum BusCounter {
     /** Events published here. */
     PUBLISHED,

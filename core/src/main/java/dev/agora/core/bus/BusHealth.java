@@ -7,7 +7,7 @@ import dev.agora.spi.Reading;
 import java.util.List;
 
 /**
- * Which coordinator carries the bus, and its state.
+ * The type and health of the coordinator in use.
  *
  * @param readings the coordinator's own counters and gauges
  * @param remark what is not as asked although it works; empty when nothing is

@@ -4,7 +4,10 @@ import dev.agora.core.event.ClusterEvent;
 import dev.agora.core.model.NodeId;
 import java.util.SortedSet;
 
-/** Takes what other nodes published. Called by who runs the bus lane, its thread or a coordinator's, one call at a time; must not block. */
+/**
+ * Receives the events that other nodes published. Calls come one at a time on the bus lane, which a
+ * coordinator's thread may run too. A listener must not block.
+ */
 public interface BusListener {
     /** An event of another node, exactly once and in that node's order. */
     void event(EventPlace place, ClusterEvent event);

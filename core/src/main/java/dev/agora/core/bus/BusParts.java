@@ -5,7 +5,7 @@ import dev.agora.core.membership.Membership;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Sources;
 
-/** What both halves of the bus work with. */
+/** The dependencies that the sending and the receiving half of the bus share. */
 record BusParts(
         BusSettings settings, Lane lane, DatagramSealer sealer, Membership membership, Sources sources, Tally tally) {
     long nanos() {

@@ -5,7 +5,7 @@ import dev.agora.core.model.NodeId;
 import java.time.Duration;
 
 /**
- * Who this node is on the bus, and its pace.
+ * This node's identity on the bus, and the heartbeat interval.
  *
  * @param node this node
  * @param boot this start of its process

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * What this node lends to whichever coordinator is chosen.
+ * The resources of this node that a coordinator may use.
  *
  * @param node this node
  * @param localAddress where this node's coordinator transport listens, host as advertised, a real port

@@ -8,7 +8,10 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
-/** The threads that core lends to coordinators: one for timers, virtual ones for what blocks. Safe for all threads. */
+/**
+ * The threads that coordinators may use: one timer thread, and virtual threads for blocking work.
+ * Safe for all threads.
+ */
 public final class CoordinatorThreads implements AutoCloseable {
     private final ScheduledExecutorService scheduler = new Timers();
     private final ExecutorService executor = Executors.newThreadPerTaskExecutor(
@@ -29,7 +32,10 @@ public final class CoordinatorThreads implements AutoCloseable {
         executor.shutdownNow();
     }
 
-    /** Runs each task with the context class loader of the thread that planned it: a plug-in has classes of its own. */
+    /**
+     * Runs each task with the context class loader of the thread that scheduled it, because each
+     * plug-in has its own class loader.
+     */
     private static final class Timers extends ScheduledThreadPoolExecutor {
         Timers() {
             super(1, Thread.ofPlatform().daemon().name("coordinator-timer").factory());

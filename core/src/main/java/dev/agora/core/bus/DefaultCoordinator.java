@@ -15,8 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The coordinator of type {@code Default}: the peer-to-peer one, or, where it cannot start for good (a platform without its native library),
- * none at all with the remedy in its health, so that the node runs. Safe for all threads.
+ * The coordinator of type {@code Default}, which wraps the peer-to-peer coordinator. If that can
+ * never start, as on a platform without its native library, the node runs without a backend and the
+ * health names the remedy. Safe for all threads.
  */
 final class DefaultCoordinator implements Coordinator {
     private static final Logger log = LoggerFactory.getLogger(DefaultCoordinator.class);

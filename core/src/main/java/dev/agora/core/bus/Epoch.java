@@ -7,8 +7,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The epoch of this start: above all that were persisted here or that peers saw of this node id, and on the disk before the first frame
- * carries it. Confined to the bus lane.
+ * The number that orders this start among all starts of this node id. It is higher than any epoch
+ * stored here or seen by a peer, and is on disk before the first frame carries it. Confined to the
+ * bus lane.
  */
 final class Epoch {
     private static final Logger log = LoggerFactory.getLogger(Epoch.class);

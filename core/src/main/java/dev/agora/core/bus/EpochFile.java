@@ -7,7 +7,10 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
-/** The epoch as a decimal number in a file, replaced as a whole and synced, also by an interrupted thread. Confined to the bus lane. */
+/**
+ * Stores the epoch as a decimal number in a file. The file is replaced atomically and synced, even
+ * if the thread is interrupted. Confined to the bus lane.
+ */
 public final class EpochFile implements EpochStore {
     private final Path file;
 

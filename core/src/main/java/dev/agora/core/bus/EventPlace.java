@@ -3,7 +3,7 @@ package dev.agora.core.bus;
 import dev.agora.core.model.NodeId;
 
 /**
- * Where an event of another node stands.
+ * The origin, frame sequence and publishing time of a received event.
  *
  * @param origin the node that published it
  * @param sequence number of its frame in that node's row

@@ -13,7 +13,7 @@ import java.util.List;
 final class FetchCodec {
     private FetchCodec() {}
 
-    /** Frames {@code from} to {@code to}, inclusive, of one start of a node. */
+    /** Asks for the frames {@code from} to {@code to}, inclusive, of one start of a node. */
     record Request(NodeId origin, BootId boot, long from, long to) {}
 
     /** Frames found, in order; none when the first one asked for is gone. */

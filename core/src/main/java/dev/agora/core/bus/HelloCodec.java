@@ -9,13 +9,19 @@ import dev.agora.core.wireformat.bus.HelloRequestRecord;
 final class HelloCodec {
     private HelloCodec() {}
 
-    /** A start of a node and up to where it has published. */
+    /** A node's boot id, its epoch, and the last sequence that it published. */
     record Place(BootId boot, long epoch, long position) {}
 
-    /** The caller's place; {@code random} is 0 when it only tells, {@code urgent} when its coordinator may not have carried all of it. */
+    /**
+     * The caller's position. {@code random} is 0 when the caller needs no proof; {@code urgent}
+     * says that its coordinator may have lost frames.
+     */
     record Request(long random, Place caller, boolean urgent) {}
 
-    /** The answering node's place with the echo, and the highest epoch that it saw of another start of the caller's node id. */
+    /**
+     * The echoed random number, the callee's position, and the highest epoch that the callee saw of
+     * another start of the caller.
+     */
     record Answer(long random, Place callee, long epochOfCaller) {}
 
     static byte[] encode(Request request) {

@@ -7,9 +7,10 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
- * Payloads that wait for the bus lane, bounded in number and bytes. What exceeds a bound is dropped; once what waited is taken, the lane is
- * told, so that it finds out what is missing. A payload for an idle lane is taken on the coordinator's thread. Safe for all threads; never
- * waits for another thread.
+ * Queues received payloads for the bus lane, bounded in number and bytes. A payload beyond a bound
+ * is dropped, and the lane is told to look for missing frames once it has worked off the queue.
+ * While the lane is idle, the coordinator's thread handles the payload itself. Safe for all
+ * threads; never waits for another thread.
  */
 final class Inbox {
     private final Lane lane;

@@ -4,7 +4,10 @@ import java.time.Duration;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Says that payloads are dropped: at the first burst, then at most once a minute, with all that was dropped since. Confined to the bus lane. */
+/**
+ * Logs how many payloads the inbox dropped: at the first burst, then at most once a minute.
+ * Confined to the bus lane.
+ */
 final class InboxDrops {
     private static final Logger log = LoggerFactory.getLogger(InboxDrops.class);
     private static final long PAUSE_NANOS = Duration.ofMinutes(1).toNanos();

@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The bus's calls to and from other nodes: hello (who are you now, and up to where have you published) and fetch (frames of an origin, from it
- * or from any peer). State confined to the bus lane.
+ * Makes and serves the bus's two node RPCs. A hello exchanges boot ids and positions; a fetch asks
+ * the origin or any peer for missing frames. State confined to the bus lane.
  */
 final class NodeCalls implements Receiver.Calls {
     /** Node call that asks for frames. */

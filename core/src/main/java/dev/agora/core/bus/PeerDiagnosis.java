@@ -7,12 +7,12 @@ import dev.agora.core.membership.CoordinatorState;
 import dev.agora.core.membership.NodeMetadata;
 import java.util.Optional;
 
-/** Why a node hears another one as it does: the first fault that explains it. Pure. */
+/** The state of the link from a peer, with the first fault that explains that state. Pure. */
 record PeerDiagnosis(State state, String reason) {
     private static final int LOSS_HEARTBEATS = 10;
 
     /**
-     * What is known besides the peer's own view.
+     * The facts that a diagnosis needs besides the {@link PeerView}.
      *
      * @param here this node's coordinator
      * @param there the peer's

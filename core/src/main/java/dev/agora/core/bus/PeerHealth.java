@@ -7,7 +7,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.Optional;
 
 /**
- * How this node hears another one on the bus.
+ * The health of the link over which this node receives one peer's events.
  *
  * @param reason why it is not {@link State#HEARD}; empty when it is
  * @param since when the state or its reason began
@@ -32,7 +32,7 @@ public record PeerHealth(
         long duplicates,
         long forged,
         Optional<Duration> roundTrip) {
-    /** How it is heard, from well to not at all. */
+    /** The state of the link, from best to worst. */
     public enum State {
         /** By the coordinator, nothing is missing, and it answers. */
         HEARD,

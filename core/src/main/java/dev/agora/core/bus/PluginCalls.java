@@ -6,8 +6,9 @@ import java.security.CodeSource;
 import java.util.function.Supplier;
 
 /**
- * Calls into a plug-in. Each runs with the plug-in's class loader as that of the thread, as libraries expect that look for classes by name.
- * Whatever is thrown, but for the {@link CoordinatorException} that the SPI allows, ends here in one that names the jar and the class.
+ * Guards calls into a plug-in. Each call runs with the plug-in's class loader as the context class
+ * loader, which libraries use to find classes by name. A {@link CoordinatorException} passes
+ * through; any other {@code Throwable} is wrapped in one that names the jar and the class.
  * Immutable; safe for all threads.
  *
  * @param entry class of the plug-in that is called

@@ -19,7 +19,10 @@ import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A plug-in's coordinator that keeps the contract whatever the plug-in throws. Safe for all threads. */
+/**
+ * Wraps a plug-in's coordinator, so that the SPI's contract holds whatever the plug-in throws. Safe
+ * for all threads.
+ */
 final class PluginCoordinator implements Coordinator {
     private static final Logger log = LoggerFactory.getLogger(PluginCoordinator.class);
     private static final int MAX_REMARK_CHARS = 500;

@@ -14,7 +14,10 @@ import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.jar.JarFile;
 
-/** Finds plug-ins, each jar with classes of its own, and notes what names one and cannot be used. Confined to one thread. */
+/**
+ * Loads each plug-in jar with its own class loader, and lists the jars that cannot be used.
+ * Confined to one thread.
+ */
 final class PluginJars {
     private static final int MAX_BROKEN = 100;
     private static final String SERVICE = "META-INF/services/" + CoordinatorProvider.class.getName();

@@ -29,9 +29,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The sending half of the bus: batch, number, seal, journal, hand to the coordinators. A frame never waits for a coordinator that is slow: it
- * is in the journal, and peers are told. Keeps at most 65 536 events that wait, 64 frames under way to each coordinator, and the last 16 384
- * frames or 32 MiB in the journal. State confined to the bus lane; {@link #publish} is for all threads.
+ * The sending half of the bus: batches events into frames, then numbers, seals, journals and
+ * publishes each frame. A frame never waits for a slow coordinator; peers are told to fetch it from
+ * the journal instead. Keeps at most 65 536 waiting events, 64 frames under way to each
+ * coordinator, and the last 16 384 frames or 32 MiB in the journal. State confined to the bus lane;
+ * {@link #publish} is for all threads.
  */
 final class Publisher {
     /** Frames that the journal keeps for peers. */

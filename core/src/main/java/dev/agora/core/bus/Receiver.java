@@ -21,7 +21,10 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Drives the {@link ReceivingEngine}: opens payloads and does what it says. Confined to the bus lane. */
+/**
+ * Opens received payloads, passes them to the {@link ReceivingEngine}, and carries out its effects.
+ * Confined to the bus lane.
+ */
 final class Receiver {
     private static final Logger log = LoggerFactory.getLogger(Receiver.class);
 

@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** What the clocks of several nodes, read at one moment, say together. Pure. */
+/** Compares the clocks of several nodes, all read at the same moment. Pure. */
 final class ClockComparison {
     private ClockComparison() {}
 

@@ -23,9 +23,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The cluster's time: the latest that the clocks of a majority of the voters have reached. Asks the other nodes for their clocks and names those
- * that are off. Each reading goes on by the monotonic clock, so a clock that jumps moves only its own reading. State is confined to the lane; time
- * and faults are published to all threads.
+ * Tells the cluster's time: the latest time that the clocks of a majority of the voters have
+ * reached. Asks the other nodes for their clocks and names those that are off. Each reading goes on
+ * by the monotonic clock, so a clock that jumps moves only its own reading. State is confined to
+ * the lane; time and faults are published to all threads.
  */
 public final class ClusterClock implements WallClock, AutoCloseable {
     /** Node RPC that answers with the machine's clock. */

@@ -1,7 +1,7 @@
 package dev.agora.core.membership;
 
 /**
- * How far a node is with the cluster's coordinator.
+ * A node's progress in putting the cluster's coordinator in use.
  *
  * @param epoch of the singleton's value that the stage speaks of, 0 = none yet
  * @param stage how far the node is with it
@@ -22,7 +22,7 @@ public record CoordinatorReport(long epoch, Stage stage, String reason, boolean 
         return isOverridden ? "coordinator.override is set on this node" : reason;
     }
 
-    /** How far a node is; the number is what gossip carries. */
+    /** The stages of that progress; gossip carries the number. */
     public enum Stage {
         /** It says nothing. */
         NONE(0),

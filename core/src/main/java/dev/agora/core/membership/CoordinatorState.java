@@ -5,7 +5,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Which coordinator a node uses, and whether it works. Nodes compare the type and the code; the reason is only shown.
+ * The type and health of a node's coordinator. Nodes compare the type and the code; the reason is
+ * only shown.
  *
  * @param type its {@code @type}; empty while the node has none
  * @param code whether it works

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Which cluster keys a node has.
+ * The fingerprints of a node's cluster keys.
  *
  * @param accepted those by which others may prove themselves, the one that it seals with first; empty when it does not say
  * @param removed the last one that it removed after it had been in use

@@ -3,7 +3,7 @@ package dev.agora.core.membership;
 import dev.agora.core.gossip.engine.Accusation;
 import dev.agora.core.model.MemberState;
 
-/** A change of the view, with why. */
+/** A change of the membership view. */
 public sealed interface MembershipEvent {
     /** The member after the change. */
     Member member();
@@ -17,7 +17,7 @@ public sealed interface MembershipEvent {
     record StateMoved(Member member, MemberState before, String reason, Accusation accusation)
             implements MembershipEvent {}
 
-    /** A member said something new of itself. */
+    /** A member's metadata changed. */
     record Described(Member member) implements MembershipEvent {}
 
     /** A member was seen for the first time, or for the first time in this start of its process. */

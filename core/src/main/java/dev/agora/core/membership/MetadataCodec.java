@@ -16,7 +16,10 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 
-/** Metadata to the bytes that gossip carries, and back. Pure. The wire form is {@code NodeDescription} in {@code gossip.proto}. */
+/**
+ * Encodes and decodes the {@link NodeMetadata} that gossip carries. Pure. The wire form is {@code
+ * NodeDescription} in {@code gossip.proto}.
+ */
 final class MetadataCodec {
     /** Ends words that were cut. */
     private static final String CUT = "\u2026";

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a node says of itself; versioned by gossip and spread as deltas.
+ * The facts that a node gossips about itself. Gossip versions them and spreads them as deltas.
  *
  * @param rpc where Ratis and node RPC listen
  * @param bus where the peer-to-peer coordinator listens

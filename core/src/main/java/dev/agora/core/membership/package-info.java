@@ -1,6 +1,6 @@
 /**
- * Who is in the cluster and what they say of themselves, as everybody above gossip sees it. Read {@link dev.agora.core.membership.Membership}
- * first.
+ * The cluster's members and their metadata, for the layers above gossip. Read {@link
+ * dev.agora.core.membership.Membership} first.
  */
 @NullMarked
 package dev.agora.core.membership;

@@ -12,11 +12,12 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Tokens that stand for a password for a while (RFC 6750). They are sealed with the cluster's key and kept nowhere: every node knows them, and they end with the
- * password or app password from which they were made. Safe for all threads.
+ * Issues and verifies bearer tokens (RFC 6750). A token is sealed with the cluster key and stored
+ * nowhere, so every node can verify it. It ends when it expires, or with the password or app
+ * password from which it was made. Safe for all threads.
  */
 public record AccessTokens(SecretSealer sealer, Authenticator accounts, WallClock clock) {
-    /** Where a token is good. */
+    /** The purpose for which a token is valid. */
     public enum Use {
         /** In a field of a request. */
         PROGRAM,

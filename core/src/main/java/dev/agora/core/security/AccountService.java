@@ -25,7 +25,7 @@ public interface AccountService {
     /** Lets the user {@code with} use the account too, or ends that. */
     WriteResult<AccountId> share(String address, String with, Sharing sharing);
 
-    /** What another user may do in an account. */
+    /** The access that another user has to an account. */
     enum Sharing {
         /** Nothing. */
         NONE,

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * When an address is blocked without an administrator.
+ * The limits at which an address is blocked automatically.
  *
  * @param failedLogins failed logins in the window that block, 0 = never
  * @param protocolErrors protocol errors in the window that block, 0 = never

@@ -27,7 +27,7 @@ public record AppPasswords(Store store, OperationWriter writer, Sources sources)
     private static final int MAX_NAME_CHARACTERS = 64;
     private static final Pattern NAME = Pattern.compile("\\P{Cc}{1," + MAX_NAME_CHARACTERS + "}");
 
-    /** What is shown of an app password. */
+    /** The name and creation time of an app password. */
     public record Listed(String name, Instant created) {}
 
     /** Makes an app password and returns it; it cannot be had again. Refused when the name is taken or the account has too many. */

@@ -29,12 +29,18 @@ public interface Authenticator {
         return Optional.empty();
     }
 
-    /** What came of it. */
+    /** The outcome of a login. */
     sealed interface LoginOutcome {
-        /** The password fits; {@code credential} names it among all that the account has had, and proves nothing. */
+        /**
+         * The password is right. {@code credential} identifies that password among all that the
+         * account has had, and proves nothing.
+         */
         record Accepted(AccountId account, String name, String credential) implements LoginOutcome {}
 
-        /** No such account, or the password does not fit: not told apart. {@code isRepeated} when the same was tried before, which guesses nothing. */
+        /**
+         * The account does not exist or the password is wrong; the two cases look alike. {@code
+         * isRepeated} says that the same pair was tried before, so it is no new guess.
+         */
         record Denied(boolean isRepeated) implements LoginOutcome {
             /** A first one. */
             public Denied() {
@@ -42,7 +48,9 @@ public interface Authenticator {
             }
         }
 
-        /** Not verified: too many wait, or the store cannot be read. */
+        /**
+         * The password was not verified, because too many logins wait or the store cannot be read.
+         */
         record Unavailable(String reason) implements LoginOutcome {}
     }
 }

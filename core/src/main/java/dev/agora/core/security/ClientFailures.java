@@ -6,8 +6,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Failures of one client, of one kind, by span. Of two counts of one span the larger one holds. What was forgiven stays known, so that it does
- * not count when it is told again. At most {@value #MOST_SPANS} spans; the oldest gives way. Pure; confined to its owner.
+ * Counts one client's failures of one kind, by {@link FailureSpan}. Of two counts for one span the
+ * larger holds. Forgiven failures are remembered, so that they do not count when a peer reports
+ * them again. Keeps at most {@value #MOST_SPANS} spans and drops the oldest first. Pure; confined
+ * to its owner.
  */
 final class ClientFailures {
     /** Most spans remembered; that many fit one event. */
@@ -110,7 +112,7 @@ final class ClientFailures {
         return span;
     }
 
-    /** Of one span. */
+    /** The failures within one span. */
     private static final class Count {
         private long told;
         private long forgiven;

@@ -10,9 +10,10 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Failures of each client, of one kind, over the whole cluster in a window that slides by parts, see {@link FailureSpan}. At most
- * {@value #MOST_CLIENTS} clients with {@value #MOST_SPANS} spans are remembered; the client silent longest gives way. Pure: time comes in from
- * outside, by the calendar, since nodes have no other in common. Confined to its owner.
+ * Counts each client's failures of one kind over the whole cluster, in a sliding window made of
+ * {@link FailureSpan}s. Keeps at most {@value #MOST_CLIENTS} clients with {@value #MOST_SPANS}
+ * spans, and drops the client that was silent longest. Pure: the caller passes wall-clock time, the
+ * only time that nodes have in common. Confined to its owner.
  */
 final class FailureCounters {
     /** Most clients remembered. */

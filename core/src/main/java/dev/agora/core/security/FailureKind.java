@@ -4,7 +4,10 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** What is held against an address, each kind counted by itself. Nodes tell one another counts under {@link FailureSpan#key}. */
+/**
+ * The kinds of failure that count against an address, each with its own count. Nodes tell one
+ * another counts under {@link FailureSpan#key}.
+ */
 public enum FailureKind {
     /** A login with a wrong name or password. */
     LOGIN("", "failed logins"),

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** {@link FailureCounters} of each kind for all threads, under a lock of its own. */
+/** Holds the {@link FailureCounters} of each kind. Safe for all threads by one lock. */
 final class FailureLog {
     private static final Logger log = LoggerFactory.getLogger(FailureLog.class);
 
@@ -121,13 +121,13 @@ final class FailureLog {
     }
 
     /**
-     * What came of a failure.
+     * A client's counts after one more failure.
      *
      * @param own counts of this client's spans on this node, to be told to the others
      * @param total failures of the client on all nodes in the window
      */
     record Report(Map<String, Long> own, long total) {}
 
-    /** A client and where it is counted. */
+    /** A client and the counters that hold its failures. */
     private record Named(FailureCounters counters, String client) {}
 }

@@ -5,8 +5,9 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * Part of a node's time in which it counted failures of one client. Node and beginning name it for all nodes and all starts of that node, so its
- * count only grows, and a count that comes twice, late, or by way of another node is known again.
+ * A period in which one node counted the failures of one client. The node id and the start time
+ * identify a span across nodes and restarts. Its count only grows, so a count that arrives twice,
+ * late, or through a third node is not added again.
  *
  * @param node the node where they happened
  * @param beginMillis when the first of them happened, in milliseconds since 1970 by that node's clock
@@ -74,6 +75,6 @@ record FailureSpan(NodeId node, long beginMillis) implements Comparable<FailureS
         }
     }
 
-    /** What a key tells. */
+    /** The parts of a parsed key. */
     record Told(FailureKind kind, String client, FailureSpan span) {}
 }

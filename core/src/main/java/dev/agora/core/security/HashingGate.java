@@ -41,7 +41,7 @@ final class HashingGate {
         threads.allowCoreThreadTimeOut(true);
     }
 
-    /** What is known of a client, the best first; each kind has its own places to wait in. */
+    /** A client's priority, highest first. Each priority has its own places in the queue. */
     enum Standing {
         /** This user logged in from there before. */
         FAMILIAR,
@@ -51,7 +51,7 @@ final class HashingGate {
         FAILED
     }
 
-    /** For whom something is hashed: where it comes from, and what is known of it. */
+    /** The address and priority of a client whose password is to be hashed. */
     record Guest(AddressRange client, Standing standing) {}
 
     /** Runs {@code work} in its turn; empty when too many wait or the turn did not come in time. */
@@ -95,7 +95,7 @@ final class HashingGate {
         }
     }
 
-    /** One computation: by standing, then in the order in which they came. */
+    /** A waiting computation, ordered by priority and then by arrival. */
     private static final class Turn<T> extends FutureTask<T> implements Comparable<Turn<?>> {
         private final Standing standing;
         private final long number;

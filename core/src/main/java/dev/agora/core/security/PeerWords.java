@@ -25,8 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks the other nodes for what no store holds, after events were lost, and answers them: words on blocks that wait for a quorum, and counts of failures. An answer
- * is a page of them, see {@link WordPages}, in the form of the events that were missed. Safe for all threads; never blocks.
+ * Recovers from peers the state that no store holds, after events were lost: blocks that wait for a
+ * quorum, and counts of failures. Also answers the peers' requests, with {@link WordPages} in the
+ * form of the missed events. Safe for all threads; never blocks.
  */
 public final class PeerWords {
     private static final Logger log = LoggerFactory.getLogger(PeerWords.class);

@@ -89,7 +89,7 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
             Caffeine.newBuilder().maximumSize(MAX_FAMILIAR).build();
 
     /**
-     * What the operator has chosen.
+     * The operator's settings for logins.
      *
      * @param acceptsWhenIsolated whether a password that fits what this replica knows is enough while the cluster is out of reach
      * @param keepsScram whether a new password gets a verifier for SCRAM too
@@ -304,7 +304,10 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
         return store.read(reads -> reads.account(lower(name))).filter(account -> !account.isDisabled());
     }
 
-    /** The login that a password may give, and the hash that it must fit. An app password fits already, and its credential stands for the hash. */
+    /**
+     * A login that succeeds if the password matches the hash. An app password fits already, and its
+     * credential stands for the hash.
+     */
     private record Candidate(LoginOutcome login, String hash, boolean isAppPassword) {}
 
     private Optional<Candidate> candidate(String name, String password) {

@@ -17,7 +17,7 @@ public interface ScramLogins {
     Verdict verify(Proof proof, Optional<InetAddress> peer);
 
     /**
-     * How a password is hashed.
+     * The salt and iteration count of a password.
      *
      * @param salt in Base64
      * @param rounds of PBKDF2
@@ -30,7 +30,7 @@ public interface ScramLogins {
     }
 
     /**
-     * What a client brings.
+     * A client's proof, and the exchange that the proof covers.
      *
      * @param salting what it was told
      * @param authMessage the messages so far, as RFC 5802 §3 joins them
@@ -39,7 +39,7 @@ public interface ScramLogins {
     record Proof(String name, Salting salting, String authMessage, String clientProof) {}
 
     /**
-     * What came of it.
+     * The outcome of a login, and the server's signature.
      *
      * @param serverSignature in Base64; empty text unless the login is accepted
      */

@@ -13,8 +13,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * All that a node tells another one that asks, in pages: its words on blocks in ascending order, then its counts. Where a page ends is a text
- * that both sides find by themselves, so the one that answers remembers nothing; what changes on pages already told comes over the bus. Pure.
+ * Splits a node's blocks and failure counts into pages for a peer: first the blocks in ascending
+ * order, then the counts. Both sides derive the cursor from the page, so the answering node keeps
+ * no state. Later changes to a page reach the peer over the bus. Pure.
  */
 final class WordPages {
     /** Where the first page begins. */

@@ -4,9 +4,10 @@ import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /**
- * How long to wait before the next attempt: doubling with each failure in a row, half of it fixed and half random, so that nodes
- * that lost one server do not come back in step. Never more than 5 seconds, as the SPI asks. Counts nothing itself: the caller
- * has the number of failures. Safe for all threads if {@code random} is.
+ * Computes the pause before the next attempt, which doubles with each consecutive failure. Half of
+ * the pause is random, so that nodes that lost one server do not come back in step. It never
+ * exceeds 5 seconds, as the SPI asks. The caller counts the failures. Safe for all threads if
+ * {@code random} is.
  *
  * @param random the randomness
  * @param first the longest pause after no failure, at least 2 ms

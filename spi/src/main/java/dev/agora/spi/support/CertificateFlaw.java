@@ -18,8 +18,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What is wrong with the certificate that a server showed, read from the causes of a TLS handshake that failed. Java's own words
- * name classes and blame one thing for all; an operator needs to know which it is, since when, and what mends it. Immutable.
+ * The defect of a server's certificate, read from the causes of a failed TLS handshake. Java's
+ * messages name classes and hardly tell defects apart; an operator needs the defect, its date and
+ * the remedy. Immutable.
  *
  * @param kind what is wrong
  * @param signer subject of the certificate at fault when it is not the server's own but one above it
@@ -31,7 +32,7 @@ public record CertificateFlaw(Kind kind, Optional<String> signer, Optional<Insta
     private static final int SHOWN_CHARS = 200;
     private static final String CLASS_NAME = "\\b(?:[a-z]\\w*\\.){2,}[A-Z]\\w*(?::\\s*)?";
 
-    /** What may be wrong with a certificate, each with a remedy of its own. */
+    /** The possible defects of a certificate, each with its own remedy. */
     public enum Kind {
         /** Its time is over. */
         EXPIRED("CERTIFICATE_EXPIRED"),

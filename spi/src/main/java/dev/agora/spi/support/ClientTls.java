@@ -28,7 +28,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * TLS of a client, out of three properties in PEM: whom it trusts, and who it is. Immutable.
+ * A client's TLS configuration, made from three PEM properties: trusted certificates, own
+ * certificate and private key. Immutable.
  *
  * @param trust checks the server; empty for the authorities of the Java runtime
  * @param keys show this node's certificate; empty for none

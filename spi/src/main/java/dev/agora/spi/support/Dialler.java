@@ -3,7 +3,7 @@ package dev.agora.spi.support;
 import java.time.Duration;
 
 /**
- * Opens links to a backend; what an author writes for a {@link LinkedCoordinator}.
+ * Opens {@link Link}s to a backend. A plug-in implements it for a {@link LinkedCoordinator}.
  *
  * @since 1.2
  */

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 
 /**
- * What clients throw, in the words of an operator. Pure.
+ * Turns the exceptions of client libraries into messages for an operator. Pure.
  *
  * @since 1.2
  */

@@ -6,7 +6,7 @@ import java.time.InstantSource;
 import java.util.function.Consumer;
 
 /**
- * Holds a coordinator's present health and tells of each change of state or reason once; to say the same again is not a change.
+ * Holds a coordinator's health, and reports each change of state or reason once.
  *
  * <p>Read by all threads without a lock, which serves {@link dev.agora.spi.Coordinator#health()}. Written by one thread at a time:
  * the one that keeps the connection, and after its end the one that closes.

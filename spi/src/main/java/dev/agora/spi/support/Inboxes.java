@@ -26,7 +26,7 @@ public final class Inboxes implements AutoCloseable {
     public static final long MAX_BYTES = 64L * 1024 * 1024;
 
     /**
-     * How much may wait, and how long closing does.
+     * The size of each queue, and the time that closing may take.
      *
      * @param payloads payloads that wait for one handler at most, 1 or more; {@value Inboxes#MAX_BYTES} bytes bound it too
      * @param patience how long closing waits for a handler's call that is running; part of the 5 seconds a coordinator's close has

@@ -10,8 +10,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * A coordinator's life: started once, closed for good. Refuses with the right {@link CoordinatorException} what comes too early,
- * too late or twice, and a payload that is too large. Safe for all threads; closing may meet a start that is under way.
+ * Tracks whether a coordinator is started or closed; each happens once. Throws the right {@link
+ * CoordinatorException} for a call before the start, a call after closing, a second start, and a
+ * payload that is too large. Safe for all threads; closing may overlap a start.
  */
 public final class LifeCycle {
     private enum State {

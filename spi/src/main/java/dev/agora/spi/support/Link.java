@@ -4,8 +4,8 @@ import dev.agora.spi.Reading;
 import java.util.List;
 
 /**
- * One connection to the backend, subscribed to the topic, from its first byte to its last; what an author writes for a
- * {@link LinkedCoordinator}. It is never mended: once it is of no more use, another one is dialled.
+ * One connection to the backend, subscribed to the topic. A plug-in implements it for a {@link
+ * LinkedCoordinator}. A broken link is never repaired: a new one is dialled.
  *
  * @since 1.2
  */

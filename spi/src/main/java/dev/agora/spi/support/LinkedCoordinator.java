@@ -30,9 +30,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A whole coordinator over one {@link Link} at a time. Its one thread dials, looks after the link, and dials again with a jittered back-off, for
- * ever and whatever is thrown; it sets the health, reports each possible gap, and refuses what is published meanwhile. Payloads under way are in
- * a {@link Window}, handlers are called by {@link Inboxes}.
+ * A complete coordinator that keeps one {@link Link} open at a time. Its thread dials, checks the
+ * link, and dials again with a jittered back-off, for ever and whatever is thrown. It sets the
+ * health, reports each possible gap, and refuses payloads while there is no link. A {@link Window}
+ * holds the payloads under way, and {@link Inboxes} call the handlers.
  *
  * <p>An absent backend fails no start: the health says so, and it heals when the backend comes. What the operator must mend does, when it is found
  * at the first attempt. Safe for all threads.
@@ -48,7 +49,7 @@ public final class LinkedCoordinator implements Coordinator {
     private static final Duration LAST_PATIENCE = Duration.ofSeconds(1);
 
     /**
-     * How much may wait.
+     * The bounds on outgoing and incoming payloads that wait.
      *
      * @param window payloads that the backend has not answered for at most
      * @param inbox payloads that wait for one handler at most

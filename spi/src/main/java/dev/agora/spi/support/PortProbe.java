@@ -10,8 +10,8 @@ import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Hears what speaks at a port where a client did not find its server: what clients themselves make of a stranger's words differs from word to
- * word. Blocks for two seconds at most.
+ * Finds out what listens on a port after a client failed to connect there. Client libraries give no
+ * consistent error for a server of another protocol. Blocks for two seconds at most.
  *
  * @since 1.2
  */
@@ -21,18 +21,18 @@ public final class PortProbe {
     private static final int ANSWER_MILLIS = 700;
     private static final int SHOWN_BYTES = 60;
 
-    /** What was found there. */
+    /** The result of a probe. */
     public sealed interface Finding {
-        /** Something that says {@code line} first. */
+        /** A server accepts the connection and sends {@code line} first. */
         record Speaking(String line) implements Finding {}
 
-        /** Something that takes the connection and closes it without a word. */
+        /** A server accepts the connection and closes it without sending anything. */
         record Closing() implements Finding {}
 
-        /** Something that takes the connection and says nothing. */
+        /** A server accepts the connection and sends nothing. */
         record Silent() implements Finding {}
 
-        /** Nobody who takes the connection. */
+        /** No server accepts the connection. */
         record Nobody() implements Finding {}
     }
 

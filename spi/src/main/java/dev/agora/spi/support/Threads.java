@@ -2,7 +2,7 @@ package dev.agora.spi.support;
 
 import java.time.Duration;
 
-/** Ending threads. */
+/** Waits for threads to end. */
 public final class Threads {
     private Threads() {}
 

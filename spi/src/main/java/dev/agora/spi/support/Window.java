@@ -16,8 +16,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The payloads under way, from {@link #publish} until the backend has answered for them, oldest first; bounded in number and bytes. Refuses what
- * comes while there is no link. Safe for all threads; stages complete outside its lock.
+ * Holds each payload from {@link #publish} until the backend acknowledges it, oldest first. Bounded
+ * in number and bytes. Refuses payloads while there is no link. Safe for all threads; stages
+ * complete outside its lock.
  *
  * @since 1.2
  */

@@ -1,5 +1,5 @@
 /**
- * Optional help for authors of coordinators: the parts that most coordinators need alike, so that each has to be got right once.
+ * Optional building blocks for coordinators: reconnecting, bounded queues, TLS and error messages.
  *
  * <p>Nothing in the SPI asks for them, and a coordinator may use any of them without the others:
  * {@link dev.agora.spi.support.LifeCycle} (started once, closed for good), {@link dev.agora.spi.support.Inboxes} (bounded queues

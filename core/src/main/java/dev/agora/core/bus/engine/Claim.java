@@ -1,6 +1,9 @@
 package dev.agora.core.bus.engine;
 
-/** What one other node said to have published, ahead of what came of it: time to come is given to it first. Confined to the bus lane. */
+/**
+ * The sequence that a peer claims to have published. Frames up to it may still be on their way, so
+ * the bus waits before it fetches them. Confined to the bus lane.
+ */
 final class Claim {
     private final long patienceNanos;
     private long last;

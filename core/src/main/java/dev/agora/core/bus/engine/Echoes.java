@@ -1,8 +1,9 @@
 package dev.agora.core.bus.engine;
 
 /**
- * Knows this node's own frames, which some coordinators bring back to it, by their bytes, so that none is opened for nothing. They come back
- * in their order; where some do not, the next one is opened and says where the row goes on. Pure; confined to the bus lane.
+ * Recognises this node's own frames by their bytes when a coordinator echoes them, which saves
+ * decrypting them. Echoes are expected in order. After a lost echo the next one is decrypted, and
+ * its sequence says which to expect then. Pure; confined to the bus lane.
  */
 public final class Echoes {
     private final Journal sent;

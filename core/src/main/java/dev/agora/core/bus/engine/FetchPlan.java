@@ -9,8 +9,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whom to ask for the first missing frame of one origin: the origin, then each live peer, one at a time, in rounds. An origin that has it no
- * longer is not asked again; a peer is, for it may be mending the same gap. Confined to the bus lane.
+ * Chooses the node to ask for the first missing frame of one origin: the origin first, then each
+ * live peer in turn. An origin that no longer has the frame is not asked again. A peer is asked
+ * again, because it may be repairing the same gap. Confined to the bus lane.
  */
 final class FetchPlan {
     private final NodeId origin;
@@ -28,7 +29,7 @@ final class FetchPlan {
         this.heartbeatNanos = heartbeatNanos;
     }
 
-    /** What to do about a gap now. */
+    /** The next step in repairing a gap. */
     sealed interface Decision {
         /** Ask this node. */
         record Ask(NodeId node) implements Decision {}
@@ -36,7 +37,7 @@ final class FetchPlan {
         /** Wait for an answer or for the next round. */
         record Wait() implements Decision {}
 
-        /** The frame is not to be had. */
+        /** Stop asking: the frame cannot be fetched. */
         record GiveUp(String reason) implements Decision {}
     }
 

@@ -8,8 +8,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The frames received of each origin, sealed, so that any node can mend another's gap, also when the origin is gone. Bounded in frames of
- * each origin and in bytes of all; the longest row gives way. Pure; confined to the bus lane.
+ * Keeps the sealed frames received from each origin, so that any node can repair another node's gap
+ * even when the origin is gone. Bounded in frames per origin and in total bytes; the largest ring
+ * loses its oldest frames first. Pure; confined to the bus lane.
  */
 public final class FrameRings {
     private final BusBounds bounds;
@@ -63,6 +64,6 @@ public final class FrameRings {
                 .orElseThrow();
     }
 
-    /** What is kept of one start. */
+    /** The frames kept of one start of an origin. */
     private record Ring(BootId boot, Journal journal) {}
 }

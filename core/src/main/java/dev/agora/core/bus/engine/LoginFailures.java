@@ -8,9 +8,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Failed logins that wait to be sent, in a lane of their own: the latest cumulative count of each name, which is a client and a span of time,
- * so a flood of logins never evicts another event. At most {@value #MAX_ADDRESSES} names wait; a further one is left out and told with the
- * client's next failure, since counts are cumulative. Pure; confined to its owner.
+ * Queues counts of failed logins apart from other events, so that a flood of logins never evicts
+ * those. It keeps the latest cumulative count for each key, which names a client and a span of
+ * time. At most {@value #MAX_ADDRESSES} keys wait. A further key is left out; the client's next
+ * failure sends its whole count. Pure; confined to its owner.
  */
 public final class LoginFailures {
     /** Most addresses that wait. */

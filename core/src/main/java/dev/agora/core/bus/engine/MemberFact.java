@@ -4,14 +4,14 @@ import dev.agora.core.model.BootId;
 import dev.agora.core.model.NodeId;
 
 /**
- * What membership says of another node.
+ * The membership state of a peer, as far as the bus needs it.
  *
  * @param boot its present start, which gossip believes only after an echo
  * @param position last sequence that it said by gossip to have published
  * @param why the reason of its standing, in words
  */
 public record MemberFact(NodeId node, BootId boot, Standing standing, long position, String why) {
-    /** Whether it counts. */
+    /** Whether the peer is live, gone for now, or no member. */
     public enum Standing {
         /** Alive or only suspected. */
         LIVE,

@@ -14,10 +14,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Events that wait to be sent, in batches as large as a frame holds: the last batch is filled as events come, with StateChanged of one account
- * merged in it, the latest position of each type winning. When more than the bound waits, all of it is dropped and one number is left out, so
- * that every receiver finds a gap that nobody can fill and re-reads the truth: overflow is a Resync, never silence. Failed logins wait in a
- * lane of their own, see {@link LoginFailures}: one event of them ends a batch. Pure; safe for all threads by one lock, held for moments.
+ * Queues the events to be sent, in batches that each fit one frame. Within the last batch, the
+ * StateChanged events of one account are merged and the latest position of each type wins. On
+ * overflow all waiting events are dropped and one sequence is skipped. Every receiver then finds a
+ * gap that nobody can fill, which causes a Resync. Failed logins wait in {@link LoginFailures}; at
+ * most one such event ends a batch. Pure; safe for all threads by one lock, held for moments.
  */
 public final class Outgoing {
     private final int maxWaiting;

@@ -6,7 +6,7 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the bus knows of one other node, at one moment. Moments are on the bus's clock, in nanoseconds.
+ * A snapshot of the bus's state for one peer. Times are nanoseconds on the bus's clock.
  *
  * @param standing whether it counts as a member
  * @param why the reason of its standing
@@ -42,6 +42,6 @@ public record PeerView(
         return Math.max(0, published - delivered);
     }
 
-    /** What was counted of one other node. */
+    /** The counters of one peer. */
     public record PeerCounts(long frames, long repaired, long resyncs, long duplicates, long refused) {}
 }

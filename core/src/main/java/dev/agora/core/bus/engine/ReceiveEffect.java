@@ -5,7 +5,7 @@ import dev.agora.core.model.BootId;
 import dev.agora.core.model.NodeId;
 import java.util.SortedSet;
 
-/** What the driver shall do after a step of {@link ReceivingEngine}. */
+/** An action that the driver must carry out after a step of the {@link ReceivingEngine}. */
 public sealed interface ReceiveEffect {
     /** Pass the events of one start of a node to the listeners. */
     record Deliver(NodeId origin, BootId boot, EventBatch batch) implements ReceiveEffect {}
@@ -13,25 +13,31 @@ public sealed interface ReceiveEffect {
     /** Tell the listeners at once that events of a node may be lost. */
     record Resync(NodeId origin, String reason) implements ReceiveEffect {}
 
-    /** Let the listeners compare their truth, once for all Resyncs since the generation before. */
+    /**
+     * Tell the listeners to read their state again, once for all Resyncs since the previous
+     * generation.
+     */
     record Reread(long generation, SortedSet<NodeId> origins) implements ReceiveEffect {}
 
-    /** Call a node: this node's place for its place and the echo of the random. Every call ends in one of the hello events. */
+    /**
+     * Send a hello, which exchanges positions and asks the node to echo the random number. Every
+     * call ends in one of the hello events.
+     */
     record Hello(NodeId node, long random) implements ReceiveEffect {}
 
     /** Ask {@code asked} for frames {@code from} to {@code to}, inclusive. Every call ends in one of the fetch events. */
     record Fetch(NodeId asked, NodeId origin, BootId boot, long from, long to) implements ReceiveEffect {}
 
-    /** A start of a node is followed from a baseline on. */
+    /** Log that the frames of this start are accepted from the baseline on. */
     record Followed(NodeId node, BootId boot, long epoch, long baseline) implements ReceiveEffect {}
 
     /** Frames were found missing. */
     record Missing(NodeId origin, long from, long to) implements ReceiveEffect {}
 
-    /** Something to count. */
+    /** Add to a counter. */
     record Counted(Count what, long more) implements ReceiveEffect {}
 
-    /** What is counted. */
+    /** The counters that the engine adds to. */
     enum Count {
         /** Frames of a proven start of a member. */
         RECEIVED,

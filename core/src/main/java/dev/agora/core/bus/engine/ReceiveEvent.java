@@ -4,12 +4,15 @@ import dev.agora.core.model.BootId;
 import dev.agora.core.model.NodeId;
 import java.util.List;
 
-/** What happens to the receiving half of the bus. */
+/** An input of the {@link ReceivingEngine}. */
 public sealed interface ReceiveEvent {
     /** A verified frame came by the topic. */
     record Came(Frame frame) implements ReceiveEvent {}
 
-    /** A node told by a call up to where it has published; {@code urgent} when its coordinator may not have carried it. */
+    /**
+     * A peer called and reported the last sequence that it published. {@code urgent} says that its
+     * coordinator may have lost frames.
+     */
     record Told(NodeId node, BootId boot, long last, boolean urgent) implements ReceiveEvent {}
 
     /** A hello was answered: the echo of the random proves that the boot id runs now. */
@@ -18,7 +21,10 @@ public sealed interface ReceiveEvent {
     /** A hello brought no answer. */
     record HelloFailed(NodeId node, long random, String why) implements ReceiveEvent {}
 
-    /** A fetch brought frames, from the first one asked for and without holes; none when they are gone at the asked node. */
+    /**
+     * A fetch returned consecutive frames from the first one asked for, or none if the asked node
+     * no longer has that frame.
+     */
     record Fetched(ReceiveEffect.Fetch fetch, List<Frame> frames) implements ReceiveEvent {
         /** Copies the list. */
         public Fetched {
@@ -43,6 +49,9 @@ public sealed interface ReceiveEvent {
     /** This node's own state was replaced, by an installed snapshot for instance. */
     record TruthReplaced(NodeId self, String why) implements ReceiveEvent {}
 
-    /** Time passed, and this node has published up to {@code position}; at least eight a heartbeat. */
+    /**
+     * Time passed, and this node has published up to {@code position}. Comes at least eight times a
+     * heartbeat.
+     */
     record Tick(long position) implements ReceiveEvent {}
 }

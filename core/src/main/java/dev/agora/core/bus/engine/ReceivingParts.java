@@ -4,7 +4,7 @@ import dev.agora.core.model.NodeId;
 import dev.agora.core.runtime.RandomSource;
 import java.util.List;
 
-/** What the rows of a {@link ReceivingEngine} share. */
+/** The dependencies that the {@link OriginRow}s of one engine share. */
 record ReceivingParts(
         long heartbeatNanos,
         BusBounds bounds,
@@ -14,7 +14,7 @@ record ReceivingParts(
         Unproven unproven,
         FrameRings rings,
         Candidates candidates) {
-    /** Who can be asked for frames. */
+    /** Lists the nodes that can be asked for missing frames. */
     @FunctionalInterface
     interface Candidates {
         /** Live nodes in the order in which they are to be asked for frames of an origin: itself first. */

@@ -2,7 +2,10 @@ package dev.agora.core.bus.engine;
 
 import java.util.OptionalLong;
 
-/** What is counted of one other node, and when. Confined to the bus lane. */
+/**
+ * Counts one peer's frames, and notes the times of its last frame and its last loss. Confined to
+ * the bus lane.
+ */
 final class RowCounts {
     private OptionalLong lastFrameNanos = OptionalLong.empty();
     private OptionalLong lastLossNanos = OptionalLong.empty();

@@ -5,9 +5,10 @@ import java.util.Deque;
 import java.util.OptionalLong;
 
 /**
- * Frames that a coordinator has been given and has not taken yet: at most {@value #MAX_FRAMES}. One that waits longer than
- * {@value #SLOW_MILLIS} ms makes the coordinator slow: peers are told then by node calls, and no frame waits for it any more. One of which
- * nothing is heard for {@value #LIMIT_SECONDS} s failed. Pure; confined to the bus lane.
+ * Tracks the frames that a coordinator has not acknowledged yet, at most {@value #MAX_FRAMES}.
+ * After {@value #SLOW_MILLIS} ms without an acknowledgement the coordinator counts as slow: peers
+ * are told by node RPC, and no frame waits for room. After {@value #LIMIT_SECONDS} s the frame
+ * counts as failed. Pure; confined to the bus lane.
  */
 public final class SendWindow {
     /** Most frames under way. */

@@ -5,7 +5,10 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The starts of one other node that are known: the one that is followed, with its epoch, and those before it. Confined to the bus lane. */
+/**
+ * Remembers the boot ids of one peer: the current one with its epoch, and the earlier ones.
+ * Confined to the bus lane.
+ */
 final class Starts {
     private static final int MAX_FORMER = 16;
 

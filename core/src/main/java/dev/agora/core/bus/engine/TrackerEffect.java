@@ -1,11 +1,11 @@
 package dev.agora.core.bus.engine;
 
-/** What follows from a step of an {@link OriginTracker}. */
+/** An outcome of one step of an {@link OriginTracker}. */
 sealed interface TrackerEffect {
     /** Pass the frame's events to the listeners. */
     record Deliver(Frame frame) implements TrackerEffect {}
 
-    /** Count a frame that came before. */
+    /** Count a frame that was already received. */
     record Duplicate(long sequence) implements TrackerEffect {}
 
     /** Frames {@code from} to {@code to}, inclusive, are found missing: fetch them. */
@@ -18,6 +18,6 @@ sealed interface TrackerEffect {
     /** Count frames that were missing and came. */
     record Repaired(long frames) implements TrackerEffect {}
 
-    /** Events may be lost for good: listeners re-read their truth. */
+    /** Events may be lost for good, so listeners must read their state again. */
     record Resync(String reason) implements TrackerEffect {}
 }

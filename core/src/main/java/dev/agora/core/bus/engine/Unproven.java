@@ -8,7 +8,10 @@ import java.util.Deque;
 import java.util.Iterator;
 import java.util.List;
 
-/** Frames held until their boot id is proven, in the order in which they came; bounded, the oldest give way. Confined to the bus lane. */
+/**
+ * Holds frames in arrival order until their boot id is proven. Beyond the bound the oldest frames
+ * are dropped. Confined to the bus lane.
+ */
 final class Unproven {
     private final BusBounds bounds;
     private final Deque<Waiting> waiting = new ArrayDeque<>();

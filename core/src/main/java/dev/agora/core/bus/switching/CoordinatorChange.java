@@ -18,7 +18,10 @@ import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
-/** Sets the singleton on behalf of an operator and follows the change to its end. Blocks its caller; safe for all threads. */
+/**
+ * Changes the cluster's coordinator for an operator, and waits until the switch has ended. Blocks
+ * its caller; safe for all threads.
+ */
 public final class CoordinatorChange {
     private static final Duration LIMIT = Duration.ofSeconds(90);
     private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
@@ -30,7 +33,7 @@ public final class CoordinatorChange {
         this.present = present;
     }
 
-    /** How far a change is. */
+    /** The phase of a switch, and each node's report on it. */
     public record Progress(long epoch, String phase, SortedMap<NodeId, CoordinatorReport> nodes) {
         /** Copies the map. */
         public Progress {
@@ -38,21 +41,21 @@ public final class CoordinatorChange {
         }
     }
 
-    /** How it ended. */
+    /** The outcome of a change of the coordinator. */
     public sealed interface Result {
         /** All live nodes use the new value. */
         record Switched(long epoch) implements Result {}
 
-        /** It is the value in force already. */
+        /** The requested value is already in force. */
         record Unchanged(long epoch) implements Result {}
 
-        /** Nothing was changed, for that reason. */
+        /** The change was refused before it began. */
         record Refused(String reason) implements Result {}
 
         /** The value stays as it was; the reasons are by node. */
         record RolledBack(long epoch, SortedMap<NodeId, String> reasons) implements Result {}
 
-        /** How it ends is not known yet. */
+        /** The outcome is not known yet. */
         record Unknown(String reason) implements Result {}
     }
 

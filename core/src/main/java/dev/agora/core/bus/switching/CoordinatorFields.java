@@ -13,7 +13,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Fields of the singleton, there and back: a JSON object of texts, sealed. Safe for all threads. */
+/**
+ * Seals the coordinator's settings for the store as a JSON object of strings, and opens them again.
+ * Safe for all threads.
+ */
 public final class CoordinatorFields {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final TypeReference<TreeMap<String, String>> TEXTS = new TypeReference<>() {};

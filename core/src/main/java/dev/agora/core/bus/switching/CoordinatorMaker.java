@@ -12,8 +12,9 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Makes coordinators of the plug-ins found, with what this node lends. Fields marked local-only never leave the node: they are taken from its
- * own settings and left out of the replicated value. Immutable; safe for all threads.
+ * Creates coordinators from the plug-ins found, with this node's resources. Fields marked
+ * local-only never leave the node: they are taken from its own settings and left out of the
+ * replicated value. Immutable; safe for all threads.
  */
 public final class CoordinatorMaker {
     private final CoordinatorLoader loader;

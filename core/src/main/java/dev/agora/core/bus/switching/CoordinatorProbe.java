@@ -23,8 +23,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Tries a value without touching what is in use: two fresh instances connect, one subscribes, the other publishes a probe on the topic, and
- * the first must receive it. Running nodes see the probe as a frame they cannot open and count it as refused. Blocks; one use each.
+ * Tests coordinator settings without touching the coordinator in use. Two fresh instances connect;
+ * one publishes a probe on the topic, and the other must receive it. Running nodes cannot open the
+ * probe and count it as refused. Blocks; each object is used once.
  */
 public final class CoordinatorProbe {
     private static final Duration START_LIMIT = Duration.ofSeconds(20);
@@ -40,10 +41,10 @@ public final class CoordinatorProbe {
     private final Ticker ticker;
     private final List<Step> steps = new ArrayList<>();
 
-    /** One thing that was tried. {@code trouble} is empty when it worked. */
+    /** One step of the test and its duration. {@code trouble} is empty when it worked. */
     public record Step(String name, long millis, String trouble) {}
 
-    /** Two loans, so that instances that listen do not meet on one port. */
+    /** Separate resources for the two instances, so that they do not listen on the same port. */
     public record Loans(CoordinatorLoan receiver, CoordinatorLoan sender) {}
 
     /** A probe by the plug-ins of {@code maker}. */

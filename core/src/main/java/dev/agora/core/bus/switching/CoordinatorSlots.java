@@ -13,9 +13,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens and closes values on the bus and remembers what is open. Of two that listen on the node's address the one in use makes room before the
- * other is opened: a degraded stand-in holds its place, so events travel by node calls, and opening reports a possible gap. Its methods that
- * open and close belong to one thread at a time; {@link #besideTrouble} is for all.
+ * Opens and closes coordinators on the bus, and remembers which are open. If the old and the new
+ * coordinator both listen on the node's address, the old one is closed first. Events then travel by
+ * node RPC, and opening the new one reports a possible gap. One thread at a time may open and
+ * close; {@link #besideTrouble} is for all threads.
  */
 final class CoordinatorSlots {
     private static final Logger log = LoggerFactory.getLogger(CoordinatorSlots.class);
@@ -191,11 +192,11 @@ final class CoordinatorSlots {
         return Objects.requireNonNullElse(failed.getMessage(), failed.code());
     }
 
-    /** What blocks until a coordinator is started and subscribed. */
+    /** Starts a coordinator and subscribes to it; blocks meanwhile. */
     private interface Opening {
         void open(Coordinator coordinator);
     }
 
-    /** What was opened. */
+    /** The type and settings of an open coordinator. */
     private record Open(String type, Map<String, String> fields) {}
 }

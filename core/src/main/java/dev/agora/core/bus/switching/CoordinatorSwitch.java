@@ -31,8 +31,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps this node's bus on the cluster's coordinator: opens it at start, follows the replicated value, and carries out its {@link SwitchPlan}.
- * The plan belongs to the lane; what blocks (opening, closing) runs one after another on a second one. Safe for all threads.
+ * Keeps this node's bus on the coordinator that the cluster has chosen, by carrying out a {@link
+ * SwitchPlan}. The plan is confined to one lane. Opening and closing block, so they run on a second
+ * lane. Safe for all threads.
  */
 public final class CoordinatorSwitch implements BusListener, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(CoordinatorSwitch.class);
@@ -60,7 +61,7 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
     /** The members at the last beat; null while a change is under way or trouble with what is in use. */
     private @Nullable MembershipView calm;
 
-    /** The parts of the node that it works with. */
+    /** The parts of the node that the switch depends on. */
     public record Parts(
             NodeId self, ClusterBus bus, Membership membership, NodeRpc rpc, CoordinatorRows rows, Ticker ticker) {}
 

@@ -5,7 +5,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What this node's own settings say of the coordinator: the first value of the singleton, and nothing more once the cluster has one.
+ * The coordinator named in this node's own settings. Unless it is an override, it counts only until
+ * the cluster has stored a value.
  *
  * @param type {@code @type}
  * @param typeWasSet whether somebody set it; then its plug-in must be there

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
-/** What the two ends of a probe see as the cluster: each other. Immutable. */
+/** A membership of two nodes, the sender and the receiver of a probe. Immutable. */
 public record ProbeMembership(Member self, Member other) implements Membership {
     @Override
     public MembershipView view() {

@@ -6,7 +6,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** Why a switch was rolled back, for people. */
+/** Formats the reasons for a rollback for an operator. */
 final class RollbackWords {
     private RollbackWords() {}
 

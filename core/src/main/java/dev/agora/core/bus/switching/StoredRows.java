@@ -13,7 +13,9 @@ import dev.agora.core.store.Store;
 import dev.agora.core.store.StoredCoordinator;
 import java.util.Optional;
 
-/** The row in this node's replica of the store. */
+/**
+ * Reads the {@code Coordinator} singleton from this node's store, and writes it through the log.
+ */
 public record StoredRows(
         Store store, OperationWriter writer, ReplicatedLog log, boolean isReplica, ReadinessBoard readiness)
         implements CoordinatorRows {

@@ -4,7 +4,9 @@ import dev.agora.core.membership.CoordinatorReport;
 import dev.agora.core.store.CoordinatorStep;
 import dev.agora.core.store.CoordinatorValue;
 
-/** What the plan of one node wants done; carried out one after another in their order. */
+/**
+ * An action that the {@link SwitchPlan} asks for. Actions are carried out one at a time, in order.
+ */
 sealed interface SwitchEffect {
     /**
      * Opens the target beside the coordinator in use, which makes room when both listen on one address; answered by
@@ -12,19 +14,22 @@ sealed interface SwitchEffect {
      */
     record OpenBeside(long epoch, CoordinatorValue target) implements SwitchEffect {}
 
-    /** Closes what is open beside; what made room for it is opened again, or answered by {@link SwitchEvent.NotReopened}. */
+    /**
+     * Closes the target. A coordinator that was closed to make room is opened again; {@link
+     * SwitchEvent.NotReopened} reports if that fails.
+     */
     record DropBeside(long epoch, String why) implements SwitchEffect {}
 
-    /** Publishes through the one beside from now on; frames go to the one before too. */
+    /** Puts the target in use. Frames still go to the previous coordinator too. */
     record SwitchTo(long epoch) implements SwitchEffect {}
 
-    /** Closes the one that was in use before the switch to that epoch. */
+    /** Closes the coordinator that was in use before the switch to that epoch. */
     record CloseOld(long epoch) implements SwitchEffect {}
 
     /** Opens a value in the place of the one in use, because its switch was missed; answered by {@link SwitchEvent.Used}. */
     record Use(long epoch, CoordinatorValue value) implements SwitchEffect {}
 
-    /** Tells the other nodes how far this one is. */
+    /** Gossips this node's progress to the other nodes. */
     record Report(CoordinatorReport report) implements SwitchEffect {}
 
     /** Brings a step into the log. */

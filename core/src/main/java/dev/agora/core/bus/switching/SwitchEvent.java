@@ -6,10 +6,10 @@ import dev.agora.core.store.StoredCoordinator;
 import java.util.Map;
 import java.util.Optional;
 
-/** What the plan of one node is told. */
+/** An input of the {@link SwitchPlan}. */
 sealed interface SwitchEvent {
     /**
-     * What this node sees now; told at each beat.
+     * The stored value and the nodes' reports, sampled at each beat.
      *
      * @param stored the singleton as far as this node knows it, empty before the first leader stored it
      * @param leads whether this node leads the log
@@ -34,7 +34,10 @@ sealed interface SwitchEvent {
     /** The coordinator of that epoch could not be opened beside. */
     record BesideFailed(long epoch, Trouble trouble) implements SwitchEvent {}
 
-    /** What made room for the coordinator beside could not be opened again; the bus runs on node calls alone. */
+    /**
+     * The coordinator that was closed to make room could not be opened again, so events travel by
+     * node RPC alone.
+     */
     record NotReopened(Trouble trouble) implements SwitchEvent {}
 
     /** The value of that epoch is in use; with trouble the bus runs on node calls alone. */

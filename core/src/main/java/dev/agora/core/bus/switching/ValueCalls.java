@@ -19,8 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks peers for the singleton's present value, for a node that was down or keeps no replica, and answers theirs. Remembers the latest. Safe
- * for all threads.
+ * Asks peers for the stored coordinator, which a front end or a node that was down needs, and
+ * answers the same question. Remembers the latest answer. Safe for all threads.
  */
 final class ValueCalls {
     /** Node call that asks for the row; answered with no bytes where there is none. */
