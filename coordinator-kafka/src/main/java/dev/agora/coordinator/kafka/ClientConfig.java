@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** What Kafka's three clients are told. Pure. */
+/** Builds the configuration of Kafka's admin client, consumer and producer. Pure. */
 final class ClientConfig {
     private static final int MAX_REQUEST_BYTES = 4 * Payload.MAX_BYTES;
     private static final long NEVER_MILLIS =

@@ -17,7 +17,9 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/** Looks who is there, sees to the topic, and opens clients that read on where the last ones stopped. */
+/**
+ * Probes the brokers, ensures the topic, and opens clients that resume where the last ones stopped.
+ */
 final class KafkaDialler implements Dialler {
     private static final long METADATA_PAUSE_MILLIS = 10;
 

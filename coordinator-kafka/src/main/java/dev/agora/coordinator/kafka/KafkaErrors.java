@@ -20,7 +20,10 @@ import org.apache.kafka.common.errors.SslAuthenticationException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
-/** Turns what Kafka's clients throw into the words of an operator: what was tried, with which values, what to do. Pure. */
+/**
+ * Turns the exceptions of Kafka's clients into messages for an operator: the attempt, its values
+ * and the remedy. Pure.
+ */
 final class KafkaErrors {
     private final KafkaSettings settings;
 

@@ -32,7 +32,7 @@ record KafkaSettings(
     private static final Pattern PREFIX = Pattern.compile("[A-Za-z0-9._-]{1,200}");
 
     /**
-     * How the topic is created when absent.
+     * The settings with which an absent topic is created.
      *
      * @param partitions number of partitions
      * @param replicationFactor copies, 0 = the brokers' default

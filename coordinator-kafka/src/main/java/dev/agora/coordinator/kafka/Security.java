@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * How this node speaks to the brokers and proves who it is.
+ * The security protocol and the credentials for the brokers.
  *
  * @param protocol Kafka's name of the protocol
  * @param user user name, empty without SASL

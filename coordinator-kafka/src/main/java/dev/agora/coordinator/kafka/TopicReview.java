@@ -15,7 +15,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 
 /**
- * Compares the topic as it is with what the settings ask and with what a payload needs. Pure.
+ * Compares the existing topic with the settings and with the largest payload. Pure.
  *
  * <p>More or fewer partitions and copies, and another retention, are differences only: each node reads every partition, order per
  * origin holds by the key, and what is not kept long enough is reported as a gap when it happens.

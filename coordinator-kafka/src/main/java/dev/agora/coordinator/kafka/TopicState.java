@@ -7,7 +7,7 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 
 /**
- * What the brokers said about the topic.
+ * The brokers' description of the topic.
  *
  * @param id another one after the topic was deleted and created again
  * @param partitions all partitions

@@ -1,6 +1,7 @@
 /**
- * The coordinator over Apache Kafka, and what speaks its protocol. {@link dev.agora.spi.support.LinkedCoordinator} calls
- * {@link dev.agora.coordinator.kafka.KafkaDialler}, whose links own the clients; read these two first.
+ * The coordinator over Apache Kafka and compatible brokers. {@link
+ * dev.agora.spi.support.LinkedCoordinator} calls {@link dev.agora.coordinator.kafka.KafkaDialler},
+ * whose links own the clients; read these two first.
  */
 @NullMarked
 package dev.agora.coordinator.kafka;

@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * How this node says who it is.
+ * The credentials with which this node logs in.
  *
  * @param shown what an operator calls it in a message; no secret
  * @param told puts it into the client's options

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Translates what the client says into the coordinator's failures, in the operator's words. */
+/** Turns the client library's errors into messages for an operator. */
 final class NatsErrors {
     private static final String CLIENT_PORT = "is this the client port of a NATS server, usually 4222";
 

@@ -1,6 +1,6 @@
 package dev.agora.coordinator.p2p;
 
-/** What the native library answered when it refused; the text is its own and is translated before it leaves this package. */
+/** An error of the native library. Its text is translated before it leaves this package. */
 final class ZenohFailure extends Exception {
     private static final long serialVersionUID = 1L;
 

@@ -20,7 +20,7 @@ interface ZenohLibrary {
         void close();
     }
 
-    /** What a session tells; implementations enqueue and return. */
+    /** The callbacks of a session; implementations enqueue and return. */
     interface Events {
         /** A payload arrived. */
         void message(Payload payload);

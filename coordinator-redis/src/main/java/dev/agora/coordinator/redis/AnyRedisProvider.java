@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** What the three types have in common: all but their settings. Immutable. */
+/** The common base of the three Redis providers, which differ only in their settings. Immutable. */
 abstract sealed class AnyRedisProvider implements CoordinatorProvider
         permits RedisProvider, RedisSentinelProvider, RedisClusterProvider {
     private final String type;

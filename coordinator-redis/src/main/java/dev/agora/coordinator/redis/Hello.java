@@ -8,7 +8,7 @@ import io.lettuce.core.protocol.CommandType;
 import java.util.List;
 
 /**
- * What a server says of itself in answer to HELLO.
+ * A server's answer to HELLO.
  *
  * @param mode {@code standalone}, {@code sentinel} or {@code cluster}; empty for a server that is too old to know the command
  * @param isReplica whether it says that it follows a primary

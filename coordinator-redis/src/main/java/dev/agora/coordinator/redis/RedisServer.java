@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where a server is, and how this node logs in.
+ * A server's address, and this node's credentials for it.
  *
  * @param host name or address, IPv6 without brackets
  * @param port TCP port

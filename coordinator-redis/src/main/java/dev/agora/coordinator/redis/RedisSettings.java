@@ -30,12 +30,14 @@ record RedisSettings(
         Times times,
         int connections,
         Bounds bounds) {
-    /** How the server to talk to is found. */
+    /** The way to find the server. */
     sealed interface Mode {
-        /** It is the one of the address. */
+        /** The server at the given address. */
         record Single() implements Mode {}
 
-        /** Sentinels know it by {@code serviceName}; it is entered by {@code account}. */
+        /**
+         * The primary that sentinels know as {@code serviceName}; {@code account} logs in to it.
+         */
         record Sentinel(String serviceName, Account account) implements Mode {}
 
         /** Any node of a cluster, {@code retries} further ones before a pause, replicas too when {@code replicas}. */

@@ -164,7 +164,7 @@ public final class AdminClient {
         }
     }
 
-    /** What may wait for the node. */
+    /** A read that may block until the node answers. */
     private interface Reading {
         Optional<String> line() throws IOException;
     }

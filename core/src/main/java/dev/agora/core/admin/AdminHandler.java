@@ -2,7 +2,10 @@ package dev.agora.core.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-/** What one command does. Called on a virtual thread, by several connections at once; may block. */
+/**
+ * Carries out one admin command. Called on a virtual thread, by several connections at once; may
+ * block.
+ */
 @FunctionalInterface
 public interface AdminHandler {
     /**

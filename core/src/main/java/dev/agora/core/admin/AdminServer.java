@@ -258,12 +258,15 @@ public final class AdminServer implements AutoCloseable {
         }
     }
 
-    /** What a command does. */
+    /** The body of a command. */
     private interface Work {
         JsonNode run() throws AdminException, InterruptedException, IOException;
     }
 
-    /** What may be asked, by name: commands with one answer, with a stream of answers, and those that carry bytes. */
+    /**
+     * The commands by name: those with one answer, those with a stream of answers, and those that
+     * transfer bytes.
+     */
     public record Commands(
             Map<String, AdminHandler> handlers,
             Map<String, AdminStream> streams,

@@ -31,7 +31,7 @@ final class CompletionCommand implements Callable<Integer> {
     @Parameters(paramLabel = "SHELL", description = "One of ${COMPLETION-CANDIDATES}.")
     private Shell shell = Shell.bash;
 
-    /** The names are what users type. */
+    /** The supported shells, named as users type them. */
     private enum Shell {
         bash,
         zsh,

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 
-/** Answers about the coordinator in words. Pure. */
+/** Formats the answers of {@code agora coordinator} for an operator. Pure. */
 final class CoordinatorText {
     private CoordinatorText() {}
 

@@ -7,7 +7,10 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a command sees of the world outside: variables, working directory and the three streams, and whether input and output are a terminal. */
+/**
+ * A command's environment: variables, working directory, the three streams, and whether they are a
+ * terminal.
+ */
 public record Environment(
         Map<String, String> variables,
         Path workingDirectory,

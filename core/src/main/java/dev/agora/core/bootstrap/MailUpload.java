@@ -37,7 +37,7 @@ final class MailUpload implements MailSource.Reader {
         this.meter = meter;
     }
 
-    /** What came of it. */
+    /** The counts of messages that were stored, already present, or left out. */
     record Outcome(long stored, long present, long leftOut) {
         ObjectNode json() {
             return JSON.objectNode()

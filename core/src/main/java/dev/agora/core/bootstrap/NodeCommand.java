@@ -2,7 +2,10 @@ package dev.agora.core.bootstrap;
 
 import picocli.CommandLine.Mixin;
 
-/** A subcommand that speaks to a running node: what it is told to find that node by. Confined to the command. */
+/**
+ * A subcommand that calls a running node, with the options that locate the node. Confined to the
+ * command.
+ */
 abstract class NodeCommand {
     final Environment environment;
 

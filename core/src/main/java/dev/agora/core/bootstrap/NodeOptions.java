@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.function.Function;
 import picocli.CommandLine.Option;
 
-/** Options of each command that speaks to a running node, and the speaking. Confined to the command. */
+/** The options that locate a running node, and the calls to that node. Confined to the command. */
 final class NodeOptions {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

@@ -1,5 +1,5 @@
 /**
- * Main and the command line: what {@code agora …} does.
+ * The main class and the {@code agora} command line.
  *
  * <p>Nobody calls in but the archive's program, in {@code distribution}. Read {@link dev.agora.core.bootstrap.Main} and
  * {@link dev.agora.core.bootstrap.AgoraCommand} first.

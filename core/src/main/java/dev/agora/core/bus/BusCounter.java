@@ -16,7 +16,7 @@ public enum BusCounter {
     DELIVERED,
     /** Frames dropped because they came again or too late: at or below where their origin is followed from, or in a gap that was given up. */
     DUPLICATES,
-    /** Gaps found in the row of an origin. */
+    /** Gaps found in the sequence of an origin. */
     GAPS,
     /** Frames that were missing and came in time. */
     REPAIRED,

@@ -31,7 +31,7 @@ public record AcmeConfig(
         names = List.copyOf(names);
     }
 
-    /** How an ACME server is shown that a name is ours. */
+    /** The type of challenge that proves control of a name. */
     public enum Challenge {
         /** By a file on port 80 (RFC 8555 §8.3). */
         HTTP_01("http-01"),

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.nio.channels.SocketChannel;
 
-/** Where a listener is opened for what a setting says. */
+/** Turns a setting into the address that a listener binds. */
 final class ListenAddress {
     private static final String ALL = "::";
     private static final String ALL_OF_IPV4 = "0.0.0.0";

@@ -2,9 +2,9 @@ package dev.agora.core.config;
 
 import java.util.List;
 
-/** What loading the settings came to. */
+/** The result of loading the settings. */
 public sealed interface LoadResult {
-    /** Settings that can be used, and what is doubtful about them. */
+    /** Usable settings, with any warnings. */
     record Loaded(AgoraConfig config, List<ConfigProblem> warnings) implements LoadResult {
         /** Copies the list. */
         public Loaded {

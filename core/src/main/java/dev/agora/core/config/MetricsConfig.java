@@ -10,7 +10,7 @@ import java.util.Optional;
  * @param otlpUrl where the metrics are posted; empty when they are not
  */
 public record MetricsConfig(Readers readers, Optional<URI> otlpUrl) {
-    /** Who may read, without a login. */
+    /** The clients that may read the metrics without a login. */
     public enum Readers {
         /** Clients on the loopback interface. */
         LOOPBACK,

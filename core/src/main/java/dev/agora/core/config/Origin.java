@@ -1,7 +1,7 @@
 package dev.agora.core.config;
 
 /**
- * Where a value came from.
+ * The source of a setting's value.
  *
  * @param source kind of source
  * @param name file, environment variable or flag; empty for a default

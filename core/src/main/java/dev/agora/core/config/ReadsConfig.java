@@ -1,4 +1,4 @@
 package dev.agora.core.config;
 
-/** Settings of {@code reads.*}: what a node does while it cannot reach a majority. */
+/** Settings of {@code reads.*}, which apply while a node cannot reach a majority. */
 public record ReadsConfig(boolean serveReadsWhenIsolated, boolean acceptLoginsWhenIsolated) {}

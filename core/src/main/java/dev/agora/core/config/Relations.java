@@ -10,7 +10,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Derives what settings follow from others, and checks what must hold between them. Confined to one load. */
+/**
+ * Derives settings from other settings, and checks the constraints between them. Confined to one
+ * load.
+ */
 final class Relations {
     private static final int BUS_PORT_DISTANCE = 1000;
 

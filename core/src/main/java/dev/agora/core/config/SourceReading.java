@@ -3,7 +3,7 @@ package dev.agora.core.config;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What one source gave, and what was wrong with it; confined to one load. */
+/** The settings and the problems read from one source; confined to one load. */
 final class SourceReading {
     final List<RawSetting> settings = new ArrayList<>();
     final List<ConfigProblem> problems = new ArrayList<>();

@@ -8,7 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** Typed values of all keys of the table, and what was wrong with the given ones. Confined to one load. */
+/**
+ * The typed value of each setting, and the problems with the given values. Confined to one load.
+ */
 final class Values {
     private final Map<String, Object> typed = new TreeMap<>();
     private final Map<String, String> texts = new TreeMap<>();

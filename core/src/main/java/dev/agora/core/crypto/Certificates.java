@@ -20,7 +20,7 @@ import org.bouncycastle.cert.X509v3CertificateBuilder;
 final class Certificates {
     private Certificates() {}
 
-    /** Who, until when: what all certificates have. */
+    /** The fields that all certificates have: issuer, subject, serial number and validity. */
     record Frame(X500Name issuer, X500Name subject, BigInteger serial, Instant notBefore, Instant notAfter) {}
 
     /** A certificate that may sign others, by its own key. */

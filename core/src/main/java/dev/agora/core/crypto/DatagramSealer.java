@@ -45,7 +45,7 @@ public interface DatagramSealer {
         return Optional.empty();
     }
 
-    /** What was inside, with its place: who sealed it, in which start of its process, as which frame. */
+    /** The plaintext of a sealed form, with its sender's node id, boot id and counter. */
     @SuppressWarnings("ArrayRecordComponent")
     record Opened(NodeId origin, BootId boot, long counter, byte[] plaintext) {}
 }

@@ -5,8 +5,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The cluster keys that a node was given, in that order, and how far it has gone through them: it seals and issues with the key in use, and opens and trusts with
- * that one, those behind it, and those before it that were not removed. It never goes back, so nobody who has only an older key can bring that back into use.
+ * A node's cluster keys in the order in which it was given them. The node seals and issues with the
+ * key in use. It opens and trusts with that key, all later keys, and the earlier keys that were not
+ * removed. It never goes back, so nobody who has only an older key can bring that back into use.
  * Immutable.
  *
  * @param keys all keys, the oldest first

@@ -1,6 +1,9 @@
 package dev.agora.core.crypto;
 
-/** What a sealed form is for; each plane has keys of its own, so that no frame of one is taken for one of the other. */
+/**
+ * The channel that a sealed form belongs to. Each plane has its own keys, so a frame of one plane
+ * never opens on the other.
+ */
 public enum Plane {
     /** Membership datagrams. */
     GOSSIP(1),

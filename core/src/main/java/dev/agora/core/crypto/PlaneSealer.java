@@ -205,6 +205,6 @@ public final class PlaneSealer implements DatagramSealer {
         return new GCMParameterSpec(TAG_BYTES * Byte.SIZE, nonce);
     }
 
-    /** Whose derived key: key of the ring, node, boot. */
+    /** Identifies a derived key by the hint of its cluster key, a node id and a boot id. */
     private record KeyPlace(int hint, NodeId origin, BootId boot) {}
 }

@@ -2,7 +2,10 @@ package dev.agora.core.crypto;
 
 import java.util.BitSet;
 
-/** Which counters of one boot id were seen, within the last {@value #WIDTH}. Confined to its owner's lane. Source: RFC 6479. */
+/**
+ * Remembers which of the last {@value #WIDTH} counters of one boot id were seen. Confined to its
+ * owner's lane. Source: RFC 6479.
+ */
 public final class ReplayWindow {
     /** Width in counters. */
     public static final int WIDTH = 1024;

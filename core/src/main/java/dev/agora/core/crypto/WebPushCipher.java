@@ -20,7 +20,10 @@ import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
 import org.bouncycastle.util.BigIntegers;
 
-/** Encrypts what is pushed, so that the push service cannot read it: one record of {@code aes128gcm}. Stateless; safe for all threads. Source: RFC 8291, RFC 8188. */
+/**
+ * Encrypts a push message as one record of {@code aes128gcm}, so that the push service cannot read
+ * it. Stateless; safe for all threads. Source: RFC 8291, RFC 8188.
+ */
 public final class WebPushCipher {
     /** Bytes of a secret that a client chose beside its key. */
     public static final int SECRET_BYTES = 16;

@@ -1,5 +1,5 @@
 /**
- * The space on a node's disk: how much there is, what is kept in reserve, and what is given up first. Read {@link dev.agora.core.disk.Reserve}
+ * Measures the space on a node's disk and keeps a reserve. Read {@link dev.agora.core.disk.Reserve}
  * first.
  */
 @NullMarked

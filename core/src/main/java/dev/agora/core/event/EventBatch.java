@@ -3,7 +3,7 @@ package dev.agora.core.event;
 import java.util.List;
 
 /**
- * One frame's content: its number in its origin's row, and its events in order.
+ * The content of one frame: its sequence number, and its events in order.
  *
  * @param sequence at least 1, without holes within one start of one node
  * @param epoch orders the starts of one node id, at least 1; 0 when the frame does not say

@@ -22,7 +22,10 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.Optional;
 
-/** Message bytes into and out of the store: small ones as rows, large ones as blobs. Safe for all threads; may block. */
+/**
+ * Stores and reads message bytes: small ones as rows, large ones as blobs. Safe for all threads;
+ * may block.
+ */
 public final class Bodies {
     private final Store store;
     private final Blobs blobs;
@@ -161,24 +164,24 @@ public final class Bodies {
         return whole;
     }
 
-    /** What became of bytes that came in. */
+    /** The outcome of storing incoming bytes. */
     public sealed interface Kept {
-        /** A command can name them. */
+        /** The bytes are ready for a command. */
         record As(Body body, MessageBytes bytes) implements Kept {}
 
-        /** They cannot be had by a majority; nothing was written to the log. */
+        /** No majority could store the bytes; nothing was written to the log. */
         record Failed(String text) implements Kept {}
     }
 
-    /** What became of a message that came in. */
+    /** The outcome of storing an incoming message. */
     public sealed interface Taken {
-        /** It can be named by a command. */
+        /** The message is ready for a command. */
         record As(NewMessage message) implements Taken {}
 
-        /** It cannot be had by a majority; nothing was written to the log. */
+        /** No majority could store the message; nothing was written to the log. */
         record Failed(String text) implements Taken {}
     }
 
-    /** What the rows say of a blob. */
+    /** A blob as the rows hold it: its bytes, or a reference to a large blob. */
     private record Stored(Optional<byte[]> bytes, Optional<LargeBlob> large) {}
 }

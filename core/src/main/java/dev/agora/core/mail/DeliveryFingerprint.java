@@ -6,7 +6,9 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.List;
 
-/** Tells a repeated delivery: 32 bytes, the SHA-256 of sender, recipient and the message's own SHA-256. */
+/**
+ * Identifies a repeated delivery: the SHA-256 of sender, recipient and the message's own SHA-256.
+ */
 public final class DeliveryFingerprint {
     private DeliveryFingerprint() {}
 

@@ -31,12 +31,12 @@ public interface DeliveryService {
      */
     List<WriteResult<Delivered>> deliver(String sender, List<Recipient> recipients, Spool message);
 
-    /** Whom an address was found to belong to. */
+    /** The result of looking up a recipient's address. */
     sealed interface Resolution {
-        /** An account. */
+        /** The address belongs to an account. */
         record Found(Recipient recipient) implements Resolution {}
 
-        /** Nobody, and the cluster's newest state says so: an MTA may bounce the mail. */
+        /** The cluster's newest state has no such address, so an MTA may bounce the mail. */
         record NoSuchUser() implements Resolution {}
 
         /** Not known now, or mail cannot be taken now: the MTA must try again. */

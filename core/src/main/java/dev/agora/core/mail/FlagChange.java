@@ -2,9 +2,9 @@ package dev.agora.core.mail;
 
 import java.util.Set;
 
-/** What STORE does to flags (RFC 9051 §6.4.6). */
+/** The change of flags that a STORE asks for (RFC 9051 §6.4.6). */
 public record FlagChange(Mode mode, Set<String> flags) {
-    /** How the named flags act on those present. */
+    /** Whether the flags are replaced, added or removed. */
     public enum Mode {
         /** FLAGS. */
         REPLACE,

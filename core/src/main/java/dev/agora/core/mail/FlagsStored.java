@@ -5,7 +5,7 @@ import dev.agora.core.model.UidSet;
 import java.util.List;
 
 /**
- * What became of a change of flags.
+ * The result of a change of flags.
  *
  * @param modified those that were left as they are, because somebody else had changed them before (RFC 7162 §3.1.3)
  * @param own positions that this change gave, and no other one: a session that asked for it need not be told of them

@@ -3,9 +3,9 @@ package dev.agora.core.mail;
 import dev.agora.core.mime.MessageBytes;
 import java.util.Optional;
 
-/** What reading a message came to. */
+/** The result of reading a message. */
 public sealed interface MessageRead {
-    /** Its bytes exactly as they came, with the lines that were added at delivery. */
+    /** The message's bytes as received, with the header lines added at delivery. */
     record Found(MessageBytes bytes) implements MessageRead {}
 
     /** There is no such message any more. */

@@ -3,7 +3,7 @@ package dev.agora.core.mail;
 import java.util.OptionalLong;
 
 /**
- * What an account's messages take, in octets.
+ * The size of an account's messages and its quota, in octets.
  *
  * @param octets of all messages, as often as they are in a mailbox
  * @param quota most octets; empty for no bound

@@ -2,7 +2,7 @@ package dev.agora.core.mail;
 
 import dev.agora.core.model.Position;
 
-/** What became of a change a client asked for; a protocol answers each case in its own words. */
+/** The outcome of a client's change, which each protocol maps to its own reply. */
 public sealed interface WriteResult<T> {
     /** Done, replicated, and visible to reads of this node; {@code position} is the account's position after it. */
     record Done<T>(T value, Position position) implements WriteResult<T> {}
@@ -13,7 +13,7 @@ public sealed interface WriteResult<T> {
     /** Not tried: no leader or no quorum; a repeat is safe. */
     record Unavailable<T>(String text) implements WriteResult<T> {}
 
-    /** It may have happened and its fate could not be had in time. */
+    /** The change may have been applied; its outcome was not known in time. */
     record Unknown<T>(String text) implements WriteResult<T> {}
 
     /** Why a change was refused. */

@@ -5,7 +5,7 @@ import dev.agora.core.store.Applied;
 import dev.agora.core.store.OperationResult;
 import java.util.function.Function;
 
-/** Maps the outcome of a write to what protocols answer. */
+/** Maps a commit outcome to a {@link WriteResult}. */
 public final class Writes {
     private Writes() {}
 

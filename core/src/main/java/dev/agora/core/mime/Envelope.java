@@ -15,7 +15,7 @@ public record Envelope(
     private static final int MOST_CHARACTERS = 1500;
     private static final int MOST_ADDRESS_CHARACTERS = 200;
 
-    /** Who a message is from and to. */
+    /** The senders and recipients of a message. */
     public record Participants(
             List<Address> from,
             List<Address> sender,

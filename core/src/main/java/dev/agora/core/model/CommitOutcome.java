@@ -2,7 +2,7 @@ package dev.agora.core.model;
 
 import java.util.Optional;
 
-/** What became of a write; the caller must look at each case. */
+/** The outcome of a write. The caller must handle each case. */
 public sealed interface CommitOutcome<T> {
     /** Committed and applied on this node; the result of {@code apply}. */
     record Committed<T>(T result) implements CommitOutcome<T> {}

@@ -8,6 +8,6 @@ public sealed interface EmailChange {
     /** Other keywords, other mailboxes; {@code \Deleted} is no keyword and belongs to IMAP alone. */
     record Update(EmailId email, SetEdit<String> keywords, SetEdit<MailboxId> mailboxes) implements EmailChange {}
 
-    /** It leaves all mailboxes. */
+    /** Removes the message from all mailboxes. */
     record Destroy(EmailId email) implements EmailChange {}
 }

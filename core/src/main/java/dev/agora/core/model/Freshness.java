@@ -1,6 +1,6 @@
 package dev.agora.core.model;
 
-/** What a node knows about its rows after it has tried to catch up with the cluster. */
+/** Whether a node's rows are up to date, after it has tried to catch up with the cluster. */
 public enum Freshness {
     /** They show all that the cluster had acknowledged. */
     NEWEST,

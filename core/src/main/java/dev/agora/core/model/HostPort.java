@@ -1,6 +1,6 @@
 package dev.agora.core.model;
 
-/** Where something listens. Host without brackets; port 0 = choose one. Source: RFC 3986 §3.2. */
+/** A host and a port. Host without brackets; port 0 = choose one. Source: RFC 3986 §3.2. */
 public record HostPort(String host, int port) {
     /** Checks the range. */
     public HostPort {

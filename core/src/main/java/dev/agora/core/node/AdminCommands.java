@@ -23,7 +23,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** What the command line may ask of a running node. Safe for all threads; may block on a commit. */
+/**
+ * The handlers of the commands that an administrator may send to a running node. Safe for all
+ * threads; may block on a commit.
+ */
 final class AdminCommands {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 

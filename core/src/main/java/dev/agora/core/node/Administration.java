@@ -37,7 +37,10 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/** Opens a node to those who run it: the socket of the command line, and the HTTP port. Runs on the thread that starts the node. */
+/**
+ * Opens a node's admin socket and its HTTP port for administration. Runs on the thread that starts
+ * the node.
+ */
 final class Administration {
     private static final int COOKIE_DIGITS = 8;
 
@@ -53,7 +56,7 @@ final class Administration {
         this.parts = parts;
     }
 
-    /** What is administered. */
+    /** The parts of the node that the commands work on. */
     record Parts(
             Replication replication,
             OperationWriter writer,

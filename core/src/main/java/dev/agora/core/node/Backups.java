@@ -39,8 +39,9 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
- * Gives a copy of all that the cluster holds through the admin socket, and takes one back. The copy is of one moment: links to the store's and the
- * blobs' files in a directory of its own, offered one after another; the client says which it lacks. One at a time; safe for all threads.
+ * Sends a backup of the cluster's data through the admin socket, and restores one. The copy is of
+ * one moment: links to the store's and the blobs' files in a directory of its own, offered one
+ * after another; the client says which it lacks. One at a time; safe for all threads.
  */
 final class Backups {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
@@ -63,7 +64,7 @@ final class Backups {
     }
 
     /**
-     * What it copies, and who restores.
+     * The parts of the node that backup and restore depend on.
      *
      * @param secrets what seals and opens the secrets of a store
      * @param hasClusterKey whether there is one; else the key is a file of this node

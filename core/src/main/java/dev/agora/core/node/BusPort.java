@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 
-/** Where the peer-to-peer coordinator shall listen; port 0 takes one that is free now. */
+/** Picks the address of the peer-to-peer coordinator; for port 0 it takes a free port. */
 final class BusPort {
     private BusPort() {}
 

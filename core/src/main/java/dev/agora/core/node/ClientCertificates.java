@@ -76,7 +76,7 @@ final class ClientCertificates implements BusListener, AutoCloseable {
     }
 
     /**
-     * What it works with.
+     * The dependencies of {@link ClientCertificates}.
      *
      * @param publish tells the other nodes
      * @param proofs finds the certificate that proves to an ACME server that a host is ours
@@ -314,7 +314,7 @@ final class ClientCertificates implements BusListener, AutoCloseable {
         sharing.close();
     }
 
-    /** How the files stand to the stored certificates. */
+    /** The role of the certificate files beside the stored certificates. */
     enum FileUse {
         /** The node made them for itself: they are never stored, and give way to any stored one. */
         SELF_SIGNED,
@@ -324,7 +324,7 @@ final class ClientCertificates implements BusListener, AutoCloseable {
         ALONE
     }
 
-    /** Where a certificate came from. */
+    /** The origin of a certificate. */
     enum Source {
         /** {@code tls.cert-path} and {@code tls.key-path}. */
         FILES,

@@ -7,7 +7,10 @@ import java.util.Deque;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a node has opened, closed in reverse order; a part that fails to close is logged and does not keep the others open. */
+/**
+ * Closes a node's parts in reverse order of opening. A failure to close is logged, and the other
+ * parts are still closed.
+ */
 final class Closing implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Closing.class);
 

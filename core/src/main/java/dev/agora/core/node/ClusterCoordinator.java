@@ -27,12 +27,15 @@ import java.net.ServerSocket;
 import java.util.Map;
 import java.util.Optional;
 
-/** The coordinator of a node: the plug-ins found, what they are lent, and the switch that keeps the bus on the cluster's value. */
+/**
+ * Wires a node's coordinator: the plug-ins, their resources, and the switch that follows the
+ * cluster's choice.
+ */
 record ClusterCoordinator(CoordinatorMaker maker, CoordinatorSwitch follower, Member self, Surroundings around) {
     /** Node id of the sending end of a probe: no node of a cluster bears it. */
     private static final NodeId PROBE_SENDER = new NodeId(Integer.MAX_VALUE);
 
-    /** What of the node it needs beside the bus. */
+    /** The parts of the node that a coordinator needs besides the bus. */
     record Surroundings(
             Membership membership,
             NodeRpc rpc,

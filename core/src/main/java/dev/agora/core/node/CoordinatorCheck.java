@@ -26,8 +26,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Judges the coordinator's settings of a node by the plug-ins found: the type, each field against the plug-in's table, and what the plug-in
- * itself refuses when it makes a coordinator, which is never started. Safe for all threads.
+ * Validates a node's coordinator settings against the plug-ins found. It checks the type and each
+ * field, then creates a coordinator without starting it. Safe for all threads.
  */
 public final class CoordinatorCheck implements CoordinatorRules {
     private static final String PREFIX = "coordinator.";

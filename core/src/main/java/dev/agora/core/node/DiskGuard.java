@@ -49,7 +49,7 @@ final class DiskGuard implements AutoCloseable {
     private long handedOverAt;
     private volatile Optional<String> refusal = Optional.empty();
 
-    /** What the guard works with. */
+    /** The dependencies of the guard. */
     record Parts(DiskGauge gauge, Ballast ballast, Membership membership, RaftNode raft, RocksStore store) {}
 
     private DiskGuard(Parts parts, OptionalLong minFree, Ticker ticker) {

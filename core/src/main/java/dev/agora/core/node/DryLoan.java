@@ -23,8 +23,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is lent to a coordinator that is made only to hear whether its fields fit: a node that is alone and listens nowhere. Confined to one
- * thread.
+ * Resources for a coordinator that is created only to validate its settings: no peers, and no port.
+ * Confined to one thread.
  */
 final class DryLoan implements AutoCloseable {
     private static final NodeId NODE = new NodeId(1);

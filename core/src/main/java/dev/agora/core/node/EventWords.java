@@ -3,7 +3,7 @@ package dev.agora.core.node;
 import dev.agora.core.event.ClusterEvent;
 import java.util.stream.Collectors;
 
-/** Events in an operator's words. Pure. */
+/** Describes cluster events for an operator. Pure. */
 final class EventWords {
     private EventWords() {}
 

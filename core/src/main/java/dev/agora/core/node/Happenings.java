@@ -24,8 +24,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * What happened in the cluster lately, as this node saw it: who came and went and why, who leads, what was blocked, which certificate is new. Keeps the last few
- * hundred. Safe for all threads.
+ * Records the cluster's recent events as this node saw them: members that came and went, leaders,
+ * blocks and certificates. Keeps the last few hundred. Safe for all threads.
  */
 final class Happenings implements BusListener, AutoCloseable {
     private static final int MOST = 300;

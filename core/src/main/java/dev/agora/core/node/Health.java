@@ -16,12 +16,13 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * How this node itself is, in the same words for {@code /healthz/ready}, the status, {@code cluster explain} and the metrics. A new fault that an operator should mend takes
- * a line here. Safe for all threads; does no I/O.
+ * Reports this node's health in the same words to {@code /healthz/ready}, the status, {@code
+ * cluster explain} and the metrics. A new fault that an operator should mend takes a line here.
+ * Safe for all threads; does no I/O.
  */
 record Health(Signs signs, WallClock clock) implements Supplier<List<HealthCheck>> {
     /**
-     * Where faults show.
+     * The sources that the health checks read.
      *
      * @param damage why the store cannot be read
      * @param lag that the replica is behind the others

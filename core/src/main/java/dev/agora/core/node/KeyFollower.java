@@ -5,8 +5,9 @@ import dev.agora.core.membership.KeyReport;
 import dev.agora.core.membership.Membership;
 
 /**
- * Tells the other nodes which cluster keys this one has, and removes here what another one has removed. A liar gains nothing: only keys that are not in use any more
- * go, and which one is in use nobody learns here. Never blocks.
+ * Gossips which cluster keys this node has, and removes keys that another node has removed. A liar
+ * gains nothing: only keys that are not in use any more go, and which one is in use nobody learns
+ * here. Never blocks.
  */
 record KeyFollower(Keychain keychain, Membership membership) {
     /** Begins; ends with the two. */

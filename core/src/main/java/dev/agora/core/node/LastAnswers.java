@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What each node last answered to one question about itself. The others are asked while somebody looks, once a second at most, and nobody has to wait for them.
- * Safe for all threads.
+ * Caches each node's last answer to one question about itself. The others are asked while somebody
+ * looks, once a second at most, and nobody has to wait for them. Safe for all threads.
  */
 final class LastAnswers {
     private static final Logger log = LoggerFactory.getLogger(LastAnswers.class);

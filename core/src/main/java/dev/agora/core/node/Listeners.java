@@ -127,7 +127,7 @@ record Listeners(LmtpServer lmtp, ImapServer imap, HttpServer jmap, Pushers push
         return new ListenerConfig(name, new HostPort(host, port.number()), tls, setting, port.wasSet());
     }
 
-    /** What the listeners serve. */
+    /** The services behind the listeners. */
     record Services(
             MailServices mail,
             Authenticator authenticator,

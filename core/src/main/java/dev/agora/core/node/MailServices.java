@@ -33,7 +33,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
-/** All ways to the mail of one node: as mailboxes, as objects, by words, in and out. */
+/** The mail services of one node: mailboxes, objects, search, delivery, submission and push. */
 record MailServices(
         ReplicatedMail mail,
         MailObjects objects,
@@ -102,11 +102,14 @@ record MailServices(
         return pushers;
     }
 
-    /** What pushes need beside the mail. */
+    /** The further dependencies of push notifications. */
     record Around(
             Membership membership, Authenticator authenticator, ChangeRelay relay, WebPushKey pushKey, Ticker ticker) {}
 
-    /** What they are made of; {@code noSpace} says why the disks have no room for new mail, if so. */
+    /**
+     * The dependencies of the mail services. {@code noSpace} gives the reason if the disks have no
+     * room for new mail.
+     */
     record Parts(
             ServedRows rows,
             OperationWriter writer,

@@ -38,6 +38,9 @@ final class MessageBlobs {
         return new Bodies(parts.served, blobs);
     }
 
-    /** What blobs are made of: the node's own rows say which ones it keeps, the served ones which ones there are. */
+    /**
+     * The dependencies of the blob store. The node's own rows say which blobs it keeps; the served
+     * rows say which exist.
+     */
     record Parts(NodeId node, RocksStore own, Store served, RaftNode raft, OperationWriter writer) {}
 }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Shows the metrics of a node where its parts count. */
+/** Connects a node's metrics to the counters of its parts. */
 final class MetricsSetup {
     private MetricsSetup() {}
 

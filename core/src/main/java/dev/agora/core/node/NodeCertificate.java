@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** By what this node proves itself to the others, and whom it trusts: issued anew whenever the cluster keys change. Safe for all threads. */
+/**
+ * This node's certificate and trust for TLS between nodes, issued anew whenever the cluster keys
+ * change. Safe for all threads.
+ */
 final class NodeCertificate implements Supplier<TlsMaterial> {
     private final Keychain keychain;
     private final NodeId node;

@@ -54,7 +54,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What all nodes enforce together: blocked addresses, revoked credentials, the certificate of the client listeners. Carries what the log and the bus bring to them. Safe for all
+ * Wires the security state that all nodes share: blocked addresses, revoked credentials, and the
+ * client listeners' certificate. Carries what the log and the bus bring to them. Safe for all
  * threads.
  */
 final class NodeSecurity implements ChangeListener {
@@ -88,7 +89,7 @@ final class NodeSecurity implements ChangeListener {
         this.tokens = ways.tokens;
     }
 
-    /** How users show who they are, beside sending a password. */
+    /** The ways to log in without sending a password: tokens and SCRAM. */
     private record Ways(AccessTokens tokens, Optional<ScramLogins> scram) {
         static Ways of(AgoraConfig config, Parts parts, WallClock clock) {
             ScramLogins scram = new StoredScram(parts.accounts, () -> parts.keys.oldest(parts.store));
@@ -328,7 +329,7 @@ final class NodeSecurity implements ChangeListener {
         revocations.lookAgain();
     }
 
-    /** What it is made of. */
+    /** The dependencies of {@link NodeSecurity}. */
     record Parts(
             Store store,
             OperationWriter writer,

@@ -9,7 +9,7 @@ import dev.agora.core.store.Store;
 import dev.agora.core.store.rocks.RocksStore;
 import java.util.Optional;
 
-/** What replication is made of. */
+/** The parts of a node that replication depends on. */
 record Replication(
         NodeId node,
         GossipMembership membership,

@@ -14,8 +14,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /**
- * What an operator asks first, as fields of {@code cluster status --json}: {@code mail} (is it taken, since when, why not), {@code reads} (are
- * they up to date) and {@code quorum} (how many voters live, how many are needed, how many more may fail). Safe for all threads.
+ * Builds three fields of {@code cluster status --json}: {@code mail} (whether mail is accepted,
+ * since when, why not), {@code reads} (whether they are up to date) and {@code quorum} (voters
+ * live, needed, and to spare). Safe for all threads.
  *
  * @param servesWhenIsolated whether mail is read while the cluster is out of reach
  */

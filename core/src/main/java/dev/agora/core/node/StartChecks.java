@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What can be refused before a starting node has opened anything. */
+/** The checks that run before a starting node opens anything. */
 public final class StartChecks {
     private static final Logger log = LoggerFactory.getLogger(StartChecks.class);
     private static final int FEW_FILES = 8192;

@@ -34,7 +34,7 @@ final class StartGate {
         this.fit = fit;
     }
 
-    /** What the gate makes of a moment. */
+    /** Whether the node must wait or may start. */
     enum Verdict {
         /** Not known yet. */
         WAIT,

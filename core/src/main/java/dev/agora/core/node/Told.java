@@ -7,7 +7,10 @@ import dev.agora.core.mail.importing.Progress;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** Tells the command line what became of messages: a part for some that were stored, and one for each that was left out. */
+/**
+ * Reports the progress of an import to the command line: stored messages in groups, and each
+ * message that was left out.
+ */
 record Told(PartChannel client) implements Progress {
     @Override
     public void done(int stored, int present) {

@@ -8,7 +8,7 @@ import dev.agora.core.raft.Hindrance;
 import java.util.stream.Stream;
 
 /**
- * What is wrong with one node.
+ * A fault of one node.
  *
  * @param kind the name of the check that found it, or {@code node} when the node is silent
  * @param stopsMail whether the node takes no mail meanwhile, or should be given no clients

@@ -1,6 +1,6 @@
 package dev.agora.core.notify;
 
-/** Where a notification came from. */
+/** The source of a notification: the log or the bus. */
 public enum Feed {
     /** This node's own replica applied the change. */
     LOG,

@@ -137,7 +137,7 @@ public final class PositionNotifier implements Notifier {
         return counter == null ? 0 : counter.get();
     }
 
-    /** One listener and what it has not been told yet: moves merge until it is free. */
+    /** A listener and its pending changes, which merge while the listener is busy. */
     private static final class Telling {
         private final Listener listener;
         private final Executor executor;

@@ -4,7 +4,10 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.NodeId;
 import java.util.Collection;
 
-/** Decides which node posts for an account: all that see the same members decide alike, and the accounts of one that goes are spread over the others. Pure. */
+/**
+ * Decides which node sends an account's push messages. Nodes that see the same members decide
+ * alike, and the accounts of a node that leaves are spread over the others. Pure.
+ */
 final class Owner {
     private Owner() {}
 

@@ -58,7 +58,7 @@ public final class PushClient implements AutoCloseable {
     private final RandomSource random;
 
     /**
-     * Whom it reaches.
+     * The hosts that the client may connect to, and the certificates that it trusts.
      *
      * @param allowed private addresses that may be posted to
      * @param members gives the addresses of the cluster, to which nothing is posted

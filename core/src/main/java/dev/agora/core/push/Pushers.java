@@ -37,8 +37,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Posts what changed to those who subscribed. Each account has one node that posts for it ({@link Owner}); all nodes remember for a minute what changed, so that whoever follows a dead
- * one posts that again. A post that fails is repeated with the latest state. The lane owns all but {@code news}. Source: RFC 8620 §7.2.
+ * Posts changes to push subscriptions. Each account has one node that posts for it ({@link Owner});
+ * all nodes remember for a minute what changed, so that whoever follows a dead one posts that
+ * again. A post that fails is repeated with the latest state. The lane owns all but {@code news}.
+ * Source: RFC 8620 §7.2.
  */
 public final class Pushers implements ChangeListener, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Pushers.class);
@@ -66,7 +68,7 @@ public final class Pushers implements ChangeListener, AutoCloseable {
     private Set<NodeId> members;
     private boolean isOpen;
 
-    /** Who else is there, whose credentials hold, how often may be posted, and what a post says. */
+    /** The dependencies of the pushers. */
     public record Parts(
             Membership membership, Authenticator authenticator, Duration throttle, Words words, Sources sources) {}
 
@@ -174,7 +176,7 @@ public final class Pushers implements ChangeListener, AutoCloseable {
         return one.isAfter(other) ? one : other;
     }
 
-    /** What one subscription is to hear. */
+    /** The pending changes of one subscription. */
     private static final class Posting {
         private final Map<ChangeType, Position> waiting = new EnumMap<>(ChangeType.class);
         private boolean isUnderWay;

@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Where a client wants to hear of changes (RFC 8620 §7.2).
+ * A push subscription: the URL to which a client wants changes posted (RFC 8620 §7.2).
  *
  * @param device the client's name for itself
  * @param url HTTPS address that takes the posts

@@ -21,8 +21,8 @@ import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /**
- * Removes what accounts keep although its time is over, once a day. Deleted mail, uploads and their blobs are no business of it: the leader has those
- * forgotten an hour after they went.
+ * Removes the expired rows of accounts once a day. Deleted mail, uploads and their blobs are no
+ * business of it: the leader has those forgotten an hour after they went.
  */
 public final class AccountPurge implements Task.Work {
     /** Most rows that one command removes: others write in between. */
@@ -57,7 +57,7 @@ public final class AccountPurge implements Task.Work {
         return new Task(name, PERIOD, Task.Runners.ONE_REPLICA, new AccountPurge(store, name, kept, finder));
     }
 
-    /** Finds what an account has to lose of that which changed after one position, up to another one. */
+    /** Finds an account's expired rows among those that changed between two positions. */
     private interface Finder {
         List<Portion> find(MailReads reads, AccountId account, Position after, Position upTo);
     }

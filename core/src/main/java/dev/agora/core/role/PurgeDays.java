@@ -11,8 +11,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * How far a purge is, and which position accounts had reached on each day since. Rows carry positions, which count log entries and not time: only who
- * noted the position of a day knows what is older than that day.
+ * The position up to which a purge is done, and the highest position reached on each day since.
+ * Rows carry positions, which count log entries and not time: only who noted the position of a day
+ * knows what is older than that day.
  *
  * @param purged up to this position all is purged
  * @param days ascending

@@ -50,7 +50,7 @@ public final class Roles implements AutoCloseable {
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("task-", 0).factory());
 
-    /** The parts of the node that it works with. */
+    /** The parts of the node that the tasks depend on. */
     public record Parts(Membership membership, Store store, OperationWriter writer, WallClock clock, Ticker ticker) {}
 
     /**

@@ -19,7 +19,7 @@ public record Task(TaskName name, Duration period, Runners runners, Work work) {
         EACH_NODE
     }
 
-    /** What a task does. */
+    /** The body of a task. */
     @FunctionalInterface
     public interface Work {
         /**

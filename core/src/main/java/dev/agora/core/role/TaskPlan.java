@@ -47,7 +47,7 @@ final class TaskPlan {
         this.self = self;
     }
 
-    /** What a plan hears of. */
+    /** An input of the plan. */
     sealed interface Event {
         /**
          * The present state.
@@ -64,7 +64,7 @@ final class TaskPlan {
         record Wanted() implements Event {}
     }
 
-    /** What is to be done. */
+    /** An action that the plan asks for. */
     sealed interface Effect {
         /** Claims the task's row if it still has this revision. */
         record Claim(long revision) implements Effect {}

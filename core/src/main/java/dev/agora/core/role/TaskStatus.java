@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What is known of a task.
+ * A task's stored row, and the nodes that may run it.
  *
  * @param candidates live nodes that may run it
  * @param row who runs it, and how the last run went; empty before the first claim

@@ -24,7 +24,10 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** Key and trust managers of the standard library made from a node's {@link TlsMaterial}; what every TLS library takes. */
+/**
+ * Builds the JDK's key and trust managers, which every TLS library accepts, from a node's {@link
+ * TlsMaterial}.
+ */
 public final class NodeTrust {
     private static final char[] NO_PASSWORD = new char[0];
 

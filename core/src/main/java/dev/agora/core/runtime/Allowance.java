@@ -1,6 +1,9 @@
 package dev.agora.core.runtime;
 
-/** Room in memory for what one client has begun to say or is being told. Confined to one thread at a time. */
+/**
+ * One client's share of memory for incomplete requests and pending responses. Confined to one
+ * thread at a time.
+ */
 public interface Allowance {
     /** For those whom other limits bound. */
     Allowance UNBOUNDED = new Allowance() {

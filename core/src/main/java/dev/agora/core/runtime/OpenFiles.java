@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** How many files this process may have open; each connection counts as one. */
+/** The limit on this process's open files; each connection counts as one. */
 public final class OpenFiles {
     private static final Pattern LIMIT = Pattern.compile("(?m)^Max open files +([0-9]+)");
 

@@ -6,7 +6,7 @@ import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.invoke.MethodHandle;
 
-/** What this process is to the operating system, where Java offers no way to ask or to set it. Safe for all threads. */
+/** Calls the POSIX functions on this process that Java does not offer. Safe for all threads. */
 public final class PosixProcess {
     private static final int NOTHING_FOR_OTHERS = 0077;
 

@@ -3,7 +3,10 @@ package dev.agora.core.runtime;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Keeps what others can repeat at will from filling the log: it is said at once, and then once in a while, with how often it happened. Safe for all threads. */
+/**
+ * Limits a log line that outsiders can trigger at will. The line is logged at once, then at
+ * intervals with a count. Safe for all threads.
+ */
 public final class Repeats {
     private final long pauseNanos;
     private final AtomicLong times = new AtomicLong();

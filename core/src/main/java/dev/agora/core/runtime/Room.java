@@ -5,8 +5,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Memory that clients fill together: one budget for all, and a share of it for each holder, an address or an account, so that no flood of half a request takes
- * the node's memory, or the room of the others. Safe for all threads.
+ * A memory budget that all clients share, with a limit for each address or account. So a flood of
+ * incomplete requests exhausts neither the heap nor other clients' shares. Safe for all threads.
  */
 public final class Room {
     private static final long MOST_OF_STRANGERS = 32L << 20;
@@ -48,7 +48,7 @@ public final class Room {
         return taken.get();
     }
 
-    /** What one thing holds. */
+    /** The memory that one user of the budget holds. */
     private final class Part implements Allowance {
         private final Object holder;
         private long held;

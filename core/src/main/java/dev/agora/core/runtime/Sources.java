@@ -1,6 +1,6 @@
 package dev.agora.core.runtime;
 
-/** Where time and chance come from: the system's, and in a test what it says. */
+/** The clocks and the random source: the system's in a running node, fakes in a test. */
 public record Sources(WallClock clock, Ticker ticker, RandomSource random) {
     /** The system's own. */
     public static Sources system() {

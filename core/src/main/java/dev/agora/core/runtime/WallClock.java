@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 
-/** Calendar time, for what people and mail headers read; never for intervals. Safe for all threads. */
+/** Calendar time, for display and mail headers; never for intervals. Safe for all threads. */
 @FunctionalInterface
 public interface WallClock extends InstantSource {
     /** The machine's clock. */

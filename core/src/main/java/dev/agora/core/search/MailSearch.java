@@ -172,7 +172,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
     }
 
     /**
-     * What is next in an account.
+     * The next batch of an account's changes to index.
      *
      * @param upTo position up to which this is all that changed
      * @param isLast whether there is no more

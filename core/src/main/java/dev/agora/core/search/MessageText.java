@@ -11,7 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * What a reader sees of a message, as text; at most {@value #MOST_CHARACTERS} characters of its parts. Pure.
+ * The readable text of a message, with at most {@value #MOST_CHARACTERS} characters of its parts.
+ * Pure.
  *
  * @param headers all header fields, each with its name on a line of its own
  */

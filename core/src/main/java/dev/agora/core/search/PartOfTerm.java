@@ -26,7 +26,7 @@ final class PartOfTerm extends MultiTermQuery {
     private final Part part;
 
     /**
-     * What to look for.
+     * The text to look for, and where in a term it must be.
      *
      * @param isBeginning whether the term must begin with it
      * @param isEnd whether the term must end with it

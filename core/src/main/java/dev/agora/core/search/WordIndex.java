@@ -76,7 +76,7 @@ final class WordIndex implements AutoCloseable {
 
     private final EmailDocument message = new EmailDocument();
 
-    /** How far an account is: its messages up to a position are in, and the highest id that one of them had. */
+    /** The position up to which an account is indexed, and its highest indexed message id. */
     private record Progress(Position reached, long last) {
         static final Progress NONE = new Progress(Position.NONE, 0);
     }

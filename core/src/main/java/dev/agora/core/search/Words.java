@@ -5,7 +5,7 @@ import java.util.List;
 
 /** Text to look for in a field of messages: words that must all be there, and phrases in quotes (RFC 8621 §4.4.1). */
 public record Words(Field field, String text) {
-    /** Where to look. */
+    /** The field to search. */
     public enum Field {
         /** In addresses, subject and body. */
         TEXT,

@@ -5,7 +5,7 @@ import dev.agora.core.model.UidSet;
 import java.util.List;
 
 /**
- * What a client is told of its selected mailbox, in this order (RFC 9051 §7.4.1, §7.5).
+ * The changes of the selected mailbox to report to a client, in this order (RFC 9051 §7.4.1, §7.5).
  *
  * @param numbered the messages as the client numbered them before
  * @param expunged those that are gone: to be told from the last to the first, so that each number is still the one that the client knows

@@ -52,7 +52,7 @@ public final class Sessions {
         return open.stream().map(Session::who).toList();
     }
 
-    /** Whose session it is, from where, and by which credential. */
+    /** The protocol, user, address and credential of a session. */
     public record Who(String protocol, AccountId account, String user, InetAddress peer, String credential) {}
 
     /** One user's session. */
@@ -106,7 +106,10 @@ public final class Sessions {
         }
     }
 
-    /** Word of an account's changes; several moves are told once until {@link #rearm}. */
+    /**
+     * A subscription to an account's changes. After one notification, further changes wait until
+     * {@link #rearm}.
+     */
     public final class Watch implements AutoCloseable {
         private final AtomicBoolean isDirty = new AtomicBoolean();
         private final Notifier.Registration registration;

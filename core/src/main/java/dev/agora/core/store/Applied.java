@@ -2,5 +2,8 @@ package dev.agora.core.store;
 
 import dev.agora.core.model.Position;
 
-/** An operation that was applied: what came of it, its account's position after it, and the entry that carried it first. */
+/**
+ * The result of an operation, its account's position afterwards, and the index of the entry that
+ * first carried it.
+ */
 public record Applied(OperationResult result, Position position, long entryIndex) {}

@@ -7,7 +7,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Index of the last entry applied, and those who wait for one. Advanced by the applying thread; safe for all threads. */
+/**
+ * Holds the index of the last applied entry, and lets threads wait for an index. Advanced by the
+ * applying thread; safe for all threads.
+ */
 public final class AppliedIndex {
     private final ConcurrentSkipListMap<Long, CompletableFuture<Boolean>> waiting = new ConcurrentSkipListMap<>();
     private volatile long index;

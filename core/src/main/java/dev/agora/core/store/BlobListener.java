@@ -1,6 +1,9 @@
 package dev.agora.core.store;
 
-/** Told which large blobs this replica's state names, so that their files can be had. Called by the applying thread: must not block. */
+/**
+ * Is told which large blobs this replica's rows refer to, so that missing files can be fetched.
+ * Called by the applying thread: must not block.
+ */
 public interface BlobListener {
     /** Listens to nothing. */
     BlobListener NONE = new BlobListener() {

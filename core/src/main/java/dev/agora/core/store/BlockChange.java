@@ -5,8 +5,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 
 /**
- * Addresses are blocked, or no longer: the last word on one range, kept also when it lifts a block, so that a late word never undoes it. The
- * later word wins whatever the order of arrival, so all nodes and the log come to the same end.
+ * The latest block or unblock of one range of addresses. An unblock is kept too, so that a block
+ * which arrives late cannot undo it. The later change wins whatever the order of arrival, so all
+ * nodes and the log agree in the end.
  *
  * @param range canonical CIDR form
  * @param isBlocked false when the block was lifted

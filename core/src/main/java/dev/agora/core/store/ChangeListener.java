@@ -5,7 +5,10 @@ import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.Position;
 import java.util.Set;
 
-/** Told of each account that moved, after this replica applied it. Called by the applying thread: must not block. */
+/**
+ * Is told of each account that changed, after this replica applied the change. Called by the
+ * applying thread: must not block.
+ */
 @FunctionalInterface
 public interface ChangeListener {
     /** Objects of these types changed up to this position. */

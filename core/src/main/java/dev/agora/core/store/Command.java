@@ -112,7 +112,7 @@ public sealed interface Command {
     /** Changes messages of a mailbox; UIDs that it does not hold are passed over. Many are changed in steps, as a job. */
     record ChangeMessages(AccountId account, MailboxId mailbox, UidSet uids, Change change) implements Command {}
 
-    /** What is done to messages. */
+    /** The change to apply to the messages. */
     sealed interface Change {
         /**
          * Changes flags.
@@ -126,13 +126,13 @@ public sealed interface Command {
             }
         }
 
-        /** Puts them into another mailbox too; all or none. */
+        /** Copies the messages to another mailbox, all or none. */
         record CopyTo(MailboxId target) implements Change {}
 
-        /** Puts them into another mailbox instead. */
+        /** Moves the messages to another mailbox. */
         record MoveTo(MailboxId target) implements Change {}
 
-        /** Removes those with {@code \Deleted} from the mailbox. */
+        /** Removes the messages that have {@code \Deleted} from the mailbox. */
         record Expunge() implements Change {}
     }
 
@@ -147,7 +147,7 @@ public sealed interface Command {
         public record Entry(String name, Optional<byte[]> value) {}
     }
 
-    /** Changes messages by their ids, each for itself: what is refused to one does not hinder the others. */
+    /** Changes messages by their ids. A refusal for one message does not affect the others. */
     record ChangeEmails(AccountId account, List<EmailChange> changes) implements Command {
         /** Most messages that one command changes. */
         public static final int MOST_CHANGES = 500;
@@ -202,7 +202,7 @@ public sealed interface Command {
     /** Moves the {@code Coordinator} singleton one step on. */
     record ChangeCoordinator(CoordinatorStep step) implements Command {}
 
-    /** Says the last word on a range of addresses; refused when a later one was said. */
+    /** Blocks or unblocks a range of addresses; refused when a later change is stored. */
     record ChangeBlock(BlockChange change) implements Command {}
 
     /** Makes one start of a node the holder of a task, if the task's row still has the revision {@code seen}: 0 for no row. */
@@ -211,10 +211,16 @@ public sealed interface Command {
     /** Says that a run of a task goes on, or how it ended; refused when another node has claimed the task since. */
     record ReportTask(String task, long token, Optional<StoredTask.Outcome> outcome) implements Command {}
 
-    /** Does {@code command} if {@code token} is that of the task's present holder, else refuses it: what a task writes is written by one node. */
+    /**
+     * Applies {@code command} only if {@code token} belongs to the task's present holder, so that
+     * only one node writes for a task.
+     */
     record AsHolder(String task, long token, Command command) implements Command {}
 
-    /** Removes what tells clients that something is gone. A client that asks for changes from before that begins anew. */
+    /**
+     * Removes the rows that tell clients of deletions. A client that asks for older changes must
+     * synchronise from scratch.
+     */
     record RemoveTombstones(AccountId account, List<Tombstone> tombstones) implements Command {
         /** Copies the list. */
         public RemoveTombstones {
@@ -222,7 +228,7 @@ public sealed interface Command {
         }
     }
 
-    /** How flags act on those present; the number is what the log stores. */
+    /** Whether flags are replaced, added or removed; the log stores the number. */
     enum FlagMode {
         /** They are what remains. */
         REPLACE(0),

@@ -10,7 +10,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a committed operation moved, for telling the other nodes: positions, never content.
+ * The positions that a committed operation advanced, to be published to the other nodes. It holds
+ * no mail content.
  *
  * @param positions accounts that moved and to where; empty for an operation that changed nothing
  * @param types kinds of object that changed in them

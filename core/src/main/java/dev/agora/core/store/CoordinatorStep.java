@@ -5,7 +5,10 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** One step of the {@code Coordinator} singleton's life; compared with the row and refused when that has moved on. */
+/**
+ * A transition of the {@code Coordinator} singleton. It is refused when the row is no longer in the
+ * expected state.
+ */
 public sealed interface CoordinatorStep {
     /** Longest reason of a node, in characters; a longer one is cut. */
     int MAX_REASON = 400;
@@ -20,10 +23,13 @@ public sealed interface CoordinatorStep {
      */
     record Prepare(long seen, CoordinatorValue target) implements CoordinatorStep {}
 
-    /** All live nodes have the prepared one open: it becomes the value. */
+    /** Makes the prepared coordinator the value, once all live nodes have opened it. */
     record Switch(long epoch) implements CoordinatorStep {}
 
-    /** Some node has it not open: the value stays as it was. The reasons are by node. */
+    /**
+     * Keeps the old value, because a node could not open the prepared coordinator. The reasons are
+     * by node.
+     */
     record Rollback(long epoch, SortedMap<NodeId, String> reasons) implements CoordinatorStep {
         /** Copies the map and cuts long reasons. */
         public Rollback {
@@ -34,6 +40,8 @@ public sealed interface CoordinatorStep {
         }
     }
 
-    /** All live nodes publish through the new one: the old one is closed. */
+    /**
+     * Ends the switch once all live nodes use the new coordinator; nodes then close the old one.
+     */
     record Settle(long epoch) implements CoordinatorStep {}
 }

@@ -4,7 +4,7 @@ import java.time.Instant;
 import java.util.List;
 
 /**
- * What one log entry holds.
+ * The content of one log entry: a time and its operations.
  *
  * @param time command time, by which things expire: stamped by the leader, in whole milliseconds
  * @param operations of many callers, in the order in which they are applied

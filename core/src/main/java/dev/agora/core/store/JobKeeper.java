@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings jobs to their end from the node that leads, where nobody else does: those that nobody waits for, and those whose asker has died. Safe for all
- * threads.
+ * Finishes, on the leader, the jobs that nobody drives: those without a waiting client, and those
+ * whose node has died. Safe for all threads.
  */
 public final class JobKeeper implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(JobKeeper.class);

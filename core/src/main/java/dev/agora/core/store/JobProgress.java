@@ -1,4 +1,4 @@
 package dev.agora.core.store;
 
-/** How far a job about messages is: the last UID it looked at, and what came of those up to there. */
+/** The last UID that a job has handled, and the result so far. */
 public record JobProgress(long reached, OperationResult.MessagesChanged result) {}

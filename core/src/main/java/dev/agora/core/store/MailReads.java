@@ -24,7 +24,10 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
 
-/** Typed reads of the state as of one moment; as valid as the reader it was made of. Messages: {@link #messages(AccountId)}. */
+/**
+ * Typed reads of one snapshot of the state, valid as long as the underlying reader. Messages:
+ * {@link #messages(AccountId)}.
+ */
 public final class MailReads {
     private final StateReader state;
 

@@ -20,7 +20,7 @@ import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Reads of the messages of one account as of one moment; as valid as the reader it was made of. */
+/** Reads one account's messages from one snapshot, valid as long as the underlying reader. */
 public final class MessageReads {
     /** Rows that are asked for together. */
     private static final int PORTION = 500;

@@ -39,7 +39,7 @@ final class OperationBatcher {
     /** Ends the present delay; null while no batch is delayed. */
     private @Nullable LaneTimer delayed;
 
-    /** Where batches go: the log of this node, or the node that leads. Called on the lane. */
+    /** Takes batches: this node's log, or the leader. Called on the lane. */
     interface Destination {
         /** Sends operations that fit into one log entry. Their outcomes come in the same order, within a bounded time. */
         CompletionStage<List<CommitOutcome<Applied>>> send(List<OperationRecord> operations);
@@ -163,7 +163,7 @@ final class OperationBatcher {
         return batch;
     }
 
-    /** An operation and who waits for it. */
+    /** A queued operation and the future of its outcome. */
     private record Waiting(OperationRecord operation, int bytes, CompletableFuture<CommitOutcome<Applied>> outcome) {
         boolean isDelivery() {
             return operation.hasDeliver();

@@ -8,7 +8,7 @@ import dev.agora.core.model.UidSet;
 import java.util.List;
 import java.util.Optional;
 
-/** What applying an operation came to. */
+/** The result of applying an operation. */
 public sealed interface OperationResult {
     /** Refused by a rule; nothing changed. */
     record Refused(Reason reason, String text) implements OperationResult {}
@@ -60,7 +60,7 @@ public sealed interface OperationResult {
         }
     }
 
-    /** What became of one object: its id, and why it stayed as it was, if so. */
+    /** The id of one object, and the refusal if it was not changed. */
     record ObjectOutcome(long id, Optional<Refused> refusal) {}
 
     /** A job has begun: {@link Command.Continue} does more of it, until the operation has another result. */
@@ -69,10 +69,10 @@ public sealed interface OperationResult {
     /** Done, nothing more to say. */
     record Done() implements OperationResult {}
 
-    /** What a recipient got, and the account's position after it. */
+    /** The outcome for one recipient, and the account's position afterwards. */
     record Recipient(DeliveryOutcome outcome, Position position) {}
 
-    /** What a recipient got. */
+    /** The outcome of a delivery for one recipient. */
     enum DeliveryOutcome {
         /** The message. */
         DELIVERED,

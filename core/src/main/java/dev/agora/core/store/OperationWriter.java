@@ -320,7 +320,7 @@ public final class OperationWriter implements AutoCloseable {
         return deadline - sources.ticker().nanos();
     }
 
-    /** How long a commit may take, and how long a node may stay silent. */
+    /** The timeouts of a commit and of a node RPC. */
     public record Times(Duration commit, Duration rpc) {
         private Duration whole() {
             return commit.plus(rpc);

@@ -22,7 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Bytes of what applying came to. Pure; safe for all threads. */
+/** Encodes and decodes the results of operations. Pure; safe for all threads. */
 public final class ResultCodec {
     private ResultCodec() {}
 

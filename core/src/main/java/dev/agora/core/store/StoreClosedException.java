@@ -2,7 +2,10 @@ package dev.agora.core.store;
 
 import dev.agora.core.runtime.UnavailableException;
 
-/** This node stops: its store was closed while somebody still asked it. What was asked for in the background is left to the other nodes. */
+/**
+ * The store was used after it was closed, because the node is stopping. What was asked for in the
+ * background is left to the other nodes.
+ */
 public final class StoreClosedException extends UnavailableException {
     private static final long serialVersionUID = 1L;
 

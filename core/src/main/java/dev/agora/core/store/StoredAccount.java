@@ -29,7 +29,9 @@ public record StoredAccount(
         aliases = List.copyOf(aliases);
     }
 
-    /** The last position given out in it, and the last one of each type, where there was one: what JMAP calls a state. */
+    /**
+     * The account's last position, and the last position of each type, which JMAP calls a state.
+     */
     public record Positions(Position last, Map<ChangeType, Position> states) {
         /** Before the first change. */
         public static final Positions NONE = new Positions(Position.NONE, Map.of());
@@ -46,7 +48,7 @@ public record StoredAccount(
     public record Counters(long mailbox, long email, long uidValidity, long mailboxes) {}
 
     /**
-     * What an account's messages take.
+     * The size of an account's messages, and its quota.
      *
      * @param octets of all messages, each once
      * @param quota most octets; 0 for no bound

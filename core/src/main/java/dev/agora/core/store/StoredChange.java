@@ -4,7 +4,7 @@ import dev.agora.core.model.Position;
 import java.nio.ByteBuffer;
 
 /**
- * A row of the log of changes: an object where it changed last.
+ * A row of the change log: the last change of one object.
  *
  * @param object its id
  * @param at position of its last change

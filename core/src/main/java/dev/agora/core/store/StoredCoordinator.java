@@ -27,9 +27,9 @@ public record StoredCoordinator(
         return phase instanceof Phase.Prepare prepare ? Math.max(ended, prepare.epoch()) : ended;
     }
 
-    /** How far a change is. */
+    /** The phase of a live switch. */
     public sealed interface Phase {
-        /** None is under way. */
+        /** No switch is under way. */
         record Stable() implements Phase {}
 
         /** Each live node opens the target beside the one in use. {@code since} is command time. */
@@ -40,7 +40,7 @@ public record StoredCoordinator(
     }
 
     /**
-     * How a change ended.
+     * The outcome of the last switch.
      *
      * @param switched whether it was carried out
      * @param reasons why not, by node; empty when it was

@@ -43,7 +43,7 @@ public record StoredEmail(
     public record Content(BlobId blob, byte[] header, long octets, Instant received) {}
 
     /**
-     * When it changed.
+     * The positions at which the message changed.
      *
      * @param arrived position at which it came in
      * @param created position since which clients see it: the same, or where the last {@code \Deleted} was taken back
@@ -57,7 +57,7 @@ public record StoredEmail(
     }
 
     /**
-     * Its place in one mailbox.
+     * The message's UID and state in one mailbox.
      *
      * @param isDeleted whether it has {@code \Deleted} there
      * @param changed position at which it came there, or {@code \Deleted} changed

@@ -34,7 +34,7 @@ public record StoredMailbox(
     public record Uids(long validity, long next, long firstRecent) {}
 
     /**
-     * When it changed.
+     * The positions at which the mailbox changed.
      *
      * @param last position of the last change of the mailbox itself or its totals: where it stands in the log of changes
      * @param messages position of the last change of it or of a message in it (IMAP's HIGHESTMODSEQ)
@@ -46,7 +46,7 @@ public record StoredMailbox(
     }
 
     /**
-     * What it holds.
+     * The counts and the size of the mailbox's messages.
      *
      * @param messages all messages, {@code unseen} those without {@code \Seen}, {@code deleted} those with {@code \Deleted}
      * @param octets of all messages

@@ -49,7 +49,7 @@ public record StoredTask(
     public record End(Instant at, Outcome outcome) {}
 
     /**
-     * How a run ended.
+     * The outcome of a run.
      *
      * @param words what it did, or why it failed
      */

@@ -8,7 +8,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A thread's row; of messages that a mailbox holds without {@code \Deleted}.
+ * A thread's row. It counts only messages that some mailbox holds without {@code \Deleted}.
  *
  * @param created position at which it came to be
  * @param last position at which a message came or went: where it stands in the log of changes

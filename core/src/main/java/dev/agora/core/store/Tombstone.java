@@ -10,9 +10,9 @@ public sealed interface Tombstone {
     /** The position at which it went. */
     Position at();
 
-    /** Of an object that was destroyed. */
+    /** The tombstone of a destroyed object. */
     record OfObject(ChangeType type, long object, Position at) implements Tombstone {}
 
-    /** Of a message that left a mailbox. */
+    /** The tombstone of a message that left a mailbox. */
     record OfUid(MailboxId mailbox, Uid uid, Position at) implements Tombstone {}
 }

@@ -6,8 +6,9 @@ import java.nio.ByteBuffer;
 import java.util.SortedSet;
 
 /**
- * The messages of a mailbox with neighbouring UIDs, {@value #UIDS} of them, as bits: which are there, and which have a system flag. A mailbox of a
- * million messages is selected by reading a thousand of these rows. Confined to its user.
+ * Bitmaps over {@value #UIDS} consecutive UIDs of a mailbox: which messages exist, and which have
+ * each system flag. A mailbox of a million messages is selected by reading a thousand of these
+ * rows. Confined to its user.
  */
 public final class UidBlock {
     /** UIDs in a block. */
@@ -16,7 +17,7 @@ public final class UidBlock {
     private static final int WORDS = UIDS / Long.SIZE;
     private static final Bit[] BITS = Bit.values();
 
-    /** What a bit says of a message; the order is that of the stored form. */
+    /** The meaning of each bitmap, in the order of the stored form. */
     public enum Bit {
         /** It is there. */
         PRESENT(""),

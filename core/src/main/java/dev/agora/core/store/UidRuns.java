@@ -5,7 +5,7 @@ import dev.agora.core.model.UidSet;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Sets of UIDs as numbers of a record: how many are passed over, how many follow, and so on. Pure. */
+/** Run-length encoding of a set of UIDs: the lengths of gaps and of runs alternate. Pure. */
 final class UidRuns {
     private UidRuns() {}
 

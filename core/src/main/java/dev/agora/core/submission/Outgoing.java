@@ -4,7 +4,7 @@ import dev.agora.core.mime.Slice;
 import java.util.List;
 import java.util.Map;
 
-/** Hands mail of users on. Safe for all threads; may block for a minute. */
+/** Sends users' outgoing mail. Safe for all threads; may block for a minute. */
 public interface Outgoing {
     /** Sends a message to all its recipients, or to none of them. */
     Sent send(Letter letter);
@@ -24,10 +24,10 @@ public interface Outgoing {
         }
     }
 
-    /** What became of a message. */
+    /** The outcome of sending a message. */
     sealed interface Sent {
         /**
-         * It was taken.
+         * The message was accepted.
          *
          * @param replies to each recipient, as SMTP writes them
          * @param isDelivered whether recipients have it already; else it is on its way
@@ -39,7 +39,10 @@ public interface Outgoing {
             }
         }
 
-        /** It will not be taken; the recipients that are the reason, with the reply to each. None when it is not for them. */
+        /**
+         * The message was refused for good. Lists the refused recipients, each with its reply. None
+         * when it is not for them.
+         */
         record Refused(Map<String, String> recipients, String text) implements Sent {
             /** Copies the map. */
             public Refused {
@@ -47,10 +50,10 @@ public interface Outgoing {
             }
         }
 
-        /** It was not taken, and may be later. */
+        /** The message was not accepted; a later try may succeed. */
         record Unavailable(String text) implements Sent {}
 
-        /** It may have been taken. */
+        /** The message may have been accepted. */
         record Unknown(String text) implements Sent {}
     }
 }

@@ -15,7 +15,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Delivers to users of this cluster, for one that has no smarthost: it can reach nobody else. */
+/**
+ * Delivers outgoing mail to this cluster's own users. Without a smarthost, nobody else can be
+ * reached.
+ */
 public final class OwnUsers implements Outgoing {
     private static final int PIECE = 64 * 1024;
 

@@ -11,7 +11,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is answered while a user is away (RFC 8621 §8).
+ * A user's vacation response (RFC 8621 §8).
  *
  * @param from moment from which it is answered; empty for always
  * @param to moment from which it is no longer answered; empty for never

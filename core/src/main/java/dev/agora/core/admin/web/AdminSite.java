@@ -10,7 +10,7 @@ import dev.agora.core.wire.jmap.JsonBody;
 import dev.agora.core.wire.jmap.call.JmapRequest;
 import dev.agora.core.wire.jmap.call.RequestError;
 
-/** Leads the requests of those who run the cluster to what answers them. Safe for all threads; may block. */
+/** Routes administrators' HTTP requests to their handlers. Safe for all threads; may block. */
 public final class AdminSite implements HttpService {
     private static final int MOST_OCTETS = 1_000_000;
     /** Of somebody who has not signed in. */

@@ -17,7 +17,10 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Streams what the nodes tell each other to a browser, as server-sent events. One that reads too slowly is dropped, and comes again by itself. */
+/**
+ * Streams cluster events to a browser as server-sent events. One that reads too slowly is dropped,
+ * and comes again by itself.
+ */
 final class EventFeed implements AdminSink {
     private static final Logger log = LoggerFactory.getLogger(EventFeed.class);
     private static final int MOST_WAITING = 1000;

@@ -3,7 +3,7 @@ package dev.agora.core.admin.web;
 import java.util.Optional;
 
 /**
- * One thing that a node should be well in.
+ * The result of one health check of a node.
  *
  * @param name the thing, in one word
  * @param isNeeded whether the node takes no mail, or should be given none, while it is not well

@@ -25,7 +25,7 @@ public interface MailSource {
     }
 
     /**
-     * What a file says of a message.
+     * The mailboxes, flags and date that a file gives a message.
      *
      * @param mailboxes names in UTF-8 with {@code /} between levels; the inbox is {@code INBOX}
      * @param flags system flags and keywords
@@ -40,7 +40,10 @@ public interface MailSource {
         }
     }
 
-    /** Takes what a source holds. Lines end with CRLF, whatever they ended with in the file. */
+    /**
+     * Receives the mailboxes and messages of a source. Lines end with CRLF, whatever they ended
+     * with in the file.
+     */
     interface Reader {
         /** There is a mailbox, perhaps without messages. */
         void mailbox(String name) throws IOException;

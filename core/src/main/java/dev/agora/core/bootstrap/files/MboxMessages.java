@@ -38,7 +38,7 @@ final class MboxMessages {
         this.body = new CrlfLines(reader);
     }
 
-    /** What the present line belongs to. */
+    /** The part of the file that the current line belongs to. */
     private enum State {
         /** Nothing, so far. */
         OUTSIDE,

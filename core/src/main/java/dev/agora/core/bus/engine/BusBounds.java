@@ -9,7 +9,7 @@ package dev.agora.core.bus.engine;
  * @param unprovenFrames frames held, of all origins, whose boot id is not proven yet; the oldest are dropped
  * @param unprovenBytes the same in bytes
  * @param ringFrames frames kept for peers, of each origin
- * @param ringBytes bytes kept for peers, of all origins; the longest row gives way
+ * @param ringBytes bytes kept for peers, of all origins; the largest ring is trimmed first
  */
 public record BusBounds(
         int heldFrames, long heldBytes, int unprovenFrames, long unprovenBytes, int ringFrames, long ringBytes) {

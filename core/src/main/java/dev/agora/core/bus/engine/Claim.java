@@ -9,22 +9,22 @@ final class Claim {
     private long last;
     private long sinceNanos;
 
-    /** The highest that it said, which may wait behind {@link #last}. */
+    /** The highest claim; it replaces {@link #last} once the frames up to that one have come. */
     private long latest;
 
     private long latestNanos;
 
-    /** @param patienceNanos how long after it was said a frame may still be on its way */
+    /** @param patienceNanos how long a claimed frame may still be on its way */
     Claim(long patienceNanos) {
         this.patienceNanos = patienceNanos;
     }
 
-    /** The last sequence that it said to have published; 0 when it said none. */
+    /** The claimed sequence that the bus waits for; 0 when the peer has claimed none. */
     long last() {
         return last;
     }
 
-    /** It says its last sequence; {@code highest} is known. One that is still awaited is not put off by the next. */
+    /** Notes a claim, given the highest sequence known so far. A new claim does not extend the wait for an earlier one. */
     void said(long sequence, long highest, long nowNanos) {
         if (sequence > latest) {
             latest = sequence;

@@ -41,7 +41,7 @@ final class FetchPlan {
         record GiveUp(String reason) implements Decision {}
     }
 
-    /** The row has no gap; an answer under way is still waited for. */
+    /** No frame is missing any more; an answer under way is still waited for. */
     void mended() {
         gapFrom = 0;
         trouble = "";

@@ -10,7 +10,7 @@ import dev.agora.core.model.NodeId;
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record Frame(NodeId origin, BootId boot, EventBatch batch, byte[] sealed) {
-    /** Its number in its origin's row. */
+    /** The sequence number that its origin gave it. */
     public long sequence() {
         return batch.sequence();
     }

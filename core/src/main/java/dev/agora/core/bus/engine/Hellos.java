@@ -52,7 +52,7 @@ final class Hellos {
         this.staggerNanos = (long) (random.fraction() * LONGEST_STAGGER * heartbeatNanos);
     }
 
-    /** The one to a live node whose start is proven; this node has published up to {@code position}, and has so many peers. */
+    /** Sends a hello, if one is due, to a live peer whose start is proven. This node has published up to {@code position}. */
     void tick(long position, int peers, long nowNanos) {
         if (published == told) {
             newsNanos = nowNanos;
@@ -67,7 +67,7 @@ final class Hellos {
         }
     }
 
-    /** The one to a node that has news to hear, or of which something is in doubt. */
+    /** Sends a hello each heartbeat, to a peer that has news to hear or whose start is in doubt. */
     void tickEachHeartbeat(long nowNanos) {
         sendUnless(nowNanos, isWanted ? heartbeatNanos / 8 : heartbeatNanos);
     }
@@ -78,12 +78,12 @@ final class Hellos {
         told = published;
     }
 
-    /** The one to a node that is convicted: it may live all the same. */
+    /** Sends a rare hello to a convicted peer, which may be alive all the same. */
     void tickSlowly(long nowNanos) {
         sendUnless(nowNanos, isWanted ? heartbeatNanos / 8 : SLOW_HEARTBEATS * heartbeatNanos);
     }
 
-    /** One out of turn, now or at the next tick; at most eight a heartbeat, whatever arrives. */
+    /** Sends an extra hello, now or at the next tick; at most eight a heartbeat, whatever arrives. */
     void soon(long nowNanos) {
         isWanted = true;
         sendUnless(nowNanos, heartbeatNanos / 8);
@@ -125,7 +125,7 @@ final class Hellos {
         }
     }
 
-    /** Why they fail; empty when the last one was answered. */
+    /** Why hellos fail; empty when the last one was answered. */
     String trouble() {
         return trouble;
     }

@@ -41,7 +41,7 @@ final class OriginRow {
         this.claim = noClaim();
     }
 
-    /** What it said to have published should have come by a quarter of a heartbeat later. */
+    /** A claimed frame should arrive within a quarter of a heartbeat. */
     private Claim noClaim() {
         return new Claim(parts.heartbeatNanos() / 4);
     }
@@ -73,7 +73,7 @@ final class OriginRow {
         parts.effects().count(Count.UNPROVEN, more);
     }
 
-    /** Membership says something. */
+    /** Takes the peer's present membership state. */
     void member(MemberFact now, long nowNanos) {
         MemberFact before = fact;
         fact = now;
@@ -96,7 +96,7 @@ final class OriginRow {
         }
     }
 
-    /** It does not count as live: what it committed and never published is lost, as is what it did since this node read its truth. */
+    /** The peer is not live, so it may have committed changes that it never published. Listeners must resync. */
     private void gone(MemberFact before, long nowNanos) {
         boolean isNews = !isSeen || before.standing() == Standing.LIVE;
         isSeen = true;
@@ -108,7 +108,7 @@ final class OriginRow {
         }
     }
 
-    /** It told its position by a call of its own. */
+    /** The peer called and told its position. */
     void called(ReceiveEvent.Told told, long nowNanos) {
         if (!told.urgent() && counts(told.boot())) { // Who calls urgently does not read the answer.
             hellos.called(nowNanos);
@@ -128,14 +128,14 @@ final class OriginRow {
         }
     }
 
-    /** Something came of a start that is not followed. */
+    /** A frame or a call came from a boot id that is not followed. */
     void inDoubt(long nowNanos) {
         if (isMember()) {
             hellos.soon(nowNanos);
         }
     }
 
-    /** Frames of it may have been missed here: its next answer counts at once. */
+    /** Frames may have been missed, so the position in the peer's next answer is acted on without a wait. */
     void maybeMissed(long nowNanos) {
         believesAtOnce = true;
         inDoubt(nowNanos);
@@ -287,7 +287,7 @@ final class OriginRow {
         }
     }
 
-    /** It may have committed what it never published: says so and releases what is held. */
+    /** Causes a Resync and releases the held frames, because the peer may have committed changes that it never published. */
     private void lost(String why, long nowNanos) {
         if (starts.followed() == null) {
             resync(why, nowNanos);

@@ -25,7 +25,7 @@ final class OriginTracker {
     private long reportedTo;
     private long missing;
 
-    /** A row whose first expected sequence is {@code next}, at least 1. */
+    /** A tracker whose first expected sequence is {@code next}, at least 1. */
     OriginTracker(long next, BusBounds bounds) {
         if (next < 1) {
             throw new IllegalArgumentException("next must be at least 1, was " + next);
@@ -46,7 +46,7 @@ final class OriginTracker {
         return highest;
     }
 
-    /** What is missing first. */
+    /** The first range of missing frames. */
     Optional<Gap> gap() {
         if (!held.isEmpty()) {
             return Optional.of(new Gap(next, held.firstKey() - 1));

@@ -16,7 +16,7 @@ final class Starts {
     private @Nullable BootId followed;
     private long epoch;
     private long formerEpoch;
-    /** Whether the start is followed from its first frame, and whether it is its node's first start is not known yet. */
+    /** True while a start is followed from its first frame and its epoch, which tells whether the node ran before, is unknown. */
     private boolean owesEpoch;
 
     /** The start that is followed; null when none is proven yet. */

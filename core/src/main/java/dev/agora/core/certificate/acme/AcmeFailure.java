@@ -5,7 +5,7 @@ import java.time.Instant;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** There is no new certificate. The message says why, and the remedy where there is one. */
+/** An order produced no certificate. The message says why, and the remedy where there is one. */
 final class AcmeFailure extends IOException {
     private static final long serialVersionUID = 1L;
 

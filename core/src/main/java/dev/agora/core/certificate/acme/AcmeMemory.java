@@ -32,7 +32,7 @@ public final class AcmeMemory {
     }
 
     /**
-     * How it stands with the certificate that the cluster orders.
+     * The renewal status of the certificate that the cluster orders.
      *
      * @param fingerprint the certificate that was ordered last; empty text before the first one
      * @param renews when it is to be renewed

@@ -50,7 +50,7 @@ public final class AcmeRenewal implements Task.Work {
     private final Renewal renewal;
 
     /**
-     * What it works with.
+     * The dependencies of the renewal.
      *
      * @param renewed told of each new certificate, once it is stored
      */
@@ -242,7 +242,7 @@ public final class AcmeRenewal implements Task.Work {
         }
     }
 
-    /** Has all nodes give the answers. */
+    /** Stores the challenge answers, so that every node can give them. */
     private record StoredProof(Tenure tenure) implements Proof {
         @Override
         public void show(List<Asked> asked) throws IOException {

@@ -104,7 +104,7 @@ final class AcmeServer implements AutoCloseable {
     }
 
     /**
-     * What the server suggests for a certificate that it issued (RFC 9773 §4).
+     * The renewal window that the server suggests for a certificate (RFC 9773 §4).
      *
      * @param ask when it wants to be asked again; empty when it does not say
      */

@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What the cluster remembers between two runs of the task, whichever node runs it. Immutable.
+ * The ACME state that the cluster keeps between runs of the task, whichever node runs it.
+ * Immutable.
  *
  * @param account key of the account at the ACME server
  * @param order an order that was begun and may go on

@@ -5,7 +5,7 @@ import java.util.List;
 import org.shredzone.acme4j.Authorization;
 import org.shredzone.acme4j.challenge.TokenChallenge;
 
-/** Shows an ACME server what it wants to see before it believes that names are ours. Blocks. */
+/** Publishes the challenge answers that prove control of names to an ACME server. Blocks. */
 interface Proof {
     /** One name that is to be proved. */
     record Asked(Authorization authorization, TokenChallenge challenge) {

@@ -13,12 +13,12 @@ import java.util.Optional;
  * @param directory where the ACME server is
  */
 record Renewal(List<String> names, String directory) {
-    /** What to do now. */
+    /** Whether to order a certificate now. */
     sealed interface Decision {
-        /** Orders one; says why. */
+        /** Order a certificate, for this reason. */
         record Order(String reason) implements Decision {}
 
-        /** Orders none; says until when. */
+        /** Order nothing; the text says until when. */
         record Rest(String words) implements Decision {}
     }
 

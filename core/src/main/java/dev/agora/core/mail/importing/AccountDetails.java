@@ -24,8 +24,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Brings back what an account has besides mail: aliases, quota, mailboxes with their special use and metadata, subscriptions, identities, the answer while away,
- * app passwords, and the rights of the user. Blocks.
+ * Imports everything of an account except its mail: aliases, quota, mailboxes with special use and
+ * metadata, subscriptions, identities, vacation response, app passwords and rights. Blocks.
  */
 final class AccountDetails {
     /** Kinds that mean the same in another cluster. */

@@ -50,7 +50,7 @@ final class Appends implements AutoCloseable {
         this.progress = progress;
     }
 
-    /** Where a message goes. */
+    /** The account and mailboxes that a message is stored in. */
     record Place(AccountId account, List<MailboxId> mailboxes) {
         /** Copies the list. */
         Place {

@@ -130,7 +130,7 @@ public final class DirectoryImport {
                 && target.read(reads -> reads.account(account.address())).isEmpty();
     }
 
-    /** Where messages come from, and what takes them. */
+    /** The store that messages are read from, and the queue that appends them. */
     private record Origin(UnusedReplica replica, RocksStore store, Appends appends) {}
 
     private void importAccount(Origin origin, StoredAccount account, Position since) throws IOException {
@@ -242,7 +242,7 @@ public final class DirectoryImport {
         public void close() {}
     }
 
-    /** What became of the messages. */
+    /** Counts the messages that were imported or left out. */
     private static final class Counts implements Progress {
         private final LongAdder stored = new LongAdder();
         private final LongAdder present = new LongAdder();

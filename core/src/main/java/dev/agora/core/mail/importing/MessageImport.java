@@ -41,7 +41,7 @@ public final class MessageImport implements AutoCloseable {
         this.appends = new Appends(target.writer, progress);
     }
 
-    /** Where messages go, and how. */
+    /** The store that messages are imported into, and its writers. */
     public record Target(Store store, OperationWriter writer, Bodies bodies) {}
 
     /**
@@ -91,7 +91,7 @@ public final class MessageImport implements AutoCloseable {
         appends.close();
     }
 
-    /** One that waits for its operation. */
+    /** A message that waits to be appended. */
     private final class Waiting implements Appends.Message {
         private final List<MailboxId> into;
         private final Incoming message;

@@ -1,6 +1,6 @@
 package dev.agora.core.mail.importing;
 
-/** Hears what became of messages that are imported. Called by several threads. */
+/** Is told of each message that is imported or left out. Called by several threads. */
 public interface Progress {
     /** Hears nothing. */
     Progress NONE = new Progress() {

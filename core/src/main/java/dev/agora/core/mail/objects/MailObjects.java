@@ -154,7 +154,7 @@ public final class MailObjects {
     }
 
     /**
-     * Where a new message goes.
+     * The mailboxes, flags and date of a new message.
      *
      * @param mailboxes at least one
      * @param flags system flags as {@code \Seen}, and keywords

@@ -4,7 +4,7 @@ import dev.agora.core.model.Position;
 import java.util.List;
 
 /**
- * What changed after a state, each object once.
+ * The objects that changed after a state, each listed once.
  *
  * @param state up to which this tells
  * @param hasMore whether more changed after that

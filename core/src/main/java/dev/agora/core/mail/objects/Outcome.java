@@ -3,8 +3,8 @@ package dev.agora.core.mail.objects;
 import dev.agora.core.mail.WriteResult;
 import java.util.Optional;
 
-/** What became of one object of a change of several: its id, and why it stayed as it was, if so. */
+/** The outcome for one object of a change: its id, and the refusal if it was not changed. */
 public record Outcome(long id, Optional<Refusal> refusal) {
-    /** Why, and in words. */
+    /** The reason for a refusal, as a code and as text. */
     public record Refusal(WriteResult.Reason reason, String text) {}
 }

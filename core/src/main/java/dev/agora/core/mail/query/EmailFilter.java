@@ -8,9 +8,12 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Which messages a query is about (RFC 8621 §4.4.1). Flags are named as IMAP does, {@code \Seen}. */
+/**
+ * A condition that selects the messages of a query (RFC 8621 §4.4.1). Flags are named as IMAP does,
+ * {@code \Seen}.
+ */
 public sealed interface EmailFilter {
-    /** All of these hold; of none of them that is always so. */
+    /** All conditions hold; true for an empty list. */
     record And(List<EmailFilter> filters) implements EmailFilter {}
 
     /** One of these holds. */
@@ -19,31 +22,31 @@ public sealed interface EmailFilter {
     /** None of these holds. */
     record Not(List<EmailFilter> filters) implements EmailFilter {}
 
-    /** A mailbox holds it. */
+    /** The message is in this mailbox. */
     record InMailbox(MailboxId mailbox) implements EmailFilter {}
 
-    /** A mailbox holds it that is none of these. */
+    /** The message is in a mailbox other than these. */
     record InOther(Set<MailboxId> mailboxes) implements EmailFilter {}
 
-    /** It came in at this time or later, and before that one. */
+    /** The message was received at or after {@code from}, and before {@code before}. */
     record Received(Optional<Instant> from, Optional<Instant> before) implements EmailFilter {}
 
-    /** It has so many octets at least, and fewer than that. */
+    /** The message's size is at least the lower bound and less than the upper bound. */
     record Size(long least, long below) implements EmailFilter {}
 
-    /** It has a flag. */
+    /** The message has this flag. */
     record HasFlag(String flag) implements EmailFilter {}
 
     /** Messages of its thread have a flag: all of them, or some. */
     record ThreadHasFlag(String flag, boolean all) implements EmailFilter {}
 
-    /** It has an attachment. */
+    /** The message has an attachment. */
     record HasAttachment() implements EmailFilter {}
 
-    /** It has these words. */
+    /** The message contains these words. */
     record HasWords(Words wanted) implements EmailFilter {}
 
-    /** It has a header field, with this text in its value without regard to case. */
+    /** The message has a header field whose value contains this text, in any case. */
     record HasHeader(String name, Optional<String> text) implements EmailFilter {}
 
     /** Whether the answer of a message depends on others of its thread. */

@@ -30,7 +30,7 @@ final class EmailOrder implements Comparator<EmailOrder.Placed> {
         this.threads = threads;
     }
 
-    /** A message with what each rule compares. */
+    /** A message with its sort keys. */
     record Placed(EmailId email, ThreadId thread, List<Object> keys) {}
 
     Placed place(EmailObject email) {

@@ -51,7 +51,7 @@ public final class EmailQuery {
     }
 
     /**
-     * What to look for.
+     * The filter, sort order and limit of a query.
      *
      * @param collapsesThreads whether only the first message of each thread is in the result
      * @param most number of messages after which the rest need not be found

@@ -6,7 +6,7 @@ package dev.agora.core.mail.query;
  * @param flag of the rules that look at one, as IMAP names it; else empty
  */
 public record EmailSort(Property property, String flag, boolean isAscending) {
-    /** What decides. */
+    /** The property to sort by. */
     public enum Property {
         /** When it came in. */
         RECEIVED_AT,

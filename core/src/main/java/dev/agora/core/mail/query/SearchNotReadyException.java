@@ -1,6 +1,6 @@
 package dev.agora.core.mail.query;
 
-/** The search index is still reading the account's mail: a later try finds it further. */
+/** The search index has not caught up with the account's mail yet; try again later. */
 public final class SearchNotReadyException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

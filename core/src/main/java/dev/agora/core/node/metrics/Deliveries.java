@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongConsumer;
 
-/** Hands deliveries on, and counts what became of them. Safe for all threads. */
+/** Wraps the delivery service and counts its outcomes. Safe for all threads. */
 public final class Deliveries implements DeliveryService {
     private final DeliveryService delivery;
     private final Ticker ticker;
@@ -26,7 +26,7 @@ public final class Deliveries implements DeliveryService {
         this.ticker = ticker;
     }
 
-    /** What a recipient got. */
+    /** The outcome of a delivery for one recipient. */
     enum Outcome {
         /** The message. */
         STORED,

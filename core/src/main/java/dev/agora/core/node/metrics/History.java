@@ -62,7 +62,7 @@ public final class History implements BusListener {
     private volatile Shown shown;
 
     /**
-     * What a step is made of.
+     * The sources that each step samples.
      *
      * @param applied messages that the replica of this node has brought to recipients so far
      * @param isFrontEnd whether there is no replica, so that deliveries are known by the bus alone

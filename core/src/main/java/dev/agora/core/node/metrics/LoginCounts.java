@@ -3,7 +3,7 @@ package dev.agora.core.node.metrics;
 import dev.agora.core.security.Authenticator.LoginOutcome;
 import java.util.concurrent.atomic.LongAdder;
 
-/** How many passwords were right, wrong, and not checked. Safe for all threads. */
+/** Counts the logins that were accepted, denied, or could not be checked. Safe for all threads. */
 public record LoginCounts(LongAdder accepted, LongAdder denied, LongAdder unavailable) {
     /** Begins at 0. */
     public LoginCounts() {

@@ -17,7 +17,8 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /**
- * Where the meters read what a node's parts count. Each may be asked by any thread and answers at once.
+ * The sources from which the meters read their values. Each may be asked by any thread and answers
+ * at once.
  *
  * @param version of Agora
  * @param checks the checks of {@code /healthz/ready} by name, and whether each is well
@@ -30,7 +31,7 @@ public record MeterSources(
         Cluster cluster,
         Bus bus) {
     /**
-     * What mail clients and MTAs do here.
+     * The sources for deliveries, sessions and logins.
      *
      * @param sessions number of sessions by protocol
      * @param blocked number of blocks in force
@@ -45,7 +46,7 @@ public record MeterSources(
             Supplier<Optional<Instant>> certificateEnds) {}
 
     /**
-     * Gossip, Raft, and what they keep.
+     * The sources for gossip, Raft and the store.
      *
      * @param totals as they were counted last; empty where there is no data
      */
@@ -55,6 +56,6 @@ public record MeterSources(
             Supplier<LogStatus> log,
             Supplier<Optional<ClusterTotals>> totals) {}
 
-    /** The bus. */
+    /** The sources for the bus. */
     public record Bus(Supplier<BusCounters> counters, Supplier<List<PeerHealth>> peers, Supplier<BusHealth> health) {}
 }

@@ -207,7 +207,7 @@ enum Metric {
         return meaning;
     }
 
-    /** How values follow each other. */
+    /** The Prometheus type of a metric. */
     enum Kind {
         /** Only grows, from 0 at the node's start. */
         COUNTER,

@@ -70,7 +70,10 @@ final class OtlpOutlet implements OtlpMetricsSender {
         return String.valueOf(failed.getMessage()).lines().findFirst().orElse("");
     }
 
-    /** Seconds as Prometheus has them, and which node it is; all else as the environment says. */
+    /**
+     * Sets seconds as the time unit, as in Prometheus, and names the node. All other settings come
+     * from the environment.
+     */
     private record Config(String url, NodeId node) implements OtlpConfig {
         @Override
         public @Nullable String get(String key) {

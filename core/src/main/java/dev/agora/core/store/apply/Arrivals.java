@@ -23,7 +23,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 
-/** New messages. */
+/** Stores new messages. */
 final class Arrivals {
     private Arrivals() {}
 

@@ -7,7 +7,10 @@ import dev.agora.core.store.Keys;
 import dev.agora.core.store.LargeBlob;
 import dev.agora.core.store.Table;
 
-/** Stores bytes once by content, and notes which message names them: with the last note they go. */
+/**
+ * Stores each content once and records which messages refer to it. The bytes go with the last
+ * reference.
+ */
 final class BlobUses {
     private BlobUses() {}
 

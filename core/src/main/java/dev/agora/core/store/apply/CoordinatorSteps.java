@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Steps of the {@code Coordinator} singleton: each is carried out only where the row stands as the step expects. */
+/**
+ * Applies the steps of the {@code Coordinator} singleton, each only if the row is in the state that
+ * the step expects.
+ */
 public final class CoordinatorSteps {
     private CoordinatorSteps() {}
 

@@ -24,7 +24,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** Deliveries: each recipient for itself, a fingerprint met before delivers nothing. */
+/**
+ * Applies deliveries, to each recipient separately. A known fingerprint marks a repeat, which
+ * stores nothing.
+ */
 final class DeliveryCommands {
     private final WriteSet writes;
     private final Place place;

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 
-/** What an entry does: its writes, one result for each operation, the accounts that moved, and those with another credential. */
+/**
+ * The effects of one entry: its writes, a result for each operation, the changed accounts, and
+ * those whose credential changed.
+ */
 public record Effects(
         WriteSet writes, List<Applied> results, SortedMap<AccountId, Move> moves, List<AccountId> revoked) {
     /** How many messages entry {@code index}, which had these effects, brought to recipients; repeats of earlier operations do not count. */

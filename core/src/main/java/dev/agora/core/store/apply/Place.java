@@ -4,7 +4,7 @@ import dev.agora.core.model.Position;
 import java.time.Instant;
 
 /**
- * Where an operation stands in the log.
+ * The lowest position and the command time that the log gives an operation.
  *
  * @param lowest the lowest position that a change made by it may get
  * @param now command time in milliseconds

@@ -12,7 +12,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** Writes not yet stored, over a state: reads see them. Sets nest, so that an operation's writes are dropped when it is refused. Confined to the applying thread. */
+/**
+ * Overlays a state with writes that are not stored yet, so that reads see them. Sets nest, so that
+ * an operation's writes are dropped when it is refused. Confined to the applying thread.
+ */
 public final class WriteSet implements StateReader {
     private final StateReader base;
     private final Map<Table, TreeMap<byte[], Optional<byte[]>>> writes = new EnumMap<>(Table.class);
@@ -82,7 +85,7 @@ public final class WriteSet implements StateReader {
         merge.finish();
     }
 
-    /** Weaves own rows into the rows of the base. */
+    /** Merges the pending rows into a scan of the underlying state. */
     private static final class Merge implements RowVisitor {
         private final NavigableMap<byte[], Optional<byte[]>> own;
         private final RowVisitor visitor;

@@ -3,7 +3,10 @@ package dev.agora.core.store.blob;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Counts who has a blob on disk and who could not be given it, until enough have it or they cannot any more. Safe for all threads. */
+/**
+ * Counts the nodes that stored a blob or failed to, until enough have stored it or too many have
+ * failed. Safe for all threads.
+ */
 final class Ballot {
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();

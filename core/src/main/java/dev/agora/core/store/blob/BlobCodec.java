@@ -117,7 +117,7 @@ final class BlobCodec {
         }
     }
 
-    /** What became of a chunk; the number is what is sent. */
+    /** The receiver's answer to a chunk; the number is sent. */
     enum WriteState {
         /** Send what follows. */
         MORE(1),

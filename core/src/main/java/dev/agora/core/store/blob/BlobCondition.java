@@ -1,6 +1,6 @@
 package dev.agora.core.store.blob;
 
-/** What a check found of a large blob's file. */
+/** The result of checking a large blob's file. */
 public enum BlobCondition {
     /** The file has the right digest, or no row names the blob any more. */
     WHOLE,

@@ -36,8 +36,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The blobs that this replica's rows name and its disk lacks, and their fetching from any node that has them, for ever, with pauses that grow
- * to {@value #LONGEST_PAUSE_MILLIS} ms. The table is derived from rows and files and not stored. Safe for all threads.
+ * Fetches the blobs that this replica's rows refer to and its disk lacks. It asks any node and
+ * retries for ever, with pauses that grow to {@value #LONGEST_PAUSE_MILLIS} ms. The table is
+ * derived from rows and files and not stored. Safe for all threads.
  */
 final class BlobFetcher {
     static final int LONGEST_PAUSE_MILLIS = 30_000;
@@ -317,7 +318,7 @@ final class BlobFetcher {
         }
     }
 
-    /** Who runs calls, and who waits between tries. */
+    /** The threads for calls, and the lane that times the retries. */
     record Workers(ExecutorService threads, Lane lane) {}
 
     /** An answer to a read: a chunk, or empty when that node lacks the blob. */

@@ -7,7 +7,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Has each large blob of this replica looked at, an hour after the start and then each week: a damaged file is to be found while the other nodes still have theirs. Runs on its own lane. */
+/**
+ * Checks each large blob of this replica an hour after the start and then weekly, to find damage
+ * while other nodes still have a good copy. Runs on its own lane.
+ */
 final class BlobScrub implements AutoCloseable {
     private static final Duration FIRST = Duration.ofHours(1);
     private static final Duration EACH = Duration.ofDays(7);

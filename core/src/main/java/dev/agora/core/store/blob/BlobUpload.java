@@ -24,9 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings a blob to a majority of the voters and to this node: all at once, one chunk under way to each, the next when the one before was
- * answered. A node that is silent for too long is given up; how long the whole takes does not matter. At most {@value #MOST_UPLOADS} run at a
- * time, the next waits. Safe for all threads.
+ * Copies a blob to this node and to a majority of the voters, in parallel and with one chunk under
+ * way to each. A node that is silent for too long is given up; how long the whole takes does not
+ * matter. At most {@value #MOST_UPLOADS} run at a time, the next waits. Safe for all threads.
  */
 final class BlobUpload {
     static final int MOST_UPLOADS = 4;
@@ -184,6 +184,6 @@ final class BlobUpload {
         }
     }
 
-    /** The log, which says who votes, and the way to other nodes. */
+    /** The log, which lists the voters, and the RPC that reaches them. */
     record Peers(ReplicatedLog log, NodeRpc rpc) {}
 }

@@ -7,7 +7,7 @@ import dev.agora.core.wireformat.read.PlaceRecord;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
 
-/** How far rows are: the last entry in them, counted in its epoch of the log. */
+/** The epoch and index of the last log entry that a snapshot contains. */
 record Place(long epoch, long index) implements Comparable<Place> {
     static final Place NONE = new Place(0, 0);
 

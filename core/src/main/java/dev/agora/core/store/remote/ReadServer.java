@@ -141,7 +141,7 @@ public final class ReadServer implements AutoCloseable {
         T parse() throws InvalidProtocolBufferException;
     }
 
-    /** A read as its caller names it. */
+    /** Identifies a read by its caller and the caller's number for it. */
     private record Name(NodeId caller, long read) {}
 
     /** A read, and the thread that runs it. */

@@ -54,7 +54,7 @@ public final class RemoteStore implements Store, AutoCloseable {
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("replica-wait-", 0).factory());
 
-    /** Who serves this node, and whom to tell that a replica does not. */
+    /** Chooses the replica that serves this node, and is told when a replica fails. */
     public interface Replicas {
         /** The node to ask now; empty when none is in reach. */
         Optional<NodeId> node();

@@ -7,7 +7,10 @@ import java.nio.ByteBuffer;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Rows that never change, as they were read last: bytes of messages, what lists show of them, which UID is whose. Within an epoch nothing here can be old. Safe for all threads. */
+/**
+ * Caches rows that never change: message bytes, summaries, and the message of each UID. Within an
+ * epoch nothing here can be old. Safe for all threads.
+ */
 final class RowCache {
     private static final Set<Table> UNCHANGING = Set.of(Table.BLOBS, Table.SUMMARIES, Table.UIDS);
     private static final long MOST_OCTETS = 64L << 20;

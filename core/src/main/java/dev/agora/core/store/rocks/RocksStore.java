@@ -399,7 +399,7 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
         listener.changed(account, types, position);
     }
 
-    /** A database and how far it is. */
+    /** An open database with its last applied entry and its history. */
     private record Opened(RocksDatabase database, AppliedEntry applied, History history) {}
 
     /** Opens a database of this version; one that is damaged where its first rows lie is closed again. */

@@ -20,7 +20,10 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/** Takes requests apart by Netty's decoder, which is strict here: what two servers could read in two ways is refused. Confined to its connection. */
+/**
+ * Parses requests with Netty's decoder in strict mode, which refuses any request that two servers
+ * could read differently. Confined to its connection.
+ */
 final class HttpReader implements AutoCloseable {
     private static final int LONGEST_LINE = 8 * 1024;
     private static final int MOST_HEADER_OCTETS = 32 * 1024;
@@ -34,7 +37,7 @@ final class HttpReader implements AutoCloseable {
             .setUseRfc9112TransferEncoding(true)
             .setAllowDuplicateContentLengths(false)));
 
-    /** Takes what a request is made of. */
+    /** Receives the head and the body of each request. */
     interface Taker {
         /** Whether to go on. */
         boolean isOpen();

@@ -1,6 +1,6 @@
 package dev.agora.core.wire.http;
 
-/** Words for status codes, which people read in logs (RFC 9110 §15). */
+/** The reason phrases of status codes (RFC 9110 §15). */
 final class HttpStatus {
     private HttpStatus() {}
 

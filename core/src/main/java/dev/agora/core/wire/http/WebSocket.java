@@ -49,7 +49,7 @@ public final class WebSocket {
     private final EmbeddedChannel codec;
     private boolean isOver;
 
-    /** Takes what the client says. */
+    /** Receives the client's text messages. */
     public interface Taker {
         /** A text in UTF-8. */
         void text(byte[] text);

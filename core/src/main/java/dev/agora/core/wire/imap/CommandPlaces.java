@@ -5,7 +5,10 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.agora.core.model.AccountId;
 import java.util.concurrent.Semaphore;
 
-/** Lets each account have so many commands carried out at once; further ones wait, so that nobody holds up the others by many connections. Safe for all threads. */
+/**
+ * Limits how many commands of one account run at once, so that a user with many connections cannot
+ * hold up the others. Further commands wait. Safe for all threads.
+ */
 final class CommandPlaces {
     /** As many as an account's requests of JMAP. */
     static final int AT_ONCE = 16;

@@ -3,7 +3,7 @@ package dev.agora.core.wire.imap;
 import dev.agora.core.runtime.Room;
 
 /**
- * What the connections of a server share.
+ * The state that all connections of a server share.
  *
  * @param strangers room for what clients send before they have logged in
  * @param users the same afterwards

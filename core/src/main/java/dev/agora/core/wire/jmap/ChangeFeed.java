@@ -24,8 +24,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells one client of the changes of its account, and of those that are shared with it: the first at once, those that follow soon as one when the throttle
- * allows it (RFC 8620 §7.3). Confined to its connection but for {@link #hear}.
+ * Pushes to one client the changes of its own and its shared accounts. The first change goes at
+ * once; later ones are merged until the throttle allows the next push (RFC 8620 §7.3). Confined to
+ * its connection but for {@link #hear}.
  */
 final class ChangeFeed implements AutoCloseable {
     private final HttpExchange exchange;
@@ -37,7 +38,7 @@ final class ChangeFeed implements AutoCloseable {
     private boolean isClosed;
     private long lastSent;
 
-    /** What feeds need. */
+    /** The dependencies of a feed. */
     record Parts(MailObjects mail, Sessions sessions, Authenticator authenticator, Ticker ticker, Duration throttle) {
         /** Opens the session of a client that stays; {@code end} runs on its connection when the user may not go on. */
         Sessions.Session open(HttpExchange exchange, User user, Runnable end) {
@@ -91,7 +92,9 @@ final class ChangeFeed implements AutoCloseable {
                 .orElse(null);
     }
 
-    /** An account, and what the client knows of it. Confined to the connection. */
+    /**
+     * An account, and the states that the client last received for it. Confined to the connection.
+     */
     private final class Followed {
         private final AccountId account;
         private final Sessions.Watch watch;

@@ -10,7 +10,7 @@ import dev.agora.core.wire.jmap.call.User;
 import java.util.Optional;
 
 /**
- * A request and who makes it; nodes hand it on to each other.
+ * A JMAP request with its user, in the form that nodes forward to each other.
  *
  * @param key names the request when it must not be carried out twice: the Idempotency-Key field
  * @param json as the client sent it

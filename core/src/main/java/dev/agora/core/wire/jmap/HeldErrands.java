@@ -10,7 +10,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
-/** Requests whose clients were sent here for the answer: each is carried out once, when its client comes. Safe for all threads. */
+/**
+ * Holds the requests of clients that were redirected to this node. Each is carried out once, when
+ * its client arrives. Safe for all threads.
+ */
 final class HeldErrands {
     /** How long a client may take to come. */
     static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -41,7 +41,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Leads requests to what answers them. Safe for all threads. */
+/** Routes JMAP's HTTP requests to their handlers. Safe for all threads. */
 public final class JmapService implements HttpService {
     private final JmapSettings settings;
     private final Login login;
@@ -54,7 +54,7 @@ public final class JmapService implements HttpService {
     private final Room room = Room.ofUsers();
     private final UnderWay uploads = new UnderWay(JmapSettings.MOST_UPLOADS);
 
-    /** What it serves, and to whom. */
+    /** The services that JMAP depends on. */
     public record Services(
             MailObjects mail,
             EmailQuery query,

@@ -3,7 +3,7 @@ package dev.agora.core.wire.jmap;
 import dev.agora.core.config.JmapConfig;
 
 /**
- * What JMAP is given.
+ * The settings of JMAP.
  *
  * @param config the settings of {@code jmap.*}
  * @param mostOctets largest message and upload

@@ -7,7 +7,10 @@ import dev.agora.core.wire.jmap.call.RequestError;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Answers with the fields that they all have; programs in browsers may read them wherever they come from. */
+/**
+ * Builds HTTP responses with the common header fields, which let browser scripts of any origin read
+ * them.
+ */
 final class Replies {
     private static final String TYPE = "Content-Type";
 

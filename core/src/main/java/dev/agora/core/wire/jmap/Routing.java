@@ -21,8 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides which node answers a request: the client of one that writes is sent to the leader, which holds the request until the client comes for the answer
- * (ADR 38); what this node cannot answer in time, the leader answers in its stead. Safe for all threads; blocks.
+ * Decides which node answers a request. A client that writes is redirected to the leader, which
+ * holds the request until the client arrives (ADR 38). The leader also answers a request that this
+ * node cannot answer in time. Safe for all threads; blocks.
  */
 final class Routing {
     private static final Logger log = LoggerFactory.getLogger(Routing.class);

@@ -4,7 +4,7 @@ import dev.agora.core.model.AccountId;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Counts what accounts have under way, within a bound. Safe for all threads. */
+/** Counts and limits the concurrent requests of each account. Safe for all threads. */
 final class UnderWay {
     private final int most;
     private final Map<AccountId, Integer> counts = new ConcurrentHashMap<>();

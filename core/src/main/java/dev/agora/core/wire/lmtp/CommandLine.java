@@ -4,7 +4,10 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/** One command line as it comes, ended by CRLF; beyond the limit it is dropped up to its end. Confined to its session. */
+/**
+ * Collects one command line up to its CRLF. A line beyond the limit is discarded. Confined to its
+ * session.
+ */
 final class CommandLine {
     static final int MOST_BYTES = 8 * 1024;
 

@@ -4,7 +4,7 @@ import dev.agora.core.mail.DeliveryService.Recipient;
 import dev.agora.core.mail.Spool;
 import java.util.List;
 
-/** What an {@link LmtpSession} asks its driver to do next. */
+/** The next action that an {@link LmtpSession} asks of its driver. */
 sealed interface LmtpAction {
     /** Send this text, which ends in CRLF. */
     record Reply(String text) implements LmtpAction {}

@@ -5,8 +5,9 @@ import dev.agora.core.mime.ByteScan;
 import java.nio.ByteBuffer;
 
 /**
- * The bytes of one message as they come, into a spool; beyond the limit they are counted and dropped. Only CRLF.CRLF ends DATA: a lone CR or LF
- * is content (RFC 5321 §2.3.8, §4.1.1.4). Confined to its session.
+ * Spools the bytes of one incoming message. Bytes beyond the limit are counted and dropped. Only
+ * CRLF.CRLF ends DATA: a lone CR or LF is content (RFC 5321 §2.3.8, §4.1.1.4). Confined to its
+ * session.
  */
 final class MessageBody {
     private final int limit;
@@ -14,7 +15,7 @@ final class MessageBody {
     private boolean isTooLarge;
     private Line state = Line.START;
 
-    /** Where in a line the next byte of DATA stands. */
+    /** The state of the DATA parser within a line. */
     private enum Line {
         START,
         DOT,

@@ -2,7 +2,10 @@ package dev.agora.core.wire.net;
 
 import java.nio.ByteBuffer;
 
-/** What a protocol does on one connection. Calls never overlap and run on a virtual thread, so they may block. */
+/**
+ * Runs a protocol on one connection. Calls never overlap and run on a virtual thread, so they may
+ * block.
+ */
 public interface ConnectionHandler {
     /** The connection is open, with TLS done where it is implicit: greet. */
     void opened();

@@ -9,8 +9,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Counts connections and refuses those that are too many: of a server, of the whole process, whose files need descriptors too, and of an address on whose
- * connections nobody has logged in. Safe for all threads.
+ * Counts connections and enforces three limits: per server, per process, and per address for
+ * connections without a login. The process limit leaves descriptors for files. Safe for all
+ * threads.
  */
 final class Guests {
     private static final int ADDRESSES = 16;

@@ -3,7 +3,7 @@ package dev.agora.core.wire.net;
 import dev.agora.core.model.HostPort;
 
 /**
- * Where a server listens.
+ * The address and TLS mode of a listener.
  *
  * @param name what logs call it, {@code imaps}
  * @param address host and port; port 0 chooses one

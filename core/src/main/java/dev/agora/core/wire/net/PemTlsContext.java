@@ -28,7 +28,7 @@ public final class PemTlsContext implements TlsContextSource {
     /** Published to the event loops. */
     private volatile List<Served> served = List.of();
 
-    /** A certificate, and TLS with it. */
+    /** A certificate chain and its TLS context. */
     private record Served(KeyedChain chain, boolean hasAuthority, SslContext context) {}
 
     /**

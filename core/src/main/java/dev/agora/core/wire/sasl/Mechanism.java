@@ -45,7 +45,7 @@ public sealed interface Mechanism permits PlainMechanism, LoginMechanism, ScramM
         Step verify(String user, String password);
     }
 
-    /** What follows a response. */
+    /** The server's next step after a client's response. */
     sealed interface Step {
         /** The client is to answer this. */
         record Challenge(String text) implements Step {}
@@ -53,7 +53,7 @@ public sealed interface Mechanism permits PlainMechanism, LoginMechanism, ScramM
         /** The login is over. */
         record Done(LoginOutcome outcome) implements Step {}
 
-        /** The response is none of this mechanism. */
+        /** The response is not valid for this mechanism. */
         record Malformed(String reason) implements Step {}
 
         /** The client wants to act as another user than it proves to be, which nobody may. */

@@ -16,8 +16,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What an MTA asks on one connection, and the answers: lines of fields that tabs part (Dovecot's authentication protocol, version 1, the part that MTAs use). For one thread;
- * blocks while a password is verified.
+ * Answers an MTA's authentication requests on one connection, in lines of tab-separated fields (the
+ * part of Dovecot's authentication protocol, version 1, that MTAs use). For one thread; blocks
+ * while a password is verified.
  */
 final class SaslDialogue {
     /** Logins that an MTA may leave open. */
@@ -28,7 +29,7 @@ final class SaslDialogue {
     private final RandomSource random;
     private final Map<String, Login> open = new HashMap<>();
 
-    /** A login that is not over, and where its client is. */
+    /** A login in progress, and its client's address. */
     private record Login(Mechanism mechanism, Optional<InetAddress> peer) {}
 
     /** Verifies by {@code accounts}; clients that {@code gate} keeps out may not log in here either. */

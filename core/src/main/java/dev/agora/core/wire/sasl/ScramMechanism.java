@@ -30,7 +30,10 @@ final class ScramMechanism implements Mechanism {
     private final String ownNonce;
     private Function<String, Step> next = this::first;
 
-    /** What the first messages of both sides have settled; {@code messages} are they themselves, as the proof covers them. */
+    /**
+     * The state after the first message of each side. {@code messages} is the text of both, which
+     * the proof covers.
+     */
     private record Begun(String user, String header, String nonce, ScramLogins.Salting salting, String messages) {}
 
     ScramMechanism(ScramLogins logins, Optional<InetAddress> peer, String ownNonce) {

@@ -125,7 +125,9 @@ public record ClientSetup(Optional<URI> host, int imapsPort, HttpService behind)
                 .replace("\"", "&quot;");
     }
 
-    /** What Outlook asks, in XML of which the address is all that counts. Confined to its connection. */
+    /**
+     * Reads Outlook's XML request, of which only the address matters. Confined to its connection.
+     */
     private final class Question implements HttpBody {
         private final HttpExchange exchange;
         private final ByteArrayOutputStream body = new ByteArrayOutputStream();

@@ -12,16 +12,19 @@ public sealed interface ImapCommand {
     /** What the reply to it begins with. */
     String tag();
 
-    /** What a client may ask for before it has logged in. */
+    /** A command that needs no login. */
     sealed interface OfAnybody extends ImapCommand {}
 
-    /** What needs an account. */
+    /** A command that needs a login. */
     sealed interface OfAccount extends ImapCommand {}
 
-    /** What needs a selected mailbox. */
+    /** A command that needs a selected mailbox. */
     sealed interface OfMailbox extends ImapCommand {}
 
-    /** What names messages, or returns their numbers, before which no number may change unless it goes by UID (RFC 9051 §7.5.1). */
+    /**
+     * A command that takes or returns message numbers. No number may change before it runs, unless
+     * it is a UID command (RFC 9051 §7.5.1).
+     */
     sealed interface OfMessages extends OfMailbox {
         /** Whether it goes by UID. */
         boolean uid();

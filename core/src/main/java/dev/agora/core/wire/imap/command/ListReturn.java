@@ -3,7 +3,7 @@ package dev.agora.core.wire.imap.command;
 import java.util.List;
 
 /**
- * What an extended LIST shall tell of each mailbox (RFC 9051 §6.3.9.2).
+ * The return options of an extended LIST (RFC 9051 §6.3.9.2).
  *
  * @param subscribed {@code \Subscribed}
  * @param children {@code \HasChildren} and {@code \HasNoChildren}

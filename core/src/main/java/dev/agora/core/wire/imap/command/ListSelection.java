@@ -1,7 +1,7 @@
 package dev.agora.core.wire.imap.command;
 
 /**
- * Which mailboxes an extended LIST asks for (RFC 9051 §6.3.9.1).
+ * The selection options of an extended LIST (RFC 9051 §6.3.9.1).
  *
  * @param subscribed only subscribed names, existing or not
  * @param remote also those of other servers

@@ -3,7 +3,7 @@ package dev.agora.core.wire.imap.command;
 import java.util.Arrays;
 import java.util.stream.Collectors;
 
-/** What a client may want to hear of without asking (RFC 5465 §5). */
+/** The events that a client may ask for with NOTIFY (RFC 5465 §5). */
 public enum MailEvent {
     /** Messages came. */
     MESSAGE_NEW("MessageNew"),

@@ -3,7 +3,8 @@ package dev.agora.core.wire.imap.command;
 import dev.agora.core.model.UidSet;
 
 /**
- * Some of many results by their order (RFC 9394 §3.1): {@code 1:100} are the first hundred, {@code -1:-100} the last.
+ * A range of search results (RFC 9394 §3.1): {@code 1:100} is the first hundred, {@code -1:-100}
+ * the last hundred.
  *
  * @param first one end, from 1
  * @param last the other, which may be smaller

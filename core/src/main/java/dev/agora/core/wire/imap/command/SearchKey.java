@@ -59,7 +59,7 @@ public sealed interface SearchKey {
             SAVED
         }
 
-        /** How it stands to the day. */
+        /** The comparison of the message's date with the given day. */
         public enum Relation {
             /** Earlier. */
             BEFORE,

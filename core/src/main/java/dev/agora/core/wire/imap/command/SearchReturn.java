@@ -1,6 +1,6 @@
 package dev.agora.core.wire.imap.command;
 
-/** What an extended SEARCH returns (RFC 9051 §6.4.4.1). */
+/** The return options of an extended SEARCH (RFC 9051 §6.4.4.1). */
 public enum SearchReturn {
     /** Lowest number. */
     MIN,

@@ -19,7 +19,7 @@ public record Section(List<Integer> part, Text text, List<String> fields) {
         fields = List.copyOf(fields);
     }
 
-    /** What of a part is meant. */
+    /** The piece of a part that a section names. */
     public enum Text {
         /** Everything: header and body of the message, the body of a part. */
         ALL,

@@ -2,7 +2,7 @@ package dev.agora.core.wire.imap.command;
 
 /** One thing that SORT orders by (RFC 5256 §3). */
 public record SortKey(Field field, boolean reverse) {
-    /** What is compared. */
+    /** The field to sort by. */
     public enum Field {
         /** Internal date and time. */
         ARRIVAL,

@@ -1,6 +1,6 @@
 package dev.agora.core.wire.imap.command;
 
-/** How THREAD finds what belongs together (RFC 5256 §3). */
+/** The algorithms of THREAD (RFC 5256 §3). */
 public enum ThreadAlgorithm {
     /** By base subject alone. */
     ORDEREDSUBJECT,

@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message as FETCH and SEARCH see it: its summary, as far as that goes, and its bytes, asked for at most once and when something needs them.
- * Confined to one connection.
+ * Gives FETCH and SEARCH the content of a message. It answers from the summary where it can, and
+ * loads the bytes at most once. Confined to one connection.
  */
 public final class MessageContent {
     private final @Nullable Summary summary;

@@ -8,7 +8,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * What a search knows of the session beside the message.
+ * The session state that a search needs besides the message.
  *
  * @param largestSequence number of messages the session knows
  * @param largestUid UID of the last one; 0 when there is none

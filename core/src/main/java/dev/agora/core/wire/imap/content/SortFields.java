@@ -13,7 +13,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What THREAD compares of a message, and SORT one by one (RFC 5256 §2); texts in capitals and with their accents apart, which is how RFC 5051 orders them.
+ * The fields of a message that THREAD and SORT compare (RFC 5256 §2). Texts are in upper case with
+ * decomposed accents, as RFC 5051 orders them.
  *
  * @param subject base subject
  * @param isReply whether the subject marks a reply or a forwarded message

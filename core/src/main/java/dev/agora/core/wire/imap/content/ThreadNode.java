@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** A message among those that answer it, or the place of one that is not there. Threads may be deep: nothing here calls itself. Confined to one command. */
+/**
+ * A node in the tree of a thread: a message with its replies, or a placeholder for a missing
+ * message. Threads may be deep: nothing here calls itself. Confined to one command.
+ */
 public final class ThreadNode {
     private static final Comparator<ThreadNode> BY_DATE =
             Comparator.comparing(ThreadNode::sent).thenComparingLong(ThreadNode::number);
@@ -22,7 +25,7 @@ public final class ThreadNode {
         this.member = member;
     }
 
-    /** A message that is threaded: its number as the command names it, and what is compared. */
+    /** A message to be threaded: its number or UID, and the fields to compare. */
     public record Member(long number, SortFields fields) {}
 
     /** The message; empty for one that is not there. */

@@ -1,6 +1,6 @@
 package dev.agora.core.wire.imap.decode;
 
-/** What the framer found next in the stream. */
+/** The next unit that the framer found in the stream. */
 public sealed interface Frame {
     /** A complete command. */
     record Command(RawCommand raw) implements Frame {}

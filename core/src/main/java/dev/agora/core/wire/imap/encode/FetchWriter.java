@@ -28,7 +28,7 @@ public final class FetchWriter {
         this.structures = new StructureWriter(out);
     }
 
-    /** What must be known of a message to write an item, the least first. */
+    /** The data of a message that an item needs, cheapest first. */
     public enum Need {
         /** Its row. */
         ROW,

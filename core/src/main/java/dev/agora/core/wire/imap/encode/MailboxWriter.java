@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
-/** Writes what LIST, STATUS and SEARCH return (RFC 9051 §7.3). Confined to its connection. */
+/** Writes the responses of LIST, STATUS and SEARCH (RFC 9051 §7.3). Confined to its connection. */
 public final class MailboxWriter {
     private static final int KIBIBYTE = 1024;
 

@@ -2,7 +2,7 @@ package dev.agora.core.wire.imap.execute;
 
 import dev.agora.core.wire.sasl.Mechanism;
 
-/** What is offered to a client (RFC 9051 §6.1.1): all of it is understood in full, and nothing else is offered. */
+/** The capabilities that the server announces (RFC 9051 §6.1.1), each implemented in full. */
 public final class Capabilities {
     private static final String ALWAYS = "IMAP4rev1 IMAP4rev2 LITERAL+ SASL-IR ID ENABLE";
     private static final String AFTER_LOGIN =

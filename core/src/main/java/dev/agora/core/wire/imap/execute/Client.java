@@ -14,7 +14,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** One client: who it is, what it has enabled, what it has selected, and what is said to it. Confined to the connection's serial thread. */
+/**
+ * The state of one client: its user, enabled extensions, selected mailbox and pending output.
+ * Confined to the connection's serial thread.
+ */
 public final class Client {
     private static final int DRAIN_BYTES = 64 * 1024;
     private static final int MOST_BAD_COMMANDS = 20;
@@ -300,7 +303,7 @@ public final class Client {
         };
     }
 
-    /** What a client has switched on by ENABLE, or shown that it knows. */
+    /** The extensions that a client has enabled, by ENABLE or by using them. */
     static final class Enabled {
         boolean isRev2;
         boolean isUtf8;

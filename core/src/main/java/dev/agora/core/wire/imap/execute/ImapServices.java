@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * What IMAP is made of.
+ * The services that IMAP commands depend on.
  *
  * @param mail mail
  * @param search finds it by its text

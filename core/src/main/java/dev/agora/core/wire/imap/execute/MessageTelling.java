@@ -12,7 +12,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Tells items of messages of the selected mailbox, and keeps what went wrong. Confined to one command. */
+/**
+ * Writes FETCH responses for messages of the selected mailbox, and remembers failures for the
+ * tagged reply. Confined to one command.
+ */
 final class MessageTelling {
     private final Client client;
     private final SelectedMailbox mailbox;

@@ -10,7 +10,7 @@ import dev.agora.core.wire.imap.command.ImapCommand;
 import dev.agora.core.wire.imap.command.NewMessage;
 import java.util.Optional;
 
-/** REPLACE (RFC 8508): a new message comes and an old one goes, both or neither. */
+/** REPLACE (RFC 8508): appends a new message and expunges the old one atomically. */
 final class ReplaceCommand {
     private final Client client;
     private final SelectedMailbox mailbox;

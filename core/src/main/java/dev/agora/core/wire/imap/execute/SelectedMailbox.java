@@ -17,7 +17,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 
-/** The mailbox that a client has selected, and what belongs to it: recent messages, the saved search result, the message that was read last. Confined to its connection. */
+/**
+ * A client's selected mailbox, with its recent messages, the saved search result, and the message
+ * read last. Confined to its connection.
+ */
 final class SelectedMailbox {
     private final Client client;
     private final MailboxView view;

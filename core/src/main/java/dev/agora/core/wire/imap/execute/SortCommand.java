@@ -72,7 +72,7 @@ final class SortCommand {
     /** A message as the command names it, with its value for each key. A whole mailbox of them is in memory, so they hold no more. */
     private record Compared(long number, List<Value> values) {}
 
-    /** A number or a text; the other one is the same for all messages. */
+    /** A sort key's value: a number or a text. The unused field is the same for all messages. */
     private record Value(long number, String text) implements Comparable<Value> {
         @Override
         public int compareTo(Value other) {

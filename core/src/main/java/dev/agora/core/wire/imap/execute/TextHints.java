@@ -9,7 +9,10 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Which messages have a text, as far as the search index knows; the others need not be read. Each text is asked for once. Confined to one search. */
+/**
+ * Narrows a text search by the search index, so that messages without the text need not be read.
+ * Each text is asked for once. Confined to one search.
+ */
 final class TextHints {
     /** After a mass import the index lags behind. What it lacks is read, which is as much work and helps no later search. */
     private static final Duration MESSAGE_WAIT = Duration.ofSeconds(5);

@@ -2,7 +2,10 @@ package dev.agora.core.wire.imap.execute;
 
 import dev.agora.core.model.AccountId;
 
-/** What commands ask of the connection they came by. Called on its serial thread. */
+/**
+ * The operations of a connection that commands use, such as starting TLS. Called on its serial
+ * thread.
+ */
 public interface Transport {
     /** Says that TLS begins, and begins it. */
     void startTls(String tag);

@@ -38,7 +38,7 @@ final class Updates {
     }
 
     /**
-     * How changes are told.
+     * The options for reporting changes.
      *
      * @param mayExpunge whether numbers may change now (RFC 9051 §7.5.1)
      * @param withUid whether messages are named by UID too

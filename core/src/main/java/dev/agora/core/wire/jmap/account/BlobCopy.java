@@ -15,7 +15,7 @@ import dev.agora.core.wire.jmap.call.Results;
 import dev.agora.core.wire.jmap.email.BlobAccess;
 import java.util.List;
 
-/** {@code Blob/copy} (RFC 8620 §6.3): what one account has, another one has too. */
+/** {@code Blob/copy} (RFC 8620 §6.3): copies blobs from one account to another. */
 record BlobCopy(BlobAccess blobs) implements JmapMethod {
     @Override
     public String name() {

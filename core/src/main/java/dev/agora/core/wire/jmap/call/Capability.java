@@ -2,7 +2,7 @@ package dev.agora.core.wire.jmap.call;
 
 import java.util.Optional;
 
-/** What clients may use (RFC 8620 §2). */
+/** The capabilities that the server offers (RFC 8620 §2). */
 public enum Capability {
     /** RFC 8620. */
     CORE("urn:ietf:params:jmap:core"),

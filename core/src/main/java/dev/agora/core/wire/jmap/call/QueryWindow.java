@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Which part of a query's result a client wants (RFC 8620 §5.5).
+ * The range of a query's result that a client asks for (RFC 8620 §5.5).
  *
  * @param position of the first result; counted from the end when it is negative
  * @param anchor id of a result around which the part lies; the position does not count then

@@ -3,7 +3,7 @@ package dev.agora.core.wire.jmap.call;
 import dev.agora.core.mail.WriteResult;
 import dev.agora.core.mail.objects.Outcome;
 
-/** Maps what a write came to, to the errors of JMAP (RFC 8620 §3.6.2, §5.3). Pure. */
+/** Maps the outcome of a write to JMAP's errors (RFC 8620 §3.6.2, §5.3). Pure. */
 public final class Results {
     private Results() {}
 

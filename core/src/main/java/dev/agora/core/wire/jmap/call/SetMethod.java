@@ -23,7 +23,7 @@ public record SetMethod(String name, Capability capability, ChangeType type, Str
         this(name, capability, type, CREATE, changes);
     }
 
-    /** Does what a call asks for. */
+    /** Applies the changes of one call. */
     @FunctionalInterface
     public interface Changes {
         /** Carries out a call. @throws MethodError when the whole call fails */

@@ -2,5 +2,5 @@ package dev.agora.core.wire.jmap.call;
 
 import dev.agora.core.model.AccountId;
 
-/** Who makes a request: the account, its address, and the credential that was shown. */
+/** The authenticated user of a request: account, address and credential. */
 public record User(AccountId account, String name, String credential) {}

@@ -11,7 +11,10 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What a message says, by its summary where that is enough, so that a list of mail reads no message. Confined to its call. */
+/**
+ * Gives the content of a message, from its summary where possible, so that listing mail reads no
+ * message body. Confined to its call.
+ */
 final class EmailContent {
     /** References that a summary has whole. */
     private static final int WHOLE_REFERENCES = 50;

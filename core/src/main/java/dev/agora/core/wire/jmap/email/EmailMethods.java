@@ -20,7 +20,7 @@ import java.util.List;
 public final class EmailMethods {
     private EmailMethods() {}
 
-    /** What they work with; a message that is made has at most {@code mostOctets}. */
+    /** The dependencies of these methods. {@code mostOctets} limits the size of a new message. */
     public record Parts(EmailQuery query, BlobAccess blobs, WallClock clock, RandomSource random, long mostOctets) {}
 
     /** All of them. */

@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Writes what messages say as JSON (RFC 8621 §4.1.2 to §4.1.4). Pure. */
+/** Writes the properties of messages as JSON (RFC 8621 §4.1.2 to §4.1.4). Pure. */
 final class EmailWriter {
     private final Wanted wanted;
 

@@ -86,7 +86,8 @@ final class MessageParts {
     }
 
     /**
-     * The bodies that parts go to; null for the one that they are not for, as the HTML body is for the plain half of an alternative.
+     * The text and HTML body lists that parts are added to. A list is null where parts do not
+     * belong in it, as the HTML list is for the plain half of an alternative.
      */
     private record Bodies(
             @Nullable List<Part> text, @Nullable List<Part> html) {

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Reads where messages go, by properties that clients set: mailboxes, keywords, and the date at which they came in. */
+/** Reads the mailboxes, keywords and date of receipt that a client sets for a message. */
 final class Placement {
     static final String MAILBOXES = "mailboxIds";
     static final String KEYWORDS = "keywords";

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a client wants to have of messages (RFC 8621 §4.2).
+ * The properties of messages that a client asks for (RFC 8621 §4.2).
  *
  * @param properties names as written, without those of header fields
  * @param headers properties that stand for header fields

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import org.apache.james.mime4j.codec.EncoderUtil;
 import org.apache.james.mime4j.util.MimeUtil;
 
-/** Writes header fields of what clients give in the forms of {@link HeaderForm}. Pure. */
+/** Writes header fields from values that clients give in a {@link HeaderForm}. Pure. */
 final class HeaderText {
     private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("EEE, d MMM yyyy HH:mm:ss Z", Locale.US);
     private static final Pattern CONTROL = Pattern.compile("[\\x00-\\x1F\\x7F]+");

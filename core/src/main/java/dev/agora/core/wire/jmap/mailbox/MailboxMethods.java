@@ -29,7 +29,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** {@code Mailbox/get}, {@code changes} and {@code set}, and what mailboxes look like. */
+/** {@code Mailbox/get}, {@code changes} and {@code set}, and the JSON form of a mailbox. */
 public final class MailboxMethods {
     private static final String READ = "mayReadItems";
     private static final List<String> RIGHTS = List.of(
