@@ -1,9 +1,9 @@
 package dev.agora.spi;
 
 /**
- * The guarantees that a backend gives by itself. The kit checks the declared guarantees, and core
- * adds the missing ones. Build it as {@code CoordinatorCapabilities.atMostOnce().inOrder()}; such
- * code still compiles when capabilities are added.
+ * The guarantees that a backend gives by itself. The kit checks the declared guarantees, and core adds the missing
+ * ones. Build it as {@code CoordinatorCapabilities.atMostOnce().inOrder()}; such code still compiles when capabilities
+ * are added.
  *
  * @param delivery how often a payload that was accepted arrives at a connected subscriber
  * @param ordering which payloads keep their order

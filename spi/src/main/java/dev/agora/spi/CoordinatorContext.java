@@ -6,10 +6,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 
-/**
- * The settings and resources that core gives a coordinator for its lifetime. All members are safe
- * for all threads.
- */
+/** The settings and resources that core gives a coordinator for its lifetime. All members are safe for all threads. */
 public interface CoordinatorContext {
     /** This node's id, positive, unique in the cluster. */
     int nodeId();

@@ -1,8 +1,7 @@
 package dev.agora.spi;
 
 /**
- * Receives the payloads of the topic. A coordinator's receiving thread calls it, one call at a time
- * per subscription.
+ * Receives the payloads of the topic. A coordinator's receiving thread calls it, one call at a time per subscription.
  */
 @FunctionalInterface
 public interface MessageHandler {

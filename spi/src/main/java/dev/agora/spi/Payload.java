@@ -5,8 +5,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
- * The immutable bytes that a coordinator carries. Their length is bounded, and a coordinator never
- * interprets them.
+ * The immutable bytes that a coordinator carries. Their length is bounded, and a coordinator never interprets them.
  *
  * <p>Shape: 0 to {@link #MAX_BYTES} bytes. Copied on the way in and out, so nobody shares an array. Safe for all threads.
  */

@@ -11,9 +11,9 @@ import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The offsets at which this node resumes reading. The first consumer begins at the topic's end;
- * each later one where the last stopped, and what is new since then, a partition or a whole topic,
- * at its beginning. Confined to the thread that keeps the link.
+ * The offsets at which this node resumes reading. The first consumer begins at the topic's end; each later one where
+ * the last stopped, and what is new since then, a partition or a whole topic, at its beginning. Confined to the thread
+ * that keeps the link.
  */
 final class Bookmark {
     private final Map<TopicPartition, OffsetAndMetadata> next = new HashMap<>();

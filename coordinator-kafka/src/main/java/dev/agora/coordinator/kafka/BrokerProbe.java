@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Probes the brokers' addresses before Kafka's clients connect, because those retry for ever and
- * give no useful error. Source: Kafka protocol guide, SaslHandshake v1. Confined to one thread.
+ * Probes the brokers' addresses before Kafka's clients connect, because those retry for ever and give no useful error.
+ * Source: Kafka protocol guide, SaslHandshake v1. Confined to one thread.
  */
 final class BrokerProbe {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerProbe.class);

@@ -12,9 +12,9 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wraps a payload in a Kafka record and unwraps it. The key is the node's, so one node's payloads
- * keep their order; what this process published is told by a random header, as two nodes that were
- * given one node id by mistake must hear each other to notice it. Immutable.
+ * Wraps a payload in a Kafka record and unwraps it. The key is the node's, so one node's payloads keep their order;
+ * what this process published is told by a random header, as two nodes that were given one node id by mistake must hear
+ * each other to notice it. Immutable.
  */
 final class Envelope {
     private static final String INSTANCE_HEADER = "agora-instance";

@@ -17,9 +17,7 @@ import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/**
- * Probes the brokers, ensures the topic, and opens clients that resume where the last ones stopped.
- */
+/** Probes the brokers, ensures the topic, and opens clients that resume where the last ones stopped. */
 final class KafkaDialler implements Dialler {
     private static final long METADATA_PAUSE_MILLIS = 10;
 

@@ -21,8 +21,7 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
 /**
- * Turns the exceptions of Kafka's clients into messages for an operator: the attempt, its values
- * and the remedy. Pure.
+ * Turns the exceptions of Kafka's clients into messages for an operator: the attempt, its values and the remedy. Pure.
  */
 final class KafkaErrors {
     private final KafkaSettings settings;

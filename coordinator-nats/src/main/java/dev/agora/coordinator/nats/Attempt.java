@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Collects the client library's events for one connection, from the first dial to its end. Called
- * on the client's threads, which it never holds up; read by the link.
+ * Collects the client library's events for one connection, from the first dial to its end. Called on the client's
+ * threads, which it never holds up; read by the link.
  */
 final class Attempt implements ErrorListener, ConnectionListener {
     private static final Logger LOG = LoggerFactory.getLogger(Attempt.class);

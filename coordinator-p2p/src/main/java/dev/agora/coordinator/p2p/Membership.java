@@ -11,8 +11,8 @@ import java.util.OptionalInt;
 import java.util.Set;
 
 /**
- * Tracks which members are connected, and decides when a missing connection calls for a new
- * session. Confined to the coordinator's lane; times are {@link System#nanoTime} values handed in.
+ * Tracks which members are connected, and decides when a missing connection calls for a new session. Confined to the
+ * coordinator's lane; times are {@link System#nanoTime} values handed in.
  */
 final class Membership {
     private static final long SETTLE_NANOS = 200_000_000L;

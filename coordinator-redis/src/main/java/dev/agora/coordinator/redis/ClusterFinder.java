@@ -9,9 +9,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Picks any node of a Redis Cluster, because the cluster bus carries each message to the
- * subscribers of all nodes. Learns the nodes from the cluster, and reports when the one it is
- * linked to does not reach others.
+ * Picks any node of a Redis Cluster, because the cluster bus carries each message to the subscribers of all nodes.
+ * Learns the nodes from the cluster, and reports when the one it is linked to does not reach others.
  */
 final class ClusterFinder implements ServerFinder {
     private final List<RedisServer> seeds;

@@ -11,8 +11,8 @@ import java.util.concurrent.Future;
 import java.util.function.Consumer;
 
 /**
- * Checks by pings that a connection is alive. Anything that arrives counts as an answer. Pinged by
- * the keeper, heard by the client's thread.
+ * Checks by pings that a connection is alive. Anything that arrives counts as an answer. Pinged by the keeper, heard by
+ * the client's thread.
  */
 final class Pulse implements RedisConnectionStateListener {
     private final String name;

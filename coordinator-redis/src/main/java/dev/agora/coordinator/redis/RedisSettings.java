@@ -35,9 +35,7 @@ record RedisSettings(
         /** The server at the given address. */
         record Single() implements Mode {}
 
-        /**
-         * The primary that sentinels know as {@code serviceName}; {@code account} logs in to it.
-         */
+        /** The primary that sentinels know as {@code serviceName}; {@code account} logs in to it. */
         record Sentinel(String serviceName, Account account) implements Mode {}
 
         /** Any node of a cluster, {@code retries} further ones before a pause, replicas too when {@code replicas}. */

@@ -2,10 +2,7 @@ package dev.agora.core.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
 
-/**
- * Carries out one admin command. Called on a virtual thread, by several connections at once; may
- * block.
- */
+/** Carries out one admin command. Called on a virtual thread, by several connections at once; may block. */
 @FunctionalInterface
 public interface AdminHandler {
     /**

@@ -6,8 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The methods that an administrator may call on a node. The command line, the web interface and the
- * page {@code docs/api.md} have no other list: a new method takes a line here and its handler.
+ * The methods that an administrator may call on a node. The command line, the web interface and the page
+ * {@code docs/api.md} have no other list: a new method takes a line here and its handler.
  */
 public enum AdminMethod {
     /** The cluster. */

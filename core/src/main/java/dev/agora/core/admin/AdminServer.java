@@ -263,10 +263,7 @@ public final class AdminServer implements AutoCloseable {
         JsonNode run() throws AdminException, InterruptedException, IOException;
     }
 
-    /**
-     * The commands by name: those with one answer, those with a stream of answers, and those that
-     * transfer bytes.
-     */
+    /** The commands by name: those with one answer, those with a stream of answers, and those that transfer bytes. */
     public record Commands(
             Map<String, AdminHandler> handlers,
             Map<String, AdminStream> streams,

@@ -5,8 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * Locates a node's admin socket. It is {@code agora.sock} in the data directory; if that path is
- * too long for a socket, it is in a private temporary directory that {@code agora.sock.path} names.
+ * Locates a node's admin socket. It is {@code agora.sock} in the data directory; if that path is too long for a socket,
+ * it is in a private temporary directory that {@code agora.sock.path} names.
  */
 final class SocketPlace {
     private static final String SOCKET = "agora.sock";

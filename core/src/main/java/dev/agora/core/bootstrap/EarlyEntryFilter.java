@@ -6,9 +6,8 @@ import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.spi.FilterReply;
 
 /**
- * Suppresses an error that Ratis logs at each start, with a stack trace for every entry. It is
- * harmless: the leader sent the entry before the replica was open, and sends it again. Named by
- * {@code logback.xml}; called by whoever logs.
+ * Suppresses an error that Ratis logs at each start, with a stack trace for every entry. It is harmless: the leader
+ * sent the entry before the replica was open, and sends it again. Named by {@code logback.xml}; called by whoever logs.
  */
 public final class EarlyEntryFilter extends Filter<ILoggingEvent> {
     private static final String RATIS = "org.apache.ratis.";

@@ -7,10 +7,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * A command's environment: variables, working directory, the three streams, and whether they are a
- * terminal.
- */
+/** A command's environment: variables, working directory, the three streams, and whether they are a terminal. */
 public record Environment(
         Map<String, String> variables,
         Path workingDirectory,

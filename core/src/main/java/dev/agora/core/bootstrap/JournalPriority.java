@@ -9,10 +9,9 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /**
- * Prefixes each log line with its syslog priority, such as {@code <3>} for an error, when the lines
- * go to systemd's journal. {@code journalctl -p err} filters by that prefix. Named by {@code
- * logback.xml}; called by whoever logs. Source: sd-daemon(3), systemd.exec(5) on {@code
- * JOURNAL_STREAM}.
+ * Prefixes each log line with its syslog priority, such as {@code <3>} for an error, when the lines go to systemd's
+ * journal. {@code journalctl -p err} filters by that prefix. Named by {@code logback.xml}; called by whoever logs.
+ * Source: sd-daemon(3), systemd.exec(5) on {@code JOURNAL_STREAM}.
  */
 public final class JournalPriority extends ClassicConverter {
     private static final Path ERRORS = Path.of("/proc/self/fd/2");

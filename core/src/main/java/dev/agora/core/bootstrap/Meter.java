@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Shows a long command's progress on standard error: count, speed and time left. On a terminal one
- * line that changes, else a line now and then. Safe for all threads.
+ * Shows a long command's progress on standard error: count, speed and time left. On a terminal one line that changes,
+ * else a line now and then. Safe for all threads.
  */
 final class Meter {
     private static final long NANOS = TimeUnit.SECONDS.toNanos(1);

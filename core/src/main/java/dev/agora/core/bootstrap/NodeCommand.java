@@ -2,10 +2,7 @@ package dev.agora.core.bootstrap;
 
 import picocli.CommandLine.Mixin;
 
-/**
- * A subcommand that calls a running node, with the options that locate the node. Confined to the
- * command.
- */
+/** A subcommand that calls a running node, with the options that locate the node. Confined to the command. */
 abstract class NodeCommand {
     final Environment environment;
 

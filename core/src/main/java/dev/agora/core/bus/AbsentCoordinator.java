@@ -12,8 +12,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Stands in when there is no backend: refuses every payload with the reason, so events travel by
- * node RPC alone. Immutable.
+ * Stands in when there is no backend: refuses every payload with the reason, so events travel by node RPC alone.
+ * Immutable.
  */
 final class AbsentCoordinator implements Coordinator {
     private final String reason;

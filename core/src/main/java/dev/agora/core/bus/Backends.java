@@ -12,9 +12,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds the open coordinators: the one in use and, during a live switch, the next or the previous
- * one. The bus receives from all of them, and publishes to the one in use and to the previous one.
- * Safe for all threads without locks; opening and closing block their caller.
+ * Holds the open coordinators: the one in use and, during a live switch, the next or the previous one. The bus receives
+ * from all of them, and publishes to the one in use and to the previous one. Safe for all threads without locks;
+ * opening and closing block their caller.
  */
 final class Backends {
     private static final Logger log = LoggerFactory.getLogger(Backends.class);

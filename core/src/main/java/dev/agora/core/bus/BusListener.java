@@ -5,8 +5,8 @@ import dev.agora.core.model.NodeId;
 import java.util.SortedSet;
 
 /**
- * Receives the events that other nodes published. Calls come one at a time on the bus lane, which a
- * coordinator's thread may run too. A listener must not block.
+ * Receives the events that other nodes published. Calls come one at a time on the bus lane, which a coordinator's
+ * thread may run too. A listener must not block.
  */
 public interface BusListener {
     /** An event of another node, exactly once and in that node's order. */

@@ -17,9 +17,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Passes membership changes to the receiving engine, keeps the health of each peer, and gossips
- * this node's bus position and coordinator state. Runs on a lane of its own, so that it delays no
- * event. Safe for all threads.
+ * Passes membership changes to the receiving engine, keeps the health of each peer, and gossips this node's bus
+ * position and coordinator state. Runs on a lane of its own, so that it delays no event. Safe for all threads.
  */
 final class BusWatch implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(BusWatch.class);

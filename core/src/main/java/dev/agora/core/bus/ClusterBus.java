@@ -20,12 +20,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Publishes this node's events to the cluster and delivers the other nodes' events to listeners.
- * The state is confined to the bus lane; other threads enqueue their work, or run it themselves
- * while the lane is idle. A node that has published tells each peer its position within a
- * heartbeat. While the coordinator is not up, or a publish failed or was slow, peers are told at
- * once and fetch the frames. At most 16 384 received payloads or 64 MiB wait; more are dropped,
- * counted, and fetched later. Safe for all threads.
+ * Publishes this node's events to the cluster and delivers the other nodes' events to listeners. The state is confined
+ * to the bus lane; other threads enqueue their work, or run it themselves while the lane is idle. A node that has
+ * published tells each peer its position within a heartbeat. While the coordinator is not up, or a publish failed or
+ * was slow, peers are told at once and fetch the frames. At most 16 384 received payloads or 64 MiB wait; more are
+ * dropped, counted, and fetched later. Safe for all threads.
  */
 public final class ClusterBus implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ClusterBus.class);

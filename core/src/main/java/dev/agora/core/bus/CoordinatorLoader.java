@@ -18,10 +18,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Finds the coordinator plug-ins and creates a coordinator of the chosen type. Immutable; safe for
- * all threads.
- */
+/** Finds the coordinator plug-ins and creates a coordinator of the chosen type. Immutable; safe for all threads. */
 public final class CoordinatorLoader {
     /** The type that means: no backend. */
     public static final String DISABLED = "Disabled";

@@ -9,8 +9,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The threads that coordinators may use: one timer thread, and virtual threads for blocking work.
- * Safe for all threads.
+ * The threads that coordinators may use: one timer thread, and virtual threads for blocking work. Safe for all threads.
  */
 public final class CoordinatorThreads implements AutoCloseable {
     private final ScheduledExecutorService scheduler = new Timers();
@@ -33,8 +32,8 @@ public final class CoordinatorThreads implements AutoCloseable {
     }
 
     /**
-     * Runs each task with the context class loader of the thread that scheduled it, because each
-     * plug-in has its own class loader.
+     * Runs each task with the context class loader of the thread that scheduled it, because each plug-in has its own
+     * class loader.
      */
     private static final class Timers extends ScheduledThreadPoolExecutor {
         Timers() {

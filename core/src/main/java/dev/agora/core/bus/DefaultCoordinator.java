@@ -15,9 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The coordinator of type {@code Default}, which wraps the peer-to-peer coordinator. If that can
- * never start, as on a platform without its native library, the node runs without a backend and the
- * health names the remedy. Safe for all threads.
+ * The coordinator of type {@code Default}, which wraps the peer-to-peer coordinator. If that can never start, as on a
+ * platform without its native library, the node runs without a backend and the health names the remedy. Safe for all
+ * threads.
  */
 final class DefaultCoordinator implements Coordinator {
     private static final Logger log = LoggerFactory.getLogger(DefaultCoordinator.class);

@@ -7,9 +7,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The number that orders this start among all starts of this node id. It is higher than any epoch
- * stored here or seen by a peer, and is on disk before the first frame carries it. Confined to the
- * bus lane.
+ * The number that orders this start among all starts of this node id. It is higher than any epoch stored here or seen
+ * by a peer, and is on disk before the first frame carries it. Confined to the bus lane.
  */
 final class Epoch {
     private static final Logger log = LoggerFactory.getLogger(Epoch.class);

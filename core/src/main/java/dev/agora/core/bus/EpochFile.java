@@ -8,8 +8,8 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 
 /**
- * Stores the epoch as a decimal number in a file. The file is replaced atomically and synced, even
- * if the thread is interrupted. Confined to the bus lane.
+ * Stores the epoch as a decimal number in a file. The file is replaced atomically and synced, even if the thread is
+ * interrupted. Confined to the bus lane.
  */
 public final class EpochFile implements EpochStore {
     private final Path file;

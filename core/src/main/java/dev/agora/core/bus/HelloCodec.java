@@ -13,14 +13,14 @@ final class HelloCodec {
     record Place(BootId boot, long epoch, long position) {}
 
     /**
-     * The caller's position. {@code random} is 0 when the caller needs no proof; {@code urgent}
-     * says that its coordinator may have lost frames.
+     * The caller's position. {@code random} is 0 when the caller needs no proof; {@code urgent} says that its
+     * coordinator may have lost frames.
      */
     record Request(long random, Place caller, boolean urgent) {}
 
     /**
-     * The echoed random number, the callee's position, and the highest epoch that the callee saw of
-     * another start of the caller.
+     * The echoed random number, the callee's position, and the highest epoch that the callee saw of another start of
+     * the caller.
      */
     record Answer(long random, Place callee, long epochOfCaller) {}
 

@@ -7,10 +7,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
- * Queues received payloads for the bus lane, bounded in number and bytes. A payload beyond a bound
- * is dropped, and the lane is told to look for missing frames once it has worked off the queue.
- * While the lane is idle, the coordinator's thread handles the payload itself. Safe for all
- * threads; never waits for another thread.
+ * Queues received payloads for the bus lane, bounded in number and bytes. A payload beyond a bound is dropped, and the
+ * lane is told to look for missing frames once it has worked off the queue. While the lane is idle, the coordinator's
+ * thread handles the payload itself. Safe for all threads; never waits for another thread.
  */
 final class Inbox {
     private final Lane lane;

@@ -5,8 +5,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs how many payloads the inbox dropped: at the first burst, then at most once a minute.
- * Confined to the bus lane.
+ * Logs how many payloads the inbox dropped: at the first burst, then at most once a minute. Confined to the bus lane.
  */
 final class InboxDrops {
     private static final Logger log = LoggerFactory.getLogger(InboxDrops.class);

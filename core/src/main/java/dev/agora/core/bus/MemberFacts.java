@@ -9,10 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Translates the membership view into {@link MemberFact}s for the receiving engine. Confined to the
- * watch lane.
- */
+/** Translates the membership view into {@link MemberFact}s for the receiving engine. Confined to the watch lane. */
 final class MemberFacts {
     private final NodeId self;
     /** Why a member moved to a state that does not count; a Resync shall name it. */

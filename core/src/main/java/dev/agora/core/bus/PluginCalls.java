@@ -6,10 +6,9 @@ import java.security.CodeSource;
 import java.util.function.Supplier;
 
 /**
- * Guards calls into a plug-in. Each call runs with the plug-in's class loader as the context class
- * loader, which libraries use to find classes by name. A {@link CoordinatorException} passes
- * through; any other {@code Throwable} is wrapped in one that names the jar and the class.
- * Immutable; safe for all threads.
+ * Guards calls into a plug-in. Each call runs with the plug-in's class loader as the context class loader, which
+ * libraries use to find classes by name. A {@link CoordinatorException} passes through; any other {@code Throwable} is
+ * wrapped in one that names the jar and the class. Immutable; safe for all threads.
  *
  * @param entry class of the plug-in that is called
  */

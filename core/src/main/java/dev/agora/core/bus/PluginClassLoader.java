@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Loads the classes of one plug-in from its jar and from the JDK. Of the node's classes the plug-in
- * sees only the SPI, SLF4J and JSpecify. So it may bring any version of any other library, even one
- * that the node or another plug-in uses too.
+ * Loads the classes of one plug-in from its jar and from the JDK. Of the node's classes the plug-in sees only the SPI,
+ * SLF4J and JSpecify. So it may bring any version of any other library, even one that the node or another plug-in uses
+ * too.
  */
 final class PluginClassLoader extends URLClassLoader {
     private static final List<String> LENT = List.of("dev.agora.spi.", "org.slf4j.", "org.jspecify.");

@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens received payloads, passes them to the {@link ReceivingEngine}, and carries out its effects.
- * Confined to the bus lane.
+ * Opens received payloads, passes them to the {@link ReceivingEngine}, and carries out its effects. Confined to the bus
+ * lane.
  */
 final class Receiver {
     private static final Logger log = LoggerFactory.getLogger(Receiver.class);

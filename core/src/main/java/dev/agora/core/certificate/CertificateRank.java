@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Ranks certificates: one from an authority beats a self-signed one, then the later issue date
- * wins. The order is total and needs no clock, so all nodes agree on it (ADR 60). Pure.
+ * Ranks certificates: one from an authority beats a self-signed one, then the later issue date wins. The order is total
+ * and needs no clock, so all nodes agree on it (ADR 60). Pure.
  */
 public final class CertificateRank {
     private static final Comparator<KeyedChain> ORDER = Comparator.comparing(KeyedChain::hasAuthority)

@@ -10,10 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Derives settings from other settings, and checks the constraints between them. Confined to one
- * load.
- */
+/** Derives settings from other settings, and checks the constraints between them. Confined to one load. */
 final class Relations {
     private static final int BUS_PORT_DISTANCE = 1000;
 

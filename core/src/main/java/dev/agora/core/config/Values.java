@@ -8,9 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/**
- * The typed value of each setting, and the problems with the given values. Confined to one load.
- */
+/** The typed value of each setting, and the problems with the given values. Confined to one load. */
 final class Values {
     private final Map<String, Object> typed = new TreeMap<>();
     private final Map<String, String> texts = new TreeMap<>();

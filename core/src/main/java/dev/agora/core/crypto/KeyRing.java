@@ -5,10 +5,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * A node's cluster keys in the order in which it was given them. The node seals and issues with the
- * key in use. It opens and trusts with that key, all later keys, and the earlier keys that were not
- * removed. It never goes back, so nobody who has only an older key can bring that back into use.
- * Immutable.
+ * A node's cluster keys in the order in which it was given them. The node seals and issues with the key in use. It
+ * opens and trusts with that key, all later keys, and the earlier keys that were not removed. It never goes back, so
+ * nobody who has only an older key can bring that back into use. Immutable.
  *
  * @param keys all keys, the oldest first
  * @param inUse place of the key in use

@@ -1,8 +1,8 @@
 package dev.agora.core.crypto;
 
 /**
- * The channel that a sealed form belongs to. Each plane has its own keys, so a frame of one plane
- * never opens on the other.
+ * The channel that a sealed form belongs to. Each plane has its own keys, so a frame of one plane never opens on the
+ * other.
  */
 public enum Plane {
     /** Membership datagrams. */

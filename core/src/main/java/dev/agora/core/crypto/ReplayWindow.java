@@ -3,8 +3,8 @@ package dev.agora.core.crypto;
 import java.util.BitSet;
 
 /**
- * Remembers which of the last {@value #WIDTH} counters of one boot id were seen. Confined to its
- * owner's lane. Source: RFC 6479.
+ * Remembers which of the last {@value #WIDTH} counters of one boot id were seen. Confined to its owner's lane. Source:
+ * RFC 6479.
  */
 public final class ReplayWindow {
     /** Width in counters. */

@@ -21,8 +21,8 @@ import javax.crypto.spec.SecretKeySpec;
 import org.bouncycastle.util.BigIntegers;
 
 /**
- * Encrypts a push message as one record of {@code aes128gcm}, so that the push service cannot read
- * it. Stateless; safe for all threads. Source: RFC 8291, RFC 8188.
+ * Encrypts a push message as one record of {@code aes128gcm}, so that the push service cannot read it. Stateless; safe
+ * for all threads. Source: RFC 8291, RFC 8188.
  */
 public final class WebPushCipher {
     /** Bytes of a secret that a client chose beside its key. */

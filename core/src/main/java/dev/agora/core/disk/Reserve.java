@@ -3,8 +3,8 @@ package dev.agora.core.disk;
 import java.util.OptionalLong;
 
 /**
- * The disk space that a node keeps free, and the steps to take when it runs short. Pure. The
- * ballast is a part of the reserve: it counts as free space, whether its file exists or not.
+ * The disk space that a node keeps free, and the steps to take when it runs short. Pure. The ballast is a part of the
+ * reserve: it counts as free space, whether its file exists or not.
  *
  * @param minFreeBytes free space below which no new mail is taken ({@code data.min-free})
  * @param ballastBytes size of the file that is given up before the disk is full

@@ -1,7 +1,4 @@
-/**
- * Measures the space on a node's disk and keeps a reserve. Read {@link dev.agora.core.disk.Reserve}
- * first.
- */
+/** Measures the space on a node's disk and keeps a reserve. Read {@link dev.agora.core.disk.Reserve} first. */
 @NullMarked
 package dev.agora.core.disk;
 

@@ -13,10 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * An event that one node publishes to all others. Carries ids and positions, never mail content.
- * Immutable.
- */
+/** An event that one node publishes to all others. Carries ids and positions, never mail content. Immutable. */
 public sealed interface ClusterEvent {
     /** Most entries of a list or map in one event. */
     int MAX_ENTRIES = 1024;
@@ -79,8 +76,8 @@ public sealed interface ClusterEvent {
     }
 
     /**
-     * Cumulative counts of failed logins and protocol errors, by client and span of time. Larger
-     * counts replace smaller ones. See {@code docs/wire-format.md} for the names.
+     * Cumulative counts of failed logins and protocol errors, by client and span of time. Larger counts replace smaller
+     * ones. See {@code docs/wire-format.md} for the names.
      */
     record AuthenticationFailures(Map<String, Long> counts) implements ClusterEvent {
         /** Checks the bounds and copies the map in the order of the addresses. */

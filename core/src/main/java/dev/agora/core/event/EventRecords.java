@@ -31,10 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/**
- * Maps events to their Protocol Buffers records and back. Pure; values out of range throw
- * IllegalArgumentException.
- */
+/** Maps events to their Protocol Buffers records and back. Pure; values out of range throw IllegalArgumentException. */
 final class EventRecords {
     /** On the wire a type is its place here, from 1 on; that never changes. */
     private static final List<ChangeType> TYPES = List.of(

@@ -22,10 +22,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.Optional;
 
-/**
- * Stores and reads message bytes: small ones as rows, large ones as blobs. Safe for all threads;
- * may block.
- */
+/** Stores and reads message bytes: small ones as rows, large ones as blobs. Safe for all threads; may block. */
 public final class Bodies {
     private final Store store;
     private final Blobs blobs;

@@ -6,9 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.List;
 
-/**
- * Identifies a repeated delivery: the SHA-256 of sender, recipient and the message's own SHA-256.
- */
+/** Identifies a repeated delivery: the SHA-256 of sender, recipient and the message's own SHA-256. */
 public final class DeliveryFingerprint {
     private DeliveryFingerprint() {}
 

@@ -6,8 +6,7 @@ import java.util.List;
 import java.util.SortedSet;
 
 /**
- * The changes of a mailbox after a position, in order. If there are many, it holds only the first
- * ones.
+ * The changes of a mailbox after a position, in order. If there are many, it holds only the first ones.
  *
  * @param upTo position up to which these are all changes: the next ones are asked for from there on
  * @param isComplete whether there are no more

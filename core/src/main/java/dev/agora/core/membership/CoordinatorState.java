@@ -5,8 +5,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The type and health of a node's coordinator. Nodes compare the type and the code; the reason is
- * only shown.
+ * The type and health of a node's coordinator. Nodes compare the type and the code; the reason is only shown.
  *
  * @param type its {@code @type}; empty while the node has none
  * @param code whether it works

@@ -5,8 +5,8 @@ import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
 
 /**
- * Receives the findings that may end this node: a duplicate node id, or its removal. Called on the
- * gossip lane; must not block.
+ * Receives the findings that may end this node: a duplicate node id, or its removal. Called on the gossip lane; must
+ * not block.
  */
 public interface MembershipAlarms {
     /** Another live process bears this node's id. When {@code thisOneStays} is false this node must refuse to run; its gossip has fallen silent. */

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Encodes and decodes the {@link NodeMetadata} that gossip carries. Pure. The wire form is {@code
- * NodeDescription} in {@code gossip.proto}.
+ * Encodes and decodes the {@link NodeMetadata} that gossip carries. Pure. The wire form is {@code NodeDescription} in
+ * {@code gossip.proto}.
  */
 final class MetadataCodec {
     /** Ends words that were cut. */

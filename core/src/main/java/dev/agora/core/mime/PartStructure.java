@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The description of a MIME part without its bytes: its offsets, and all fields of BODYSTRUCTURE
- * and of JMAP's EmailBodyPart. Texts have a character for each octet. Immutable.
+ * The description of a MIME part without its bytes: its offsets, and all fields of BODYSTRUCTURE and of JMAP's
+ * EmailBodyPart. Texts have a character for each octet. Immutable.
  *
  * @param place where its header and body are in the message
  * @param lines lines of the body of a text or a message; 0 for others

@@ -5,8 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The data of a message that lists, sorting and threading need, computed once on arrival.
- * Immutable.
+ * The data of a message that lists, sorting and threading need, computed once on arrival. Immutable.
  *
  * @param envelope its envelope; of a summary that is not whole the texts are cut, and of each list only the first address is there
  * @param references message-ids of the References field without angle brackets, the parent last; the last {@value #MOST_REFERENCES} of them

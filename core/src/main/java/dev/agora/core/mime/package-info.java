@@ -1,7 +1,7 @@
 /**
- * Parses messages: the header, the tree of parts as offsets into the original bytes, and the
- * readable text. Pure; reads anything, and bounds depth, parts, fields and addresses. Used by mail,
- * IMAP and JMAP. Read {@link dev.agora.core.mime.MimePart} first.
+ * Parses messages: the header, the tree of parts as offsets into the original bytes, and the readable text. Pure; reads
+ * anything, and bounds depth, parts, fields and addresses. Used by mail, IMAP and JMAP. Read
+ * {@link dev.agora.core.mime.MimePart} first.
  */
 @NullMarked
 package dev.agora.core.mime;

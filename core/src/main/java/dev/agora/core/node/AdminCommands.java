@@ -24,8 +24,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The handlers of the commands that an administrator may send to a running node. Safe for all
- * threads; may block on a commit.
+ * The handlers of the commands that an administrator may send to a running node. Safe for all threads; may block on a
+ * commit.
  */
 final class AdminCommands {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;

@@ -37,10 +37,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Opens a node's admin socket and its HTTP port for administration. Runs on the thread that starts
- * the node.
- */
+/** Opens a node's admin socket and its HTTP port for administration. Runs on the thread that starts the node. */
 final class Administration {
     private static final int COOKIE_DIGITS = 8;
 

@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records who changed what: in the node's log at once, and in the replicated store as soon as there
- * is a leader. The last thousand are kept. Safe for all threads; only its lane blocks.
+ * Records who changed what: in the node's log at once, and in the replicated store as soon as there is a leader. The
+ * last thousand are kept. Safe for all threads; only its lane blocks.
  */
 final class AuditTrail implements AdminTrail, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(AuditTrail.class);

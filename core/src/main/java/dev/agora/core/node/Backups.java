@@ -39,9 +39,9 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
- * Sends a backup of the cluster's data through the admin socket, and restores one. The copy is of
- * one moment: links to the store's and the blobs' files in a directory of its own, offered one
- * after another; the client says which it lacks. One at a time; safe for all threads.
+ * Sends a backup of the cluster's data through the admin socket, and restores one. The copy is of one moment: links to
+ * the store's and the blobs' files in a directory of its own, offered one after another; the client says which it
+ * lacks. One at a time; safe for all threads.
  */
 final class Backups {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;

@@ -21,8 +21,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Runs this node's share of the ACME renewal. Where {@code acme.names} is set the node may hold the
- * task; an operator's request for a new certificate is passed to the holder. Safe for all threads.
+ * Runs this node's share of the ACME renewal. Where {@code acme.names} is set the node may hold the task; an operator's
+ * request for a new certificate is passed to the holder. Safe for all threads.
  */
 final class CertificateRenewal implements BusListener {
     private final AcmeConfig settings;

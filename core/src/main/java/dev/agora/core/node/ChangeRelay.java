@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Routes changes: from the applied log to the notifier, from an accepted write to the bus, and from
- * the bus to the notifier and the caches. Safe for all threads; never blocks.
+ * Routes changes: from the applied log to the notifier, from an accepted write to the bus, and from the bus to the
+ * notifier and the caches. Safe for all threads; never blocks.
  */
 final class ChangeRelay implements ChangeListener, BusListener {
     private static final Logger log = LoggerFactory.getLogger(ChangeRelay.class);

@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Closes a node's parts in reverse order of opening. A failure to close is logged, and the other
- * parts are still closed.
+ * Closes a node's parts in reverse order of opening. A failure to close is logged, and the other parts are still
+ * closed.
  */
 final class Closing implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Closing.class);

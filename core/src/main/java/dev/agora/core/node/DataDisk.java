@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The disk that holds a node's data. A starting node waits here for free space, because opening on
- * a full disk would leave files half written.
+ * The disk that holds a node's data. A starting node waits here for free space, because opening on a full disk would
+ * leave files half written.
  */
 record DataDisk(Path path, DiskGauge gauge, Ballast ballast) {
     /** System property of the system tests: a file with the number of bytes that count as free, while it exists. */

@@ -23,8 +23,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resources for a coordinator that is created only to validate its settings: no peers, and no port.
- * Confined to one thread.
+ * Resources for a coordinator that is created only to validate its settings: no peers, and no port. Confined to one
+ * thread.
  */
 final class DryLoan implements AutoCloseable {
     private static final NodeId NODE = new NodeId(1);

@@ -24,8 +24,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Records the cluster's recent events as this node saw them: members that came and went, leaders,
- * blocks and certificates. Keeps the last few hundred. Safe for all threads.
+ * Records the cluster's recent events as this node saw them: members that came and went, leaders, blocks and
+ * certificates. Keeps the last few hundred. Safe for all threads.
  */
 final class Happenings implements BusListener, AutoCloseable {
     private static final int MOST = 300;

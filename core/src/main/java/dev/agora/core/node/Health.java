@@ -16,9 +16,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Reports this node's health in the same words to {@code /healthz/ready}, the status, {@code
- * cluster explain} and the metrics. A new fault that an operator should mend takes a line here.
- * Safe for all threads; does no I/O.
+ * Reports this node's health in the same words to {@code /healthz/ready}, the status, {@code cluster explain} and the
+ * metrics. A new fault that an operator should mend takes a line here. Safe for all threads; does no I/O.
  */
 record Health(Signs signs, WallClock clock) implements Supplier<List<HealthCheck>> {
     /**

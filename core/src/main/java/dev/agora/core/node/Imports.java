@@ -32,8 +32,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Imports mail from this node's earlier replicas once the node has joined the cluster, and from
- * directories that an operator names. One at a time; an import that fails is run again.
+ * Imports mail from this node's earlier replicas once the node has joined the cluster, and from directories that an
+ * operator names. One at a time; an import that fails is run again.
  */
 final class Imports implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Imports.class);

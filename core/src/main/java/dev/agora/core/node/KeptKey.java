@@ -7,10 +7,9 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * Shares the key of a formerly standalone node with the cluster, so that other nodes can open the
- * secrets it sealed, such as the coordinator's password. Does so as soon as the node takes mail,
- * which is before others have joined it, on a lane of its own, which rests on nodes that never
- * stood alone.
+ * Shares the key of a formerly standalone node with the cluster, so that other nodes can open the secrets it sealed,
+ * such as the coordinator's password. Does so as soon as the node takes mail, which is before others have joined it, on
+ * a lane of its own, which rests on nodes that never stood alone.
  */
 final class KeptKey {
     private static final Duration PAUSE = Duration.ofSeconds(1);

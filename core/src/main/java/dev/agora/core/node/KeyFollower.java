@@ -5,9 +5,8 @@ import dev.agora.core.membership.KeyReport;
 import dev.agora.core.membership.Membership;
 
 /**
- * Gossips which cluster keys this node has, and removes keys that another node has removed. A liar
- * gains nothing: only keys that are not in use any more go, and which one is in use nobody learns
- * here. Never blocks.
+ * Gossips which cluster keys this node has, and removes keys that another node has removed. A liar gains nothing: only
+ * keys that are not in use any more go, and which one is in use nobody learns here. Never blocks.
  */
 record KeyFollower(Keychain keychain, Membership membership) {
     /** Begins; ends with the two. */

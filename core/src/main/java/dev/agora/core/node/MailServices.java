@@ -107,8 +107,7 @@ record MailServices(
             Membership membership, Authenticator authenticator, ChangeRelay relay, WebPushKey pushKey, Ticker ticker) {}
 
     /**
-     * The dependencies of the mail services. {@code noSpace} gives the reason if the disks have no
-     * room for new mail.
+     * The dependencies of the mail services. {@code noSpace} gives the reason if the disks have no room for new mail.
      */
     record Parts(
             ServedRows rows,

@@ -27,9 +27,9 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Imports and exports one account's mail through the admin socket. A part is a message with its
- * mailboxes, flags and date; one without a date and flags names a mailbox only. The node opens no
- * file that a request names. Safe for all threads.
+ * Imports and exports one account's mail through the admin socket. A part is a message with its mailboxes, flags and
+ * date; one without a date and flags names a mailbox only. The node opens no file that a request names. Safe for all
+ * threads.
  */
 final class MailTransfer {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;

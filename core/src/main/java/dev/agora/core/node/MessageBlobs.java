@@ -39,8 +39,8 @@ final class MessageBlobs {
     }
 
     /**
-     * The dependencies of the blob store. The node's own rows say which blobs it keeps; the served
-     * rows say which exist.
+     * The dependencies of the blob store. The node's own rows say which blobs it keeps; the served rows say which
+     * exist.
      */
     record Parts(NodeId node, RocksStore own, Store served, RaftNode raft, OperationWriter writer) {}
 }

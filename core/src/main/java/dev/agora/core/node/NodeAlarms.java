@@ -10,9 +10,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Ends the node when membership finds a duplicate of its id, or that it was removed. While the node
- * starts it is kept for {@link StartGate}, which ends the start; after that it is logged, and the
- * node stops. Called on the gossip lane; never blocks. Safe for all threads.
+ * Ends the node when membership finds a duplicate of its id, or that it was removed. While the node starts it is kept
+ * for {@link StartGate}, which ends the start; after that it is logged, and the node stops. Called on the gossip lane;
+ * never blocks. Safe for all threads.
  */
 final class NodeAlarms implements MembershipAlarms {
     private static final Logger log = LoggerFactory.getLogger(NodeAlarms.class);

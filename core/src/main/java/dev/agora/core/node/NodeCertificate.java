@@ -11,8 +11,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * This node's certificate and trust for TLS between nodes, issued anew whenever the cluster keys
- * change. Safe for all threads.
+ * This node's certificate and trust for TLS between nodes, issued anew whenever the cluster keys change. Safe for all
+ * threads.
  */
 final class NodeCertificate implements Supplier<TlsMaterial> {
     private final Keychain keychain;

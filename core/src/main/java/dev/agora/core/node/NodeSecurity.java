@@ -54,9 +54,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Wires the security state that all nodes share: blocked addresses, revoked credentials, and the
- * client listeners' certificate. Carries what the log and the bus bring to them. Safe for all
- * threads.
+ * Wires the security state that all nodes share: blocked addresses, revoked credentials, and the client listeners'
+ * certificate. Carries what the log and the bus bring to them. Safe for all threads.
  */
 final class NodeSecurity implements ChangeListener {
     private final AddressBlocking blocking;

@@ -6,8 +6,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes the reports of a coordinator that was created only for a check; the check reads the health
- * itself. Safe for all threads.
+ * Takes the reports of a coordinator that was created only for a check; the check reads the health itself. Safe for all
+ * threads.
  *
  * @param what the look, for the log
  */

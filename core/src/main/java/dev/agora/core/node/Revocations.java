@@ -11,9 +11,9 @@ import dev.agora.core.session.Sessions;
 import java.util.SortedSet;
 
 /**
- * Ends the sessions of a revoked credential, whether the log or the bus reports it first. A session
- * that began with the new credential stays: what counts is the credential that the store holds.
- * Looks on threads of its own; safe for all threads.
+ * Ends the sessions of a revoked credential, whether the log or the bus reports it first. A session that began with the
+ * new credential stays: what counts is the credential that the store holds. Looks on threads of its own; safe for all
+ * threads.
  */
 record Revocations(ReplicatedAccounts accounts, Sessions sessions) implements BusListener {
     /** The log brought another credential of an account, and this replica holds it. */

@@ -14,9 +14,9 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 
 /**
- * Builds three fields of {@code cluster status --json}: {@code mail} (whether mail is accepted,
- * since when, why not), {@code reads} (whether they are up to date) and {@code quorum} (voters
- * live, needed, and to spare). Safe for all threads.
+ * Builds three fields of {@code cluster status --json}: {@code mail} (whether mail is accepted, since when, why not),
+ * {@code reads} (whether they are up to date) and {@code quorum} (voters live, needed, and to spare). Safe for all
+ * threads.
  *
  * @param servesWhenIsolated whether mail is read while the cluster is out of reach
  */

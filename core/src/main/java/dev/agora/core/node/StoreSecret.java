@@ -22,11 +22,10 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Seals stored secrets with the cluster keys. What was sealed is never sealed anew: the keys that
- * were in use before are in the store too, sealed with the one in use, so that a node which has
- * only that one opens all. A node without a cluster key keeps a random key in its data directory
- * instead, so that it reads its own secrets after a restart; when it is given a cluster key later,
- * the file's key still opens what it sealed. Safe for all threads.
+ * Seals stored secrets with the cluster keys. What was sealed is never sealed anew: the keys that were in use before
+ * are in the store too, sealed with the one in use, so that a node which has only that one opens all. A node without a
+ * cluster key keeps a random key in its data directory instead, so that it reads its own secrets after a restart; when
+ * it is given a cluster key later, the file's key still opens what it sealed. Safe for all threads.
  */
 final class StoreSecret {
     /** The file of a node without a cluster key. */

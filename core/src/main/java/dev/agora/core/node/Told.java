@@ -8,8 +8,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 
 /**
- * Reports the progress of an import to the command line: stored messages in groups, and each
- * message that was left out.
+ * Reports the progress of an import to the command line: stored messages in groups, and each message that was left out.
  */
 record Told(PartChannel client) implements Progress {
     @Override

@@ -14,10 +14,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 
 /**
- * Causes a Resync after each change that may commit without an event, because its node stopped
- * waiting or died. A front end has no log that would tell it. The Resync waits until a leader has
- * confirmed what is committed; before that a front end might compare with a replica that lacks the
- * change. Safe for all threads; waits on a lane of its own.
+ * Causes a Resync after each change that may commit without an event, because its node stopped waiting or died. A front
+ * end has no log that would tell it. The Resync waits until a leader has confirmed what is committed; before that a
+ * front end might compare with a replica that lacks the change. Safe for all threads; waits on a lane of its own.
  */
 final class UntoldChanges implements BusListener, AutoCloseable {
     private static final Duration PAUSE = Duration.ofMillis(500);

@@ -19,9 +19,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Collects the facts that only each node itself knows: its sessions, disk, start time and faults.
- * The others are asked while somebody looks, and nobody waits for them: what is shown is their last
- * answer. Safe for all threads.
+ * Collects the facts that only each node itself knows: its sessions, disk, start time and faults. The others are asked
+ * while somebody looks, and nobody waits for them: what is shown is their last answer. Safe for all threads.
  */
 final class Vitals {
     private static final Logger log = LoggerFactory.getLogger(Vitals.class);

@@ -3,10 +3,7 @@ package dev.agora.core.notify;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Position;
 
-/**
- * The positions that the serving replica has applied; the store implements this. Safe for all
- * threads.
- */
+/** The positions that the serving replica has applied; the store implements this. Safe for all threads. */
 public interface AppliedPositions {
     /** The account's position that a read sees now. */
     Position applied(AccountId account);

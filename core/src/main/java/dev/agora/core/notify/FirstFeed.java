@@ -12,9 +12,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Remembers the highest position of each account and type, whichever feed brought it. Bounded: an
- * account not seen for long is forgotten, and its next position counts as new, which tells a
- * session twice at worst. Safe for all threads.
+ * Remembers the highest position of each account and type, whichever feed brought it. Bounded: an account not seen for
+ * long is forgotten, and its next position counts as new, which tells a session twice at worst. Safe for all threads.
  */
 final class FirstFeed {
     private static final int MAX_ACCOUNTS = 200_000;

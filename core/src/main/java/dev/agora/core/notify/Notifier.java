@@ -6,8 +6,8 @@ import dev.agora.core.model.Position;
 import java.util.Set;
 
 /**
- * Tells sessions of each account's new positions. A position only moves forward: the first feed to
- * bring it wins, and the second is ignored. Safe for all threads; never blocks.
+ * Tells sessions of each account's new positions. A position only moves forward: the first feed to bring it wins, and
+ * the second is ignored. Safe for all threads; never blocks.
  */
 public interface Notifier {
     /** An account's objects of these types moved to a position. */

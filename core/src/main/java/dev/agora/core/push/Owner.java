@@ -5,8 +5,8 @@ import dev.agora.core.model.NodeId;
 import java.util.Collection;
 
 /**
- * Decides which node sends an account's push messages. Nodes that see the same members decide
- * alike, and the accounts of a node that leaves are spread over the others. Pure.
+ * Decides which node sends an account's push messages. Nodes that see the same members decide alike, and the accounts
+ * of a node that leaves are spread over the others. Pure.
  */
 final class Owner {
     private Owner() {}

@@ -10,9 +10,8 @@ import java.util.function.Supplier;
 import org.apache.hc.client5.http.SystemDefaultDnsResolver;
 
 /**
- * Resolves the host of a push URL and refuses addresses on this node's own networks, which a user
- * must not reach through it. The address that was checked is the one that is connected. Safe for
- * all threads. Source: RFC 6890.
+ * Resolves the host of a push URL and refuses addresses on this node's own networks, which a user must not reach
+ * through it. The address that was checked is the one that is connected. Safe for all threads. Source: RFC 6890.
  */
 final class PushTargets extends SystemDefaultDnsResolver {
     private static final AddressRanges PRIVATE = AddressRanges.parse(List.of(

@@ -21,8 +21,8 @@ import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /**
- * Removes the expired rows of accounts once a day. Deleted mail, uploads and their blobs are no
- * business of it: the leader has those forgotten an hour after they went.
+ * Removes the expired rows of accounts once a day. Deleted mail, uploads and their blobs are no business of it: the
+ * leader has those forgotten an hour after they went.
  */
 public final class AccountPurge implements Task.Work {
     /** Most rows that one command removes: others write in between. */

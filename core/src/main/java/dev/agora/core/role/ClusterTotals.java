@@ -11,8 +11,8 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The cluster's totals of accounts, messages and octets. One node counts it for all once an hour,
- * since reading each mailbox is more than a request for metrics may cost. Immutable.
+ * The cluster's totals of accounts, messages and octets. One node counts it for all once an hour, since reading each
+ * mailbox is more than a request for metrics may cost. Immutable.
  *
  * @param messages of all mailboxes; one in two mailboxes counts twice
  * @param octets of all messages, those of an account each once

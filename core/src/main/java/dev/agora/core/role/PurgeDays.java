@@ -11,9 +11,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The position up to which a purge is done, and the highest position reached on each day since.
- * Rows carry positions, which count log entries and not time: only who noted the position of a day
- * knows what is older than that day.
+ * The position up to which a purge is done, and the highest position reached on each day since. Rows carry positions,
+ * which count log entries and not time: only who noted the position of a day knows what is older than that day.
  *
  * @param purged up to this position all is purged
  * @param days ascending

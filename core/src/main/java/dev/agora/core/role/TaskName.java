@@ -1,9 +1,6 @@
 package dev.agora.core.role;
 
-/**
- * The names of the cluster's tasks. The setting {@code cluster.roles.NAME} lists the nodes that may
- * run one.
- */
+/** The names of the cluster's tasks. The setting {@code cluster.roles.NAME} lists the nodes that may run one. */
 public enum TaskName {
     /** Removes small objects of accounts whose time is over. */
     PURGE_STORES("purge.stores"),

@@ -17,9 +17,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Distinguishes a dead process from a broken connection: the process is dead when its machine
- * refuses connections to its port. A machine that is silent has told nothing. Safe for all threads;
- * looks on short virtual threads, one for a node at a time.
+ * Distinguishes a dead process from a broken connection: the process is dead when its machine refuses connections to
+ * its port. A machine that is silent has told nothing. Safe for all threads; looks on short virtual threads, one for a
+ * node at a time.
  */
 final class DeathCheck {
     /** The system closes the sockets of a dead process one by one, its port perhaps last. */

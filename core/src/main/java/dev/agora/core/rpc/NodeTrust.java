@@ -24,10 +24,7 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/**
- * Builds the JDK's key and trust managers, which every TLS library accepts, from a node's {@link
- * TlsMaterial}.
- */
+/** Builds the JDK's key and trust managers, which every TLS library accepts, from a node's {@link TlsMaterial}. */
 public final class NodeTrust {
     private static final char[] NO_PASSWORD = new char[0];
 

@@ -1,9 +1,6 @@
 package dev.agora.core.runtime;
 
-/**
- * One client's share of memory for incomplete requests and pending responses. Confined to one
- * thread at a time.
- */
+/** One client's share of memory for incomplete requests and pending responses. Confined to one thread at a time. */
 public interface Allowance {
     /** For those whom other limits bound. */
     Allowance UNBOUNDED = new Allowance() {

@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Limits a log line that outsiders can trigger at will. The line is logged at once, then at
- * intervals with a count. Safe for all threads.
+ * Limits a log line that outsiders can trigger at will. The line is logged at once, then at intervals with a count.
+ * Safe for all threads.
  */
 public final class Repeats {
     private final long pauseNanos;

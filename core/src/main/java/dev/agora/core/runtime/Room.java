@@ -5,8 +5,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * A memory budget that all clients share, with a limit for each address or account. So a flood of
- * incomplete requests exhausts neither the heap nor other clients' shares. Safe for all threads.
+ * A memory budget that all clients share, with a limit for each address or account. So a flood of incomplete requests
+ * exhausts neither the heap nor other clients' shares. Safe for all threads.
  */
 public final class Room {
     private static final long MOST_OF_STRANGERS = 32L << 20;

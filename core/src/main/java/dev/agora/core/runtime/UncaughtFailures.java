@@ -3,10 +3,7 @@ package dev.agora.core.runtime;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Logs the uncaught exceptions of threads and of lane tasks. The node goes on. Called by the thread
- * that failed.
- */
+/** Logs the uncaught exceptions of threads and of lane tasks. The node goes on. Called by the thread that failed. */
 public final class UncaughtFailures {
     private static final Logger log = LoggerFactory.getLogger(UncaughtFailures.class);
 

@@ -11,8 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The readable text of a message, with at most {@value #MOST_CHARACTERS} characters of its parts.
- * Pure.
+ * The readable text of a message, with at most {@value #MOST_CHARACTERS} characters of its parts. Pure.
  *
  * @param headers all header fields, each with its name on a line of its own
  */

@@ -1,8 +1,8 @@
 package dev.agora.core.search;
 
 /**
- * The index's answer for a text: the messages that may contain it, and those that must be read to
- * be sure. Does not change.
+ * The index's answer for a text: the messages that may contain it, and those that must be read to be sure. Does not
+ * change.
  *
  * @param may all others lack the text
  * @param open of those in {@code may}, the others have it

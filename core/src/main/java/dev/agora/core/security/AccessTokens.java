@@ -12,9 +12,9 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Issues and verifies bearer tokens (RFC 6750). A token is sealed with the cluster key and stored
- * nowhere, so every node can verify it. It ends when it expires, or with the password or app
- * password from which it was made. Safe for all threads.
+ * Issues and verifies bearer tokens (RFC 6750). A token is sealed with the cluster key and stored nowhere, so every
+ * node can verify it. It ends when it expires, or with the password or app password from which it was made. Safe for
+ * all threads.
  */
 public record AccessTokens(SecretSealer sealer, Authenticator accounts, WallClock clock) {
     /** The purpose for which a token is valid. */

@@ -34,11 +34,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Blocks addresses on all nodes. A change takes effect here at once, then goes to the other nodes
- * over the bus, then to the log. {@link BlockTable} keeps the later change, whichever arrives
- * first. Failed logins and protocol errors are counted over all nodes; the node on which a count
- * crosses its limit blocks the address. Safe for all threads; {@link #block} and {@link #unblock}
- * wait for the log.
+ * Blocks addresses on all nodes. A change takes effect here at once, then goes to the other nodes over the bus, then to
+ * the log. {@link BlockTable} keeps the later change, whichever arrives first. Failed logins and protocol errors are
+ * counted over all nodes; the node on which a count crosses its limit blocks the address. Safe for all threads;
+ * {@link #block} and {@link #unblock} wait for the log.
  */
 public final class AddressBlocking implements BusListener, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(AddressBlocking.class);

@@ -4,8 +4,8 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * An account's rights in the administration of the cluster. The first byte of an object of its
- * account; the order is stored.
+ * An account's rights in the administration of the cluster. The first byte of an object of its account; the order is
+ * stored.
  */
 public enum AdminRole {
     /** Nothing: it is a mail account only. */

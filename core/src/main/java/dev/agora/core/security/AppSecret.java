@@ -13,9 +13,8 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Generates the text of an app password, and derives its hash and its credential. The text has 24
- * random letters out of 25, which is 111 bits: nobody finds it from a fast hash. Dashes, blanks and
- * capitals make no difference. Pure.
+ * Generates the text of an app password, and derives its hash and its credential. The text has 24 random letters out of
+ * 25, which is 111 bits: nobody finds it from a fast hash. Dashes, blanks and capitals make no difference. Pure.
  */
 public final class AppSecret {
     /** Letters alone are quick to type on a phone. The letter l is left out, as it looks like 1 and I. */

@@ -32,14 +32,14 @@ public interface Authenticator {
     /** The outcome of a login. */
     sealed interface LoginOutcome {
         /**
-         * The password is right. {@code credential} identifies that password among all that the
-         * account has had, and proves nothing.
+         * The password is right. {@code credential} identifies that password among all that the account has had, and
+         * proves nothing.
          */
         record Accepted(AccountId account, String name, String credential) implements LoginOutcome {}
 
         /**
-         * The account does not exist or the password is wrong; the two cases look alike. {@code
-         * isRepeated} says that the same pair was tried before, so it is no new guess.
+         * The account does not exist or the password is wrong; the two cases look alike. {@code isRepeated} says that
+         * the same pair was tried before, so it is no new guess.
          */
         record Denied(boolean isRepeated) implements LoginOutcome {
             /** A first one. */
@@ -48,9 +48,7 @@ public interface Authenticator {
             }
         }
 
-        /**
-         * The password was not verified, because too many logins wait or the store cannot be read.
-         */
+        /** The password was not verified, because too many logins wait or the store cannot be read. */
         record Unavailable(String reason) implements LoginOutcome {}
     }
 }

@@ -6,10 +6,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Counts one client's failures of one kind, by {@link FailureSpan}. Of two counts for one span the
- * larger holds. Forgiven failures are remembered, so that they do not count when a peer reports
- * them again. Keeps at most {@value #MOST_SPANS} spans and drops the oldest first. Pure; confined
- * to its owner.
+ * Counts one client's failures of one kind, by {@link FailureSpan}. Of two counts for one span the larger holds.
+ * Forgiven failures are remembered, so that they do not count when a peer reports them again. Keeps at most
+ * {@value #MOST_SPANS} spans and drops the oldest first. Pure; confined to its owner.
  */
 final class ClientFailures {
     /** Most spans remembered; that many fit one event. */

@@ -10,10 +10,9 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Counts each client's failures of one kind over the whole cluster, in a sliding window made of
- * {@link FailureSpan}s. Keeps at most {@value #MOST_CLIENTS} clients with {@value #MOST_SPANS}
- * spans, and drops the client that was silent longest. Pure: the caller passes wall-clock time, the
- * only time that nodes have in common. Confined to its owner.
+ * Counts each client's failures of one kind over the whole cluster, in a sliding window made of {@link FailureSpan}s.
+ * Keeps at most {@value #MOST_CLIENTS} clients with {@value #MOST_SPANS} spans, and drops the client that was silent
+ * longest. Pure: the caller passes wall-clock time, the only time that nodes have in common. Confined to its owner.
  */
 final class FailureCounters {
     /** Most clients remembered. */

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * The kinds of failure that count against an address, each with its own count. Nodes tell one
- * another counts under {@link FailureSpan#key}.
+ * The kinds of failure that count against an address, each with its own count. Nodes tell one another counts under
+ * {@link FailureSpan#key}.
  */
 public enum FailureKind {
     /** A login with a wrong name or password. */

@@ -5,9 +5,9 @@ import java.util.Comparator;
 import java.util.Optional;
 
 /**
- * A period in which one node counted the failures of one client. The node id and the start time
- * identify a span across nodes and restarts. Its count only grows, so a count that arrives twice,
- * late, or through a third node is not added again.
+ * A period in which one node counted the failures of one client. The node id and the start time identify a span across
+ * nodes and restarts. Its count only grows, so a count that arrives twice, late, or through a third node is not added
+ * again.
  *
  * @param node the node where they happened
  * @param beginMillis when the first of them happened, in milliseconds since 1970 by that node's clock

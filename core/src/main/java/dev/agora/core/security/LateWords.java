@@ -14,9 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds back blocks that reach this node late, from old log entries or from a frame that was
- * fetched late. They may have been lifted since, so they count only once this replica has caught up
- * with the cluster. Safe for all threads; never blocks.
+ * Holds back blocks that reach this node late, from old log entries or from a frame that was fetched late. They may
+ * have been lifted since, so they count only once this replica has caught up with the cluster. Safe for all threads;
+ * never blocks.
  */
 final class LateWords {
     private static final Logger log = LoggerFactory.getLogger(LateWords.class);

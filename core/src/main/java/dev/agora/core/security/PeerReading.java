@@ -14,9 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches one peer's blocks and failure counts, page by page. A failed page is requested again
- * after a pause that doubles up to a minute, as long as {@link PeerWords} still wants it. Steps
- * never overlap; each runs on the thread that completed the step before.
+ * Fetches one peer's blocks and failure counts, page by page. A failed page is requested again after a pause that
+ * doubles up to a minute, as long as {@link PeerWords} still wants it. Steps never overlap; each runs on the thread
+ * that completed the step before.
  */
 final class PeerReading {
     private static final Logger log = LoggerFactory.getLogger(PeerReading.class);

@@ -305,8 +305,8 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
     }
 
     /**
-     * A login that succeeds if the password matches the hash. An app password fits already, and its
-     * credential stands for the hash.
+     * A login that succeeds if the password matches the hash. An app password fits already, and its credential stands
+     * for the hash.
      */
     private record Candidate(LoginOutcome login, String hash, boolean isAppPassword) {}
 

@@ -15,8 +15,8 @@ import javax.crypto.spec.PBEKeySpec;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * The salt, iteration count and keys that a server stores for SCRAM-SHA-256. Immutable. Source: RFC
- * 5802 §3, RFC 7677; the stored text is that of RFC 5803.
+ * The salt, iteration count and keys that a server stores for SCRAM-SHA-256. Immutable. Source: RFC 5802 §3, RFC 7677;
+ * the stored text is that of RFC 5803.
  */
 final class ScramVerifier {
     /** OWASP's number for PBKDF2 with SHA-256. */

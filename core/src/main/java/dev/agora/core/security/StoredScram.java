@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Verifies SCRAM logins against the verifiers in the replicated store. The client does the hashing,
- * so nothing is queued or remembered here. Safe for all threads.
+ * Verifies SCRAM logins against the verifiers in the replicated store. The client does the hashing, so nothing is
+ * queued or remembered here. Safe for all threads.
  *
  * @param key one that all nodes share and that never changes: the salts of names without an account come from it
  */

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Splits a node's blocks and failure counts into pages for a peer: first the blocks in ascending
- * order, then the counts. Both sides derive the cursor from the page, so the answering node keeps
- * no state. Later changes to a page reach the peer over the bus. Pure.
+ * Splits a node's blocks and failure counts into pages for a peer: first the blocks in ascending order, then the
+ * counts. Both sides derive the cursor from the page, so the answering node keeps no state. Later changes to a page
+ * reach the peer over the bus. Pure.
  */
 final class WordPages {
     /** Where the first page begins. */

@@ -13,9 +13,8 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * A client's view of its selected mailbox: the message numbers, and the position up to which
- * changes were reported. Holds a bit for each message, not the messages. Confined to its session.
- * Source: RFC 9051 §2.3.1.2.
+ * A client's view of its selected mailbox: the message numbers, and the position up to which changes were reported.
+ * Holds a bit for each message, not the messages. Confined to its session. Source: RFC 9051 §2.3.1.2.
  */
 public final class MailboxView {
     private final boolean isReadOnly;

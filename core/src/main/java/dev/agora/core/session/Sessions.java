@@ -106,10 +106,7 @@ public final class Sessions {
         }
     }
 
-    /**
-     * A subscription to an account's changes. After one notification, further changes wait until
-     * {@link #rearm}.
-     */
+    /** A subscription to an account's changes. After one notification, further changes wait until {@link #rearm}. */
     public final class Watch implements AutoCloseable {
         private final AtomicBoolean isDirty = new AtomicBoolean();
         private final Notifier.Registration registration;

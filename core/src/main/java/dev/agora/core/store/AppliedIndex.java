@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /**
- * Holds the index of the last applied entry, and lets threads wait for an index. Advanced by the
- * applying thread; safe for all threads.
+ * Holds the index of the last applied entry, and lets threads wait for an index. Advanced by the applying thread; safe
+ * for all threads.
  */
 public final class AppliedIndex {
     private final ConcurrentSkipListMap<Long, CompletableFuture<Boolean>> waiting = new ConcurrentSkipListMap<>();

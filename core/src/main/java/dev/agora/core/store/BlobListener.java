@@ -1,8 +1,8 @@
 package dev.agora.core.store;
 
 /**
- * Is told which large blobs this replica's rows refer to, so that missing files can be fetched.
- * Called by the applying thread: must not block.
+ * Is told which large blobs this replica's rows refer to, so that missing files can be fetched. Called by the applying
+ * thread: must not block.
  */
 public interface BlobListener {
     /** Listens to nothing. */

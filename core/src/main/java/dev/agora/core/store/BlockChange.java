@@ -5,9 +5,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 
 /**
- * The latest block or unblock of one range of addresses. An unblock is kept too, so that a block
- * which arrives late cannot undo it. The later change wins whatever the order of arrival, so all
- * nodes and the log agree in the end.
+ * The latest block or unblock of one range of addresses. An unblock is kept too, so that a block which arrives late
+ * cannot undo it. The later change wins whatever the order of arrival, so all nodes and the log agree in the end.
  *
  * @param range canonical CIDR form
  * @param isBlocked false when the block was lifted

@@ -6,8 +6,8 @@ import dev.agora.core.model.Position;
 import java.util.Set;
 
 /**
- * Is told of each account that changed, after this replica applied the change. Called by the
- * applying thread: must not block.
+ * Is told of each account that changed, after this replica applied the change. Called by the applying thread: must not
+ * block.
  */
 @FunctionalInterface
 public interface ChangeListener {

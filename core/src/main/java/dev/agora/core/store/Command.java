@@ -212,14 +212,14 @@ public sealed interface Command {
     record ReportTask(String task, long token, Optional<StoredTask.Outcome> outcome) implements Command {}
 
     /**
-     * Applies {@code command} only if {@code token} belongs to the task's present holder, so that
-     * only one node writes for a task.
+     * Applies {@code command} only if {@code token} belongs to the task's present holder, so that only one node writes
+     * for a task.
      */
     record AsHolder(String task, long token, Command command) implements Command {}
 
     /**
-     * Removes the rows that tell clients of deletions. A client that asks for older changes must
-     * synchronise from scratch.
+     * Removes the rows that tell clients of deletions. A client that asks for older changes must synchronise from
+     * scratch.
      */
     record RemoveTombstones(AccountId account, List<Tombstone> tombstones) implements Command {
         /** Copies the list. */

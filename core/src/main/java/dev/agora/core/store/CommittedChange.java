@@ -10,8 +10,7 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The positions that a committed operation advanced, to be published to the other nodes. It holds
- * no mail content.
+ * The positions that a committed operation advanced, to be published to the other nodes. It holds no mail content.
  *
  * @param positions accounts that moved and to where; empty for an operation that changed nothing
  * @param types kinds of object that changed in them

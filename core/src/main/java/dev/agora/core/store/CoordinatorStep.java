@@ -5,10 +5,7 @@ import java.util.Collections;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/**
- * A transition of the {@code Coordinator} singleton. It is refused when the row is no longer in the
- * expected state.
- */
+/** A transition of the {@code Coordinator} singleton. It is refused when the row is no longer in the expected state. */
 public sealed interface CoordinatorStep {
     /** Longest reason of a node, in characters; a longer one is cut. */
     int MAX_REASON = 400;
@@ -26,10 +23,7 @@ public sealed interface CoordinatorStep {
     /** Makes the prepared coordinator the value, once all live nodes have opened it. */
     record Switch(long epoch) implements CoordinatorStep {}
 
-    /**
-     * Keeps the old value, because a node could not open the prepared coordinator. The reasons are
-     * by node.
-     */
+    /** Keeps the old value, because a node could not open the prepared coordinator. The reasons are by node. */
     record Rollback(long epoch, SortedMap<NodeId, String> reasons) implements CoordinatorStep {
         /** Copies the map and cuts long reasons. */
         public Rollback {
@@ -40,8 +34,6 @@ public sealed interface CoordinatorStep {
         }
     }
 
-    /**
-     * Ends the switch once all live nodes use the new coordinator; nodes then close the old one.
-     */
+    /** Ends the switch once all live nodes use the new coordinator; nodes then close the old one. */
     record Settle(long epoch) implements CoordinatorStep {}
 }

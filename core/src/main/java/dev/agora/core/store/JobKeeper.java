@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finishes, on the leader, the jobs that nobody drives: those without a waiting client, and those
- * whose node has died. Safe for all threads.
+ * Finishes, on the leader, the jobs that nobody drives: those without a waiting client, and those whose node has died.
+ * Safe for all threads.
  */
 public final class JobKeeper implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(JobKeeper.class);

@@ -29,9 +29,7 @@ public record StoredAccount(
         aliases = List.copyOf(aliases);
     }
 
-    /**
-     * The account's last position, and the last position of each type, which JMAP calls a state.
-     */
+    /** The account's last position, and the last position of each type, which JMAP calls a state. */
     public record Positions(Position last, Map<ChangeType, Position> states) {
         /** Before the first change. */
         public static final Positions NONE = new Positions(Position.NONE, Map.of());

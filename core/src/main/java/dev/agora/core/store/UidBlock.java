@@ -6,9 +6,8 @@ import java.nio.ByteBuffer;
 import java.util.SortedSet;
 
 /**
- * Bitmaps over {@value #UIDS} consecutive UIDs of a mailbox: which messages exist, and which have
- * each system flag. A mailbox of a million messages is selected by reading a thousand of these
- * rows. Confined to its user.
+ * Bitmaps over {@value #UIDS} consecutive UIDs of a mailbox: which messages exist, and which have each system flag. A
+ * mailbox of a million messages is selected by reading a thousand of these rows. Confined to its user.
  */
 public final class UidBlock {
     /** UIDs in a block. */

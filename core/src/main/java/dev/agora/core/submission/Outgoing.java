@@ -40,8 +40,8 @@ public interface Outgoing {
         }
 
         /**
-         * The message was refused for good. Lists the refused recipients, each with its reply. None
-         * when it is not for them.
+         * The message was refused for good. Lists the refused recipients, each with its reply. None when it is not for
+         * them.
          */
         record Refused(Map<String, String> recipients, String text) implements Sent {
             /** Copies the map. */

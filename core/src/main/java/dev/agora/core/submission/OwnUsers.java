@@ -15,10 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Delivers outgoing mail to this cluster's own users. Without a smarthost, nobody else can be
- * reached.
- */
+/** Delivers outgoing mail to this cluster's own users. Without a smarthost, nobody else can be reached. */
 public final class OwnUsers implements Outgoing {
     private static final int PIECE = 64 * 1024;
 

@@ -4,10 +4,9 @@ import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /**
- * Computes the pause before the next attempt, which doubles with each consecutive failure. Half of
- * the pause is random, so that nodes that lost one server do not come back in step. It never
- * exceeds 5 seconds, as the SPI asks. The caller counts the failures. Safe for all threads if
- * {@code random} is.
+ * Computes the pause before the next attempt, which doubles with each consecutive failure. Half of the pause is random,
+ * so that nodes that lost one server do not come back in step. It never exceeds 5 seconds, as the SPI asks. The caller
+ * counts the failures. Safe for all threads if {@code random} is.
  *
  * @param random the randomness
  * @param first the longest pause after no failure, at least 2 ms

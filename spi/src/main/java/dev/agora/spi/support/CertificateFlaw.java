@@ -18,9 +18,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The defect of a server's certificate, read from the causes of a failed TLS handshake. Java's
- * messages name classes and hardly tell defects apart; an operator needs the defect, its date and
- * the remedy. Immutable.
+ * The defect of a server's certificate, read from the causes of a failed TLS handshake. Java's messages name classes
+ * and hardly tell defects apart; an operator needs the defect, its date and the remedy. Immutable.
  *
  * @param kind what is wrong
  * @param signer subject of the certificate at fault when it is not the server's own but one above it

@@ -28,8 +28,8 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
 /**
- * A client's TLS configuration, made from three PEM properties: trusted certificates, own
- * certificate and private key. Immutable.
+ * A client's TLS configuration, made from three PEM properties: trusted certificates, own certificate and private key.
+ * Immutable.
  *
  * @param trust checks the server; empty for the authorities of the Java runtime
  * @param keys show this node's certificate; empty for none

@@ -4,8 +4,8 @@ import dev.agora.spi.Reading;
 import java.util.List;
 
 /**
- * One connection to the backend, subscribed to the topic. A plug-in implements it for a {@link
- * LinkedCoordinator}. A broken link is never repaired: a new one is dialled.
+ * One connection to the backend, subscribed to the topic. A plug-in implements it for a {@link LinkedCoordinator}. A
+ * broken link is never repaired: a new one is dialled.
  *
  * @since 1.2
  */

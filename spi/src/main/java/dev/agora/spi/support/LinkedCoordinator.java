@@ -30,10 +30,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A complete coordinator that keeps one {@link Link} open at a time. Its thread dials, checks the
- * link, and dials again with a jittered back-off, for ever and whatever is thrown. It sets the
- * health, reports each possible gap, and refuses payloads while there is no link. A {@link Window}
- * holds the payloads under way, and {@link Inboxes} call the handlers.
+ * A complete coordinator that keeps one {@link Link} open at a time. Its thread dials, checks the link, and dials again
+ * with a jittered back-off, for ever and whatever is thrown. It sets the health, reports each possible gap, and refuses
+ * payloads while there is no link. A {@link Window} holds the payloads under way, and {@link Inboxes} call the
+ * handlers.
  *
  * <p>An absent backend fails no start: the health says so, and it heals when the backend comes. What the operator must mend does, when it is found
  * at the first attempt. Safe for all threads.

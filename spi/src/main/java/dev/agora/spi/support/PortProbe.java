@@ -10,8 +10,8 @@ import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Finds out what listens on a port after a client failed to connect there. Client libraries give no
- * consistent error for a server of another protocol. Blocks for two seconds at most.
+ * Finds out what listens on a port after a client failed to connect there. Client libraries give no consistent error
+ * for a server of another protocol. Blocks for two seconds at most.
  *
  * @since 1.2
  */

@@ -16,9 +16,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds each payload from {@link #publish} until the backend acknowledges it, oldest first. Bounded
- * in number and bytes. Refuses payloads while there is no link. Safe for all threads; stages
- * complete outside its lock.
+ * Holds each payload from {@link #publish} until the backend acknowledges it, oldest first. Bounded in number and
+ * bytes. Refuses payloads while there is no link. Safe for all threads; stages complete outside its lock.
  *
  * @since 1.2
  */

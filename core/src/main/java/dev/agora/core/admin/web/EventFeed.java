@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Streams cluster events to a browser as server-sent events. One that reads too slowly is dropped,
- * and comes again by itself.
+ * Streams cluster events to a browser as server-sent events. One that reads too slowly is dropped, and comes again by
+ * itself.
  */
 final class EventFeed implements AdminSink {
     private static final Logger log = LoggerFactory.getLogger(EventFeed.class);

@@ -24,9 +24,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Authenticates an administrator: by a session cookie, which is valid on all nodes, or by a
- * password or token as in JMAP. A session ends with the account's password. No app password is
- * taken, nor a token made from one. Safe for all threads; may block.
+ * Authenticates an administrator: by a session cookie, which is valid on all nodes, or by a password or token as in
+ * JMAP. A session ends with the account's password. No app password is taken, nor a token made from one. Safe for all
+ * threads; may block.
  */
 public final class SignIn {
     /** How long a link of the command line is good. */

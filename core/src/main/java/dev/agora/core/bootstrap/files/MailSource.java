@@ -40,10 +40,7 @@ public interface MailSource {
         }
     }
 
-    /**
-     * Receives the mailboxes and messages of a source. Lines end with CRLF, whatever they ended
-     * with in the file.
-     */
+    /** Receives the mailboxes and messages of a source. Lines end with CRLF, whatever they ended with in the file. */
     interface Reader {
         /** There is a mailbox, perhaps without messages. */
         void mailbox(String name) throws IOException;

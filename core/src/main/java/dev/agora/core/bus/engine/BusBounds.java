@@ -1,8 +1,8 @@
 package dev.agora.core.bus.engine;
 
 /**
- * The memory bounds of the receiving half of the bus. A frame beyond a bound is fetched again or
- * causes a Resync; it is never lost in silence.
+ * The memory bounds of the receiving half of the bus. A frame beyond a bound is fetched again or causes a Resync; it is
+ * never lost in silence.
  *
  * @param heldFrames frames of one origin held while others are missing; more are let go and fetched later
  * @param heldBytes the same in bytes

@@ -3,11 +3,10 @@ package dev.agora.core.bus.engine;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides whether the publishing thread sends a frame itself or leaves that to the bus lane's
- * thread. It sends itself while batches are small and frames are at least {@value #FRAME_MICROS} µs
- * apart on average, with bursts of {@value #BURST_MICROS} µs allowed. Under load the lane's thread
- * sends, and batches grow while that thread wakes up. Pure; confined to the bus lane. Source: the
- * generic cell rate algorithm (ITU-T I.371).
+ * Decides whether the publishing thread sends a frame itself or leaves that to the bus lane's thread. It sends itself
+ * while batches are small and frames are at least {@value #FRAME_MICROS} µs apart on average, with bursts of
+ * {@value #BURST_MICROS} µs allowed. Under load the lane's thread sends, and batches grow while that thread wakes up.
+ * Pure; confined to the bus lane. Source: the generic cell rate algorithm (ITU-T I.371).
  */
 public final class Calm {
     /** What a frame counts for. */

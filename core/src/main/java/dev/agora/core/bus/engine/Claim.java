@@ -1,8 +1,8 @@
 package dev.agora.core.bus.engine;
 
 /**
- * The sequence that a peer claims to have published. Frames up to it may still be on their way, so
- * the bus waits before it fetches them. Confined to the bus lane.
+ * The sequence that a peer claims to have published. Frames up to it may still be on their way, so the bus waits before
+ * it fetches them. Confined to the bus lane.
  */
 final class Claim {
     private final long patienceNanos;

@@ -1,9 +1,9 @@
 package dev.agora.core.bus.engine;
 
 /**
- * Recognises this node's own frames by their bytes when a coordinator echoes them, which saves
- * decrypting them. Echoes are expected in order. After a lost echo the next one is decrypted, and
- * its sequence says which to expect then. Pure; confined to the bus lane.
+ * Recognises this node's own frames by their bytes when a coordinator echoes them, which saves decrypting them. Echoes
+ * are expected in order. After a lost echo the next one is decrypted, and its sequence says which to expect then. Pure;
+ * confined to the bus lane.
  */
 public final class Echoes {
     private final Journal sent;

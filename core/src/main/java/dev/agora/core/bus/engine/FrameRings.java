@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Keeps the sealed frames received from each origin, so that any node can repair another node's gap
- * even when the origin is gone. Bounded in frames per origin and in total bytes; the largest ring
- * loses its oldest frames first. Pure; confined to the bus lane.
+ * Keeps the sealed frames received from each origin, so that any node can repair another node's gap even when the
+ * origin is gone. Bounded in frames per origin and in total bytes; the largest ring loses its oldest frames first.
+ * Pure; confined to the bus lane.
  */
 public final class FrameRings {
     private final BusBounds bounds;

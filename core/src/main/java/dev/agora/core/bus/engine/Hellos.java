@@ -5,10 +5,9 @@ import dev.agora.core.runtime.RandomSource;
 import java.util.OptionalLong;
 
 /**
- * Decides when to send a hello to one peer. A hello exchanges both nodes' positions. A node that
- * has published calls within a heartbeat; a node without news calls rarely. While the peer's boot
- * id is unproven or hellos fail, it calls each heartbeat or sooner. One hello is under way at a
- * time. Confined to the bus lane.
+ * Decides when to send a hello to one peer. A hello exchanges both nodes' positions. A node that has published calls
+ * within a heartbeat; a node without news calls rarely. While the peer's boot id is unproven or hellos fail, it calls
+ * each heartbeat or sooner. One hello is under way at a time. Confined to the bus lane.
  */
 final class Hellos {
     private static final int SLOW_HEARTBEATS = 8;

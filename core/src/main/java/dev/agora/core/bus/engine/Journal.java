@@ -7,9 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Keeps the latest sealed frames of one start of one node, for peers that missed some. Bounded in
- * frames and bytes; the oldest frames are dropped first. The bytes are shared and must not be
- * changed. Pure; confined to its owner's lane.
+ * Keeps the latest sealed frames of one start of one node, for peers that missed some. Bounded in frames and bytes; the
+ * oldest frames are dropped first. The bytes are shared and must not be changed. Pure; confined to its owner's lane.
  */
 public final class Journal {
     private final int maxFrames;

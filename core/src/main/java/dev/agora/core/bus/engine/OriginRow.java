@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
- * Tracks one peer: its membership state, the start whose frames are accepted, the missing frames,
- * and their repair. Confined to the bus lane.
+ * Tracks one peer: its membership state, the start whose frames are accepted, the missing frames, and their repair.
+ * Confined to the bus lane.
  */
 final class OriginRow {
     private static final int SILENT_HEARTBEATS = 10;

@@ -11,10 +11,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Orders the frames of one start of one origin. Each frame is delivered exactly once and in order,
- * or a Resync says that frames are lost. A frame that arrives early is held while the missing ones
- * are fetched. Beyond the bound, the frames with the highest sequences are dropped and fetched
- * later. Pure; confined to its owner's lane.
+ * Orders the frames of one start of one origin. Each frame is delivered exactly once and in order, or a Resync says
+ * that frames are lost. A frame that arrives early is held while the missing ones are fetched. Beyond the bound, the
+ * frames with the highest sequences are dropped and fetched later. Pure; confined to its owner's lane.
  */
 final class OriginTracker {
     private final BusBounds bounds;

@@ -14,11 +14,11 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Queues the events to be sent, in batches that each fit one frame. Within the last batch, the
- * StateChanged events of one account are merged and the latest position of each type wins. On
- * overflow all waiting events are dropped and one sequence is skipped. Every receiver then finds a
- * gap that nobody can fill, which causes a Resync. Failed logins wait in {@link LoginFailures}; at
- * most one such event ends a batch. Pure; safe for all threads by one lock, held for moments.
+ * Queues the events to be sent, in batches that each fit one frame. Within the last batch, the StateChanged events of
+ * one account are merged and the latest position of each type wins. On overflow all waiting events are dropped and one
+ * sequence is skipped. Every receiver then finds a gap that nobody can fill, which causes a Resync. Failed logins wait
+ * in {@link LoginFailures}; at most one such event ends a batch. Pure; safe for all threads by one lock, held for
+ * moments.
  */
 public final class Outgoing {
     private final int maxWaiting;

@@ -10,8 +10,8 @@ public sealed interface ReceiveEvent {
     record Came(Frame frame) implements ReceiveEvent {}
 
     /**
-     * A peer called and reported the last sequence that it published. {@code urgent} says that its
-     * coordinator may have lost frames.
+     * A peer called and reported the last sequence that it published. {@code urgent} says that its coordinator may have
+     * lost frames.
      */
     record Told(NodeId node, BootId boot, long last, boolean urgent) implements ReceiveEvent {}
 
@@ -22,8 +22,8 @@ public sealed interface ReceiveEvent {
     record HelloFailed(NodeId node, long random, String why) implements ReceiveEvent {}
 
     /**
-     * A fetch returned consecutive frames from the first one asked for, or none if the asked node
-     * no longer has that frame.
+     * A fetch returned consecutive frames from the first one asked for, or none if the asked node no longer has that
+     * frame.
      */
     record Fetched(ReceiveEffect.Fetch fetch, List<Frame> frames) implements ReceiveEvent {
         /** Copies the list. */
@@ -49,9 +49,6 @@ public sealed interface ReceiveEvent {
     /** This node's own state was replaced, by an installed snapshot for instance. */
     record TruthReplaced(NodeId self, String why) implements ReceiveEvent {}
 
-    /**
-     * Time passed, and this node has published up to {@code position}. Comes at least eight times a
-     * heartbeat.
-     */
+    /** Time passed, and this node has published up to {@code position}. Comes at least eight times a heartbeat. */
     record Tick(long position) implements ReceiveEvent {}
 }

@@ -7,8 +7,8 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Coalesces Resyncs into one Reread. The Reread follows after a random pause of 0.25 to 1.25
- * heartbeats, so that a rolling restart causes no storm of reads. Confined to the bus lane.
+ * Coalesces Resyncs into one Reread. The Reread follows after a random pause of 0.25 to 1.25 heartbeats, so that a
+ * rolling restart causes no storm of reads. Confined to the bus lane.
  */
 final class Resyncs {
     private final long heartbeatNanos;

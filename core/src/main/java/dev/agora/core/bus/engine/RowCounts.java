@@ -2,10 +2,7 @@ package dev.agora.core.bus.engine;
 
 import java.util.OptionalLong;
 
-/**
- * Counts one peer's frames, and notes the times of its last frame and its last loss. Confined to
- * the bus lane.
- */
+/** Counts one peer's frames, and notes the times of its last frame and its last loss. Confined to the bus lane. */
 final class RowCounts {
     private OptionalLong lastFrameNanos = OptionalLong.empty();
     private OptionalLong lastLossNanos = OptionalLong.empty();

@@ -5,10 +5,9 @@ import java.util.Deque;
 import java.util.OptionalLong;
 
 /**
- * Tracks the frames that a coordinator has not acknowledged yet, at most {@value #MAX_FRAMES}.
- * After {@value #SLOW_MILLIS} ms without an acknowledgement the coordinator counts as slow: peers
- * are told by node RPC, and no frame waits for room. After {@value #LIMIT_SECONDS} s the frame
- * counts as failed. Pure; confined to the bus lane.
+ * Tracks the frames that a coordinator has not acknowledged yet, at most {@value #MAX_FRAMES}. After
+ * {@value #SLOW_MILLIS} ms without an acknowledgement the coordinator counts as slow: peers are told by node RPC, and
+ * no frame waits for room. After {@value #LIMIT_SECONDS} s the frame counts as failed. Pure; confined to the bus lane.
  */
 public final class SendWindow {
     /** Most frames under way. */

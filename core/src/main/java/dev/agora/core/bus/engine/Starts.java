@@ -6,8 +6,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers the boot ids of one peer: the current one with its epoch, and the earlier ones.
- * Confined to the bus lane.
+ * Remembers the boot ids of one peer: the current one with its epoch, and the earlier ones. Confined to the bus lane.
  */
 final class Starts {
     private static final int MAX_FORMER = 16;

@@ -9,8 +9,8 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * Holds frames in arrival order until their boot id is proven. Beyond the bound the oldest frames
- * are dropped. Confined to the bus lane.
+ * Holds frames in arrival order until their boot id is proven. Beyond the bound the oldest frames are dropped. Confined
+ * to the bus lane.
  */
 final class Unproven {
     private final BusBounds bounds;

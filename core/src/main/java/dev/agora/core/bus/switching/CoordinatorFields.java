@@ -14,8 +14,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Seals the coordinator's settings for the store as a JSON object of strings, and opens them again.
- * Safe for all threads.
+ * Seals the coordinator's settings for the store as a JSON object of strings, and opens them again. Safe for all
+ * threads.
  */
 public final class CoordinatorFields {
     private static final ObjectMapper JSON = new ObjectMapper();

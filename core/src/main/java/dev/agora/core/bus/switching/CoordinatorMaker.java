@@ -12,9 +12,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Creates coordinators from the plug-ins found, with this node's resources. Fields marked
- * local-only never leave the node: they are taken from its own settings and left out of the
- * replicated value. Immutable; safe for all threads.
+ * Creates coordinators from the plug-ins found, with this node's resources. Fields marked local-only never leave the
+ * node: they are taken from its own settings and left out of the replicated value. Immutable; safe for all threads.
  */
 public final class CoordinatorMaker {
     private final CoordinatorLoader loader;

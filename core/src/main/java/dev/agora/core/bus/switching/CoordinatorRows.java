@@ -6,9 +6,7 @@ import dev.agora.core.store.CoordinatorStep;
 import dev.agora.core.store.StoredCoordinator;
 import java.util.Optional;
 
-/**
- * Reads and writes the replicated row of the {@code Coordinator} singleton. Safe for all threads.
- */
+/** Reads and writes the replicated row of the {@code Coordinator} singleton. Safe for all threads. */
 public interface CoordinatorRows {
     /** The row of this node's replica, empty when there is none; may be behind. May block on the disk. */
     Optional<StoredCoordinator> read();

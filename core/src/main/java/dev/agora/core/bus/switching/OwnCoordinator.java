@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The coordinator named in this node's own settings. Unless it is an override, it counts only until
- * the cluster has stored a value.
+ * The coordinator named in this node's own settings. Unless it is an override, it counts only until the cluster has
+ * stored a value.
  *
  * @param type {@code @type}
  * @param typeWasSet whether somebody set it; then its plug-in must be there

@@ -13,9 +13,7 @@ import dev.agora.core.store.Store;
 import dev.agora.core.store.StoredCoordinator;
 import java.util.Optional;
 
-/**
- * Reads the {@code Coordinator} singleton from this node's store, and writes it through the log.
- */
+/** Reads the {@code Coordinator} singleton from this node's store, and writes it through the log. */
 public record StoredRows(
         Store store, OperationWriter writer, ReplicatedLog log, boolean isReplica, ReadinessBoard readiness)
         implements CoordinatorRows {

@@ -4,9 +4,7 @@ import dev.agora.core.membership.CoordinatorReport;
 import dev.agora.core.store.CoordinatorStep;
 import dev.agora.core.store.CoordinatorValue;
 
-/**
- * An action that the {@link SwitchPlan} asks for. Actions are carried out one at a time, in order.
- */
+/** An action that the {@link SwitchPlan} asks for. Actions are carried out one at a time, in order. */
 sealed interface SwitchEffect {
     /**
      * Opens the target beside the coordinator in use, which makes room when both listen on one address; answered by
@@ -15,8 +13,8 @@ sealed interface SwitchEffect {
     record OpenBeside(long epoch, CoordinatorValue target) implements SwitchEffect {}
 
     /**
-     * Closes the target. A coordinator that was closed to make room is opened again; {@link
-     * SwitchEvent.NotReopened} reports if that fails.
+     * Closes the target. A coordinator that was closed to make room is opened again; {@link SwitchEvent.NotReopened}
+     * reports if that fails.
      */
     record DropBeside(long epoch, String why) implements SwitchEffect {}
 

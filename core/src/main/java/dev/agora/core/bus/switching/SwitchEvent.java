@@ -34,10 +34,7 @@ sealed interface SwitchEvent {
     /** The coordinator of that epoch could not be opened beside. */
     record BesideFailed(long epoch, Trouble trouble) implements SwitchEvent {}
 
-    /**
-     * The coordinator that was closed to make room could not be opened again, so events travel by
-     * node RPC alone.
-     */
+    /** The coordinator that was closed to make room could not be opened again, so events travel by node RPC alone. */
     record NotReopened(Trouble trouble) implements SwitchEvent {}
 
     /** The value of that epoch is in use; with trouble the bus runs on node calls alone. */

@@ -29,10 +29,9 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state machine of a live switch: every node follows the {@code Coordinator} singleton, and the
- * leader also advances it. A function of its state, an event and the time: no clock, no thread, no
- * I/O. All that matters is in the replicated row and in what live nodes report, so a new leader
- * goes on where the last one ended.
+ * The state machine of a live switch: every node follows the {@code Coordinator} singleton, and the leader also
+ * advances it. A function of its state, an event and the time: no clock, no thread, no I/O. All that matters is in the
+ * replicated row and in what live nodes report, so a new leader goes on where the last one ended.
  *
  * <pre>
  *            Prepare                      Switch                    Settle

@@ -5,8 +5,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The ACME state that the cluster keeps between runs of the task, whichever node runs it.
- * Immutable.
+ * The ACME state that the cluster keeps between runs of the task, whichever node runs it. Immutable.
  *
  * @param account key of the account at the ACME server
  * @param order an order that was begun and may go on

@@ -28,9 +28,9 @@ import org.shredzone.acme4j.util.CertificateUtils;
 import org.shredzone.acme4j.util.KeyPairUtils;
 
 /**
- * Answers an ACME server's challenges, whichever node placed the order. The answers are in the
- * store while the order is open. Safe for all threads; blocks. A node that lacks an answer asks the
- * leader for what is new, once for all who wait, so strangers who make up questions cost little.
+ * Answers an ACME server's challenges, whichever node placed the order. The answers are in the store while the order is
+ * open. Safe for all threads; blocks. A node that lacks an answer asks the leader for what is new, once for all who
+ * wait, so strangers who make up questions cost little.
  */
 public final class ChallengeAnswers implements AutoCloseable {
     private static final String OBJECT = "AcmeChallenge";

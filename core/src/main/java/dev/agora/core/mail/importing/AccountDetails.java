@@ -24,8 +24,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Imports everything of an account except its mail: aliases, quota, mailboxes with special use and
- * metadata, subscriptions, identities, vacation response, app passwords and rights. Blocks.
+ * Imports everything of an account except its mail: aliases, quota, mailboxes with special use and metadata,
+ * subscriptions, identities, vacation response, app passwords and rights. Blocks.
  */
 final class AccountDetails {
     /** Kinds that mean the same in another cluster. */

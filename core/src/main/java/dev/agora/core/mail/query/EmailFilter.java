@@ -8,10 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/**
- * A condition that selects the messages of a query (RFC 8621 §4.4.1). Flags are named as IMAP does,
- * {@code \Seen}.
- */
+/** A condition that selects the messages of a query (RFC 8621 §4.4.1). Flags are named as IMAP does, {@code \Seen}. */
 public sealed interface EmailFilter {
     /** All conditions hold; true for an empty list. */
     record And(List<EmailFilter> filters) implements EmailFilter {}

@@ -17,8 +17,7 @@ import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /**
- * The sources from which the meters read their values. Each may be asked by any thread and answers
- * at once.
+ * The sources from which the meters read their values. Each may be asked by any thread and answers at once.
  *
  * @param version of Agora
  * @param checks the checks of {@code /healthz/ready} by name, and whether each is well

@@ -36,8 +36,8 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
- * The Micrometer meters of one node, bound to their sources. Making them loads some hundred
- * classes, so they are made when somebody asks.
+ * The Micrometer meters of one node, bound to their sources. Making them loads some hundred classes, so they are made
+ * when somebody asks.
  */
 final class Meters implements AutoCloseable {
     private static final Duration[] BUCKETS = Stream.of(1, 2, 5, 10, 20, 50, 100, 200, 500, 1000, 2000, 5000, 10_000)

@@ -71,8 +71,8 @@ final class OtlpOutlet implements OtlpMetricsSender {
     }
 
     /**
-     * Sets seconds as the time unit, as in Prometheus, and names the node. All other settings come
-     * from the environment.
+     * Sets seconds as the time unit, as in Prometheus, and names the node. All other settings come from the
+     * environment.
      */
     private record Config(String url, NodeId node) implements OtlpConfig {
         @Override

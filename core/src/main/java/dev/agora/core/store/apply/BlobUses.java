@@ -7,10 +7,7 @@ import dev.agora.core.store.Keys;
 import dev.agora.core.store.LargeBlob;
 import dev.agora.core.store.Table;
 
-/**
- * Stores each content once and records which messages refer to it. The bytes go with the last
- * reference.
- */
+/** Stores each content once and records which messages refer to it. The bytes go with the last reference. */
 final class BlobUses {
     private BlobUses() {}
 

@@ -18,8 +18,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Applies the steps of the {@code Coordinator} singleton, each only if the row is in the state that
- * the step expects.
+ * Applies the steps of the {@code Coordinator} singleton, each only if the row is in the state that the step expects.
  */
 public final class CoordinatorSteps {
     private CoordinatorSteps() {}

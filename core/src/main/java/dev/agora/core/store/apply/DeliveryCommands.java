@@ -24,10 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/**
- * Applies deliveries, to each recipient separately. A known fingerprint marks a repeat, which
- * stores nothing.
- */
+/** Applies deliveries, to each recipient separately. A known fingerprint marks a repeat, which stores nothing. */
 final class DeliveryCommands {
     private final WriteSet writes;
     private final Place place;

@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.SortedMap;
 
 /**
- * The effects of one entry: its writes, a result for each operation, the changed accounts, and
- * those whose credential changed.
+ * The effects of one entry: its writes, a result for each operation, the changed accounts, and those whose credential
+ * changed.
  */
 public record Effects(
         WriteSet writes, List<Applied> results, SortedMap<AccountId, Move> moves, List<AccountId> revoked) {

@@ -23,9 +23,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Computes the effects of a log entry as a pure function of the entry and the state. Command time
- * is what the leader stamped on the entry; it never goes back. Repeats of an operation id are
- * answered with the first result and change nothing. Confined to the applying thread.
+ * Computes the effects of a log entry as a pure function of the entry and the state. Command time is what the leader
+ * stamped on the entry; it never goes back. Repeats of an operation id are answered with the first result and change
+ * nothing. Confined to the applying thread.
  */
 public final class EntryApplier {
     private final WriteSet writes;

@@ -7,9 +7,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Keeps values by key for a limited span of command time, in a table of values and a table of
- * times. Trimming removes what is older than the span, and the oldest beyond the bound; it starts
- * at a mark behind the last removal, so that removed rows are not scanned again.
+ * Keeps values by key for a limited span of command time, in a table of values and a table of times. Trimming removes
+ * what is older than the span, and the oldest beyond the bound; it starts at a mark behind the last removal, so that
+ * removed rows are not scanned again.
  */
 record Remembered(Table values, Table times, long spanMillis, long maxRows) {
     /** Results of operations: at least 10 minutes of command time. */

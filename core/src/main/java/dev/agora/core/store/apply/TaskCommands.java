@@ -12,9 +12,9 @@ import java.time.Instant;
 import java.util.Optional;
 
 /**
- * Applies the claims of tasks and the reports of their runs. A claim is compared with the task's
- * row, never with a clock: nodes decide by themselves when a holder has been silent for too long,
- * and of several that claim the same row the first one gets it.
+ * Applies the claims of tasks and the reports of their runs. A claim is compared with the task's row, never with a
+ * clock: nodes decide by themselves when a holder has been silent for too long, and of several that claim the same row
+ * the first one gets it.
  */
 final class TaskCommands {
     private TaskCommands() {}

@@ -9,8 +9,8 @@ import dev.agora.core.store.Table;
 import dev.agora.core.store.Tombstone;
 
 /**
- * Removes tombstones and records the position up to which they are gone. A client with an older
- * state must synchronise from scratch. Confined to the applying thread.
+ * Removes tombstones and records the position up to which they are gone. A client with an older state must synchronise
+ * from scratch. Confined to the applying thread.
  */
 final class Tombstones {
     private Tombstones() {}

@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Overlays a state with writes that are not stored yet, so that reads see them. Sets nest, so that
- * an operation's writes are dropped when it is refused. Confined to the applying thread.
+ * Overlays a state with writes that are not stored yet, so that reads see them. Sets nest, so that an operation's
+ * writes are dropped when it is refused. Confined to the applying thread.
  */
 public final class WriteSet implements StateReader {
     private final StateReader base;

@@ -4,8 +4,8 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Counts the nodes that stored a blob or failed to, until enough have stored it or too many have
- * failed. Safe for all threads.
+ * Counts the nodes that stored a blob or failed to, until enough have stored it or too many have failed. Safe for all
+ * threads.
  */
 final class Ballot {
     private final ReentrantLock lock = new ReentrantLock();

@@ -36,9 +36,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches the blobs that this replica's rows refer to and its disk lacks. It asks any node and
- * retries for ever, with pauses that grow to {@value #LONGEST_PAUSE_MILLIS} ms. The table is
- * derived from rows and files and not stored. Safe for all threads.
+ * Fetches the blobs that this replica's rows refer to and its disk lacks. It asks any node and retries for ever, with
+ * pauses that grow to {@value #LONGEST_PAUSE_MILLIS} ms. The table is derived from rows and files and not stored. Safe
+ * for all threads.
  */
 final class BlobFetcher {
     static final int LONGEST_PAUSE_MILLIS = 30_000;

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Checks each large blob of this replica an hour after the start and then weekly, to find damage
- * while other nodes still have a good copy. Runs on its own lane.
+ * Checks each large blob of this replica an hour after the start and then weekly, to find damage while other nodes
+ * still have a good copy. Runs on its own lane.
  */
 final class BlobScrub implements AutoCloseable {
     private static final Duration FIRST = Duration.ofHours(1);

@@ -26,10 +26,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Receives blobs from other nodes and serves blobs to them, in chunks. Holds nothing between calls
- * but files, so a chunk may be repeated; the whole is checked against its digest before it is
- * stored. A check that takes longer than half of the caller's patience is answered with CHECKING
- * meanwhile. Safe for all threads.
+ * Receives blobs from other nodes and serves blobs to them, in chunks. Holds nothing between calls but files, so a
+ * chunk may be repeated; the whole is checked against its digest before it is stored. A check that takes longer than
+ * half of the caller's patience is answered with CHECKING meanwhile. Safe for all threads.
  */
 final class BlobServer {
     static final String WRITE = "blob-write";

@@ -15,9 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Collects garbage. The leader purges messages that no mailbox has held for the grace period; each
- * replica removes files that no row refers to and no delivery pins. A replica that cannot tell
- * whether it is up to date removes nothing. Called by one thread at a time.
+ * Collects garbage. The leader purges messages that no mailbox has held for the grace period; each replica removes
+ * files that no row refers to and no delivery pins. A replica that cannot tell whether it is up to date removes
+ * nothing. Called by one thread at a time.
  */
 final class BlobSweeper {
     private static final Logger log = LoggerFactory.getLogger(BlobSweeper.class);

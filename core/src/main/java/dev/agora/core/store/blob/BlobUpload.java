@@ -24,9 +24,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies a blob to this node and to a majority of the voters, in parallel and with one chunk under
- * way to each. A node that is silent for too long is given up; how long the whole takes does not
- * matter. At most {@value #MOST_UPLOADS} run at a time, the next waits. Safe for all threads.
+ * Copies a blob to this node and to a majority of the voters, in parallel and with one chunk under way to each. A node
+ * that is silent for too long is given up; how long the whole takes does not matter. At most {@value #MOST_UPLOADS} run
+ * at a time, the next waits. Safe for all threads.
  */
 final class BlobUpload {
     static final int MOST_UPLOADS = 4;

@@ -29,10 +29,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Stores and serves the large blobs of one node, and fetches missing ones. Safe for all threads;
- * may block.
- */
+/** Stores and serves the large blobs of one node, and fetches missing ones. Safe for all threads; may block. */
 public final class Blobs implements BlobListener, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Blobs.class);
 

@@ -8,8 +8,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Caches rows that never change: message bytes, summaries, and the message of each UID. Within an
- * epoch nothing here can be old. Safe for all threads.
+ * Caches rows that never change: message bytes, summaries, and the message of each UID. Within an epoch nothing here
+ * can be old. Safe for all threads.
  */
 final class RowCache {
     private static final Set<Table> UNCHANGING = Set.of(Table.BLOBS, Table.SUMMARIES, Table.UIDS);

@@ -21,8 +21,8 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Parses requests with Netty's decoder in strict mode, which refuses any request that two servers
- * could read differently. Confined to its connection.
+ * Parses requests with Netty's decoder in strict mode, which refuses any request that two servers could read
+ * differently. Confined to its connection.
  */
 final class HttpReader implements AutoCloseable {
     private static final int LONGEST_LINE = 8 * 1024;

@@ -6,8 +6,8 @@ import dev.agora.core.model.AccountId;
 import java.util.concurrent.Semaphore;
 
 /**
- * Limits how many commands of one account run at once, so that a user with many connections cannot
- * hold up the others. Further commands wait. Safe for all threads.
+ * Limits how many commands of one account run at once, so that a user with many connections cannot hold up the others.
+ * Further commands wait. Safe for all threads.
  */
 final class CommandPlaces {
     /** As many as an account's requests of JMAP. */

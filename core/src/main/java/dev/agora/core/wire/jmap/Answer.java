@@ -5,10 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.RequestError;
 
-/**
- * The answer to a request: a response with status 200, or the problem for which the whole request
- * failed.
- */
+/** The answer to a request: a response with status 200, or the problem for which the whole request failed. */
 record Answer(int status, ObjectNode json) {
     static Answer of(RequestError error) {
         return new Answer(error.status(), error.json());

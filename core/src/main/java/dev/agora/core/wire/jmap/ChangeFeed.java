@@ -24,9 +24,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Pushes to one client the changes of its own and its shared accounts. The first change goes at
- * once; later ones are merged until the throttle allows the next push (RFC 8620 §7.3). Confined to
- * its connection but for {@link #hear}.
+ * Pushes to one client the changes of its own and its shared accounts. The first change goes at once; later ones are
+ * merged until the throttle allows the next push (RFC 8620 §7.3). Confined to its connection but for {@link #hear}.
  */
 final class ChangeFeed implements AutoCloseable {
     private final HttpExchange exchange;
@@ -92,9 +91,7 @@ final class ChangeFeed implements AutoCloseable {
                 .orElse(null);
     }
 
-    /**
-     * An account, and the states that the client last received for it. Confined to the connection.
-     */
+    /** An account, and the states that the client last received for it. Confined to the connection. */
     private final class Followed {
         private final AccountId account;
         private final Sessions.Watch watch;

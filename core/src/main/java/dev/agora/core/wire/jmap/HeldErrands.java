@@ -11,8 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 /**
- * Holds the requests of clients that were redirected to this node. Each is carried out once, when
- * its client arrives. Safe for all threads.
+ * Holds the requests of clients that were redirected to this node. Each is carried out once, when its client arrives.
+ * Safe for all threads.
  */
 final class HeldErrands {
     /** How long a client may take to come. */

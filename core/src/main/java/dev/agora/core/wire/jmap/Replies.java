@@ -7,10 +7,7 @@ import dev.agora.core.wire.jmap.call.RequestError;
 import java.util.HashMap;
 import java.util.Map;
 
-/**
- * Builds HTTP responses with the common header fields, which let browser scripts of any origin read
- * them.
- */
+/** Builds HTTP responses with the common header fields, which let browser scripts of any origin read them. */
 final class Replies {
     private static final String TYPE = "Content-Type";
 

@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Carries out requests on a replica that has caught up, within each user's limit of concurrent
- * requests. Safe for all threads; blocks.
+ * Carries out requests on a replica that has caught up, within each user's limit of concurrent requests. Safe for all
+ * threads; blocks.
  *
  * @param cutOffSince when this node lost sight of a majority; the present moment while it does not know that yet
  */

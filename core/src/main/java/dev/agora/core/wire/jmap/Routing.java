@@ -21,9 +21,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides which node answers a request. A client that writes is redirected to the leader, which
- * holds the request until the client arrives (ADR 38). The leader also answers a request that this
- * node cannot answer in time. Safe for all threads; blocks.
+ * Decides which node answers a request. A client that writes is redirected to the leader, which holds the request until
+ * the client arrives (ADR 38). The leader also answers a request that this node cannot answer in time. Safe for all
+ * threads; blocks.
  */
 final class Routing {
     private static final Logger log = LoggerFactory.getLogger(Routing.class);

@@ -20,10 +20,7 @@ import java.net.URI;
 import java.time.Duration;
 import java.util.Arrays;
 
-/**
- * Builds the JMAP Session object: a user's accounts, capabilities and URLs (RFC 8620 §2).
- * Immutable.
- */
+/** Builds the JMAP Session object: a user's accounts, capabilities and URLs (RFC 8620 §2). Immutable. */
 record SessionResource(JmapSettings settings, MailObjects mail, WebPushKey pushKey, AccessTokens tokens) {
     /** How long browsers can come back to the URLs that know who the user is. */
     private static final Duration LINK_VALIDITY = Duration.ofDays(1);

@@ -4,10 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-/**
- * Collects one command line up to its CRLF. A line beyond the limit is discarded. Confined to its
- * session.
- */
+/** Collects one command line up to its CRLF. A line beyond the limit is discarded. Confined to its session. */
 final class CommandLine {
     static final int MOST_BYTES = 8 * 1024;
 

@@ -5,9 +5,8 @@ import dev.agora.core.mime.ByteScan;
 import java.nio.ByteBuffer;
 
 /**
- * Spools the bytes of one incoming message. Bytes beyond the limit are counted and dropped. Only
- * CRLF.CRLF ends DATA: a lone CR or LF is content (RFC 5321 §2.3.8, §4.1.1.4). Confined to its
- * session.
+ * Spools the bytes of one incoming message. Bytes beyond the limit are counted and dropped. Only CRLF.CRLF ends DATA: a
+ * lone CR or LF is content (RFC 5321 §2.3.8, §4.1.1.4). Confined to its session.
  */
 final class MessageBody {
     private final int limit;

@@ -15,9 +15,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads the host name that a client asks for (SNI), then replaces itself in the pipeline by TLS
- * with that host's certificate. A client that sends no greeting of TLS within ten seconds is cut.
- * Confined to the connection's event loop.
+ * Reads the host name that a client asks for (SNI), then replaces itself in the pipeline by TLS with that host's
+ * certificate. A client that sends no greeting of TLS within ten seconds is cut. Confined to the connection's event
+ * loop.
  */
 final class CertificateSelector extends AbstractSniHandler<SslContext> {
     private static final Logger log = LoggerFactory.getLogger(CertificateSelector.class);

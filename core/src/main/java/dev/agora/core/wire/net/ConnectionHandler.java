@@ -2,10 +2,7 @@ package dev.agora.core.wire.net;
 
 import java.nio.ByteBuffer;
 
-/**
- * Runs a protocol on one connection. Calls never overlap and run on a virtual thread, so they may
- * block.
- */
+/** Runs a protocol on one connection. Calls never overlap and run on a virtual thread, so they may block. */
 public interface ConnectionHandler {
     /** The connection is open, with TLS done where it is implicit: greet. */
     void opened();

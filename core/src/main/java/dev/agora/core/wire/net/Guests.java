@@ -9,9 +9,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Counts connections and enforces three limits: per server, per process, and per address for
- * connections without a login. The process limit leaves descriptors for files. Safe for all
- * threads.
+ * Counts connections and enforces three limits: per server, per process, and per address for connections without a
+ * login. The process limit leaves descriptors for files. Safe for all threads.
  */
 final class Guests {
     private static final int ADDRESSES = 16;

@@ -3,8 +3,8 @@ package dev.agora.core.wire.net;
 import java.net.InetAddress;
 
 /**
- * Decides which addresses may connect. Called on event loops: cheap, never blocks; may answer
- * otherwise at any time. Safe for all threads.
+ * Decides which addresses may connect. Called on event loops: cheap, never blocks; may answer otherwise at any time.
+ * Safe for all threads.
  */
 @FunctionalInterface
 public interface PeerGate {

@@ -16,9 +16,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Answers an MTA's authentication requests on one connection, in lines of tab-separated fields (the
- * part of Dovecot's authentication protocol, version 1, that MTAs use). For one thread; blocks
- * while a password is verified.
+ * Answers an MTA's authentication requests on one connection, in lines of tab-separated fields (the part of Dovecot's
+ * authentication protocol, version 1, that MTAs use). For one thread; blocks while a password is verified.
  */
 final class SaslDialogue {
     /** Logins that an MTA may leave open. */

@@ -30,10 +30,7 @@ final class ScramMechanism implements Mechanism {
     private final String ownNonce;
     private Function<String, Step> next = this::first;
 
-    /**
-     * The state after the first message of each side. {@code messages} is the text of both, which
-     * the proof covers.
-     */
+    /** The state after the first message of each side. {@code messages} is the text of both, which the proof covers. */
     private record Begun(String user, String header, String nonce, ScramLogins.Salting salting, String messages) {}
 
     ScramMechanism(ScramLogins logins, Optional<InetAddress> peer, String ownNonce) {

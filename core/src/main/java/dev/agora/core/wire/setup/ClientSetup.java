@@ -125,9 +125,7 @@ public record ClientSetup(Optional<URI> host, int imapsPort, HttpService behind)
                 .replace("\"", "&quot;");
     }
 
-    /**
-     * Reads Outlook's XML request, of which only the address matters. Confined to its connection.
-     */
+    /** Reads Outlook's XML request, of which only the address matters. Confined to its connection. */
     private final class Question implements HttpBody {
         private final HttpExchange exchange;
         private final ByteArrayOutputStream body = new ByteArrayOutputStream();

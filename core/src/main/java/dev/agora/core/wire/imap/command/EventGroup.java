@@ -17,16 +17,10 @@ public record EventGroup(Scope scope, Set<MailEvent> events, List<FetchItem> ite
 
     /** Which mailboxes (RFC 5465 §6). */
     public sealed interface Scope {
-        /**
-         * The selected mailbox. With {@code isDelayed}, expunges are reported only when message
-         * numbers may change.
-         */
+        /** The selected mailbox. With {@code isDelayed}, expunges are reported only when message numbers may change. */
         record Selected(boolean isDelayed) implements Scope {}
 
-        /**
-         * All other mailboxes of the user. Mail may be delivered into each, so that {@code INBOXES}
-         * are the same.
-         */
+        /** All other mailboxes of the user. Mail may be delivered into each, so that {@code INBOXES} are the same. */
         record Personal() implements Scope {}
 
         /** Subscribed ones. */

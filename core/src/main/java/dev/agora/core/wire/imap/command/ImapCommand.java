@@ -22,8 +22,8 @@ public sealed interface ImapCommand {
     sealed interface OfMailbox extends ImapCommand {}
 
     /**
-     * A command that takes or returns message numbers. No number may change before it runs, unless
-     * it is a UID command (RFC 9051 §7.5.1).
+     * A command that takes or returns message numbers. No number may change before it runs, unless it is a UID command
+     * (RFC 9051 §7.5.1).
      */
     sealed interface OfMessages extends OfMailbox {
         /** Whether it goes by UID. */

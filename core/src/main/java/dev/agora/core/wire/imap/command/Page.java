@@ -3,8 +3,7 @@ package dev.agora.core.wire.imap.command;
 import dev.agora.core.model.UidSet;
 
 /**
- * A range of search results (RFC 9394 §3.1): {@code 1:100} is the first hundred, {@code -1:-100}
- * the last hundred.
+ * A range of search results (RFC 9394 §3.1): {@code 1:100} is the first hundred, {@code -1:-100} the last hundred.
  *
  * @param first one end, from 1
  * @param last the other, which may be smaller

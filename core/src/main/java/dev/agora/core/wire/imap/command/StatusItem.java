@@ -1,9 +1,6 @@
 package dev.agora.core.wire.imap.command;
 
-/**
- * The items that STATUS can return (RFC 9051 §6.3.11, RFC 3501 §6.3.10, RFC 7162 §3.1.7, RFC 8474
- * §4.1, RFC 7889).
- */
+/** The items that STATUS can return (RFC 9051 §6.3.11, RFC 3501 §6.3.10, RFC 7162 §3.1.7, RFC 8474 §4.1, RFC 7889). */
 public enum StatusItem {
     /** Number of messages. */
     MESSAGES("MESSAGES"),

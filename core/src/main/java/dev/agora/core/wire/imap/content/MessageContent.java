@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives FETCH and SEARCH the content of a message. It answers from the summary where it can, and
- * loads the bytes at most once. Confined to one connection.
+ * Gives FETCH and SEARCH the content of a message. It answers from the summary where it can, and loads the bytes at
+ * most once. Confined to one connection.
  */
 public final class MessageContent {
     private final @Nullable Summary summary;

@@ -13,8 +13,8 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * The fields of a message that THREAD and SORT compare (RFC 5256 §2). Texts are in upper case with
- * decomposed accents, as RFC 5051 orders them.
+ * The fields of a message that THREAD and SORT compare (RFC 5256 §2). Texts are in upper case with decomposed accents,
+ * as RFC 5051 orders them.
  *
  * @param subject base subject
  * @param isReply whether the subject marks a reply or a forwarded message

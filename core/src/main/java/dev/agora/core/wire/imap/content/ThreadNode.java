@@ -10,8 +10,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A node in the tree of a thread: a message with its replies, or a placeholder for a missing
- * message. Threads may be deep: nothing here calls itself. Confined to one command.
+ * A node in the tree of a thread: a message with its replies, or a placeholder for a missing message. Threads may be
+ * deep: nothing here calls itself. Confined to one command.
  */
 public final class ThreadNode {
     private static final Comparator<ThreadNode> BY_DATE =

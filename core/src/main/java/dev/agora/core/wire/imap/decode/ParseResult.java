@@ -11,8 +11,8 @@ public sealed interface ParseResult {
     record ParseFailure(String tag, String text) implements ParseResult {}
 
     /**
-     * A well-formed command with an argument that cannot be served: answer NO with the text, which
-     * begins with its response code.
+     * A well-formed command with an argument that cannot be served: answer NO with the text, which begins with its
+     * response code.
      */
     record ParseRefusal(String tag, String text) implements ParseResult {}
 }

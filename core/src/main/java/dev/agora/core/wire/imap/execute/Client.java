@@ -15,8 +15,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one client: its user, enabled extensions, selected mailbox and pending output.
- * Confined to the connection's serial thread.
+ * The state of one client: its user, enabled extensions, selected mailbox and pending output. Confined to the
+ * connection's serial thread.
  */
 public final class Client {
     private static final int DRAIN_BYTES = 64 * 1024;

@@ -6,9 +6,8 @@ import dev.agora.core.wire.imap.decode.ParseResult;
 import dev.agora.core.wire.imap.decode.RawCommand;
 
 /**
- * Dispatches each command to the class that carries it out. The switches have no {@code default}: a
- * new case of {@link ImapCommand} does not compile before it has its place here. Confined to the
- * connection's serial thread.
+ * Dispatches each command to the class that carries it out. The switches have no {@code default}: a new case of
+ * {@link ImapCommand} does not compile before it has its place here. Confined to the connection's serial thread.
  */
 public final class Commands {
     private final Client client;

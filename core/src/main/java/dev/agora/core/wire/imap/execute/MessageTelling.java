@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * Writes FETCH responses for messages of the selected mailbox, and remembers failures for the
- * tagged reply. Confined to one command.
+ * Writes FETCH responses for messages of the selected mailbox, and remembers failures for the tagged reply. Confined to
+ * one command.
  */
 final class MessageTelling {
     private final Client client;

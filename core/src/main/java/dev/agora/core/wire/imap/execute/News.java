@@ -14,8 +14,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides when a client is told of other clients' changes: with the replies to its commands, at
- * once during IDLE, and at any time after NOTIFY (RFC 5465). Confined to its connection.
+ * Decides when a client is told of other clients' changes: with the replies to its commands, at once during IDLE, and
+ * at any time after NOTIFY (RFC 5465). Confined to its connection.
  */
 final class News {
     private final Client client;

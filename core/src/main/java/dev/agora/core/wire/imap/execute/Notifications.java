@@ -23,9 +23,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * Sends the unsolicited responses that a client asked for with NOTIFY (RFC 5465). The mailboxes of
- * the account are compared with what the client knows of them; no message is read. Confined to its
- * connection.
+ * Sends the unsolicited responses that a client asked for with NOTIFY (RFC 5465). The mailboxes of the account are
+ * compared with what the client knows of them; no message is read. Confined to its connection.
  */
 final class Notifications {
     private static final int MOST_OWN = 64;

@@ -18,8 +18,8 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /**
- * A client's selected mailbox, with its recent messages, the saved search result, and the message
- * read last. Confined to its connection.
+ * A client's selected mailbox, with its recent messages, the saved search result, and the message read last. Confined
+ * to its connection.
  */
 final class SelectedMailbox {
     private final Client client;

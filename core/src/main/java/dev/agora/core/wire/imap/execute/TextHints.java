@@ -10,8 +10,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Narrows a text search by the search index, so that messages without the text need not be read.
- * Each text is asked for once. Confined to one search.
+ * Narrows a text search by the search index, so that messages without the text need not be read. Each text is asked for
+ * once. Confined to one search.
  */
 final class TextHints {
     /** After a mass import the index lags behind. What it lacks is read, which is as much work and helps no later search. */

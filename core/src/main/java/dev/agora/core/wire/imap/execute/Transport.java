@@ -2,10 +2,7 @@ package dev.agora.core.wire.imap.execute;
 
 import dev.agora.core.model.AccountId;
 
-/**
- * The operations of a connection that commands use, such as starting TLS. Called on its serial
- * thread.
- */
+/** The operations of a connection that commands use, such as starting TLS. Called on its serial thread. */
 public interface Transport {
     /** Says that TLS begins, and begins it. */
     void startTls(String tag);

@@ -9,8 +9,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The arguments of a method call. An argument of the wrong type causes {@code invalidArguments}.
- * Confined to its call.
+ * The arguments of a method call. An argument of the wrong type causes {@code invalidArguments}. Confined to its call.
  */
 public final class Arguments {
     private static final long MOST = (1L << 53) - 1;

@@ -15,10 +15,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * One call of a {@code /set} method: its creates, updates and destroys, and their outcomes.
- * Confined to its call.
- */
+/** One call of a {@code /set} method: its creates, updates and destroys, and their outcomes. Confined to its call. */
 public final class SetCall {
     private final AccountId account;
     private final Arguments arguments;

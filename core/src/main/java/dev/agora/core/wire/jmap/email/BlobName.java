@@ -11,8 +11,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A parsed blob id. {@code b} and a hexadecimal digest name bytes; {@code r} and a number name a
- * message with the lines added at delivery; each {@code _} and number after that names a part.
+ * A parsed blob id. {@code b} and a hexadecimal digest name bytes; {@code r} and a number name a message with the lines
+ * added at delivery; each {@code _} and number after that names a part.
  */
 record BlobName(Optional<BlobId> blob, Optional<EmailId> email, List<Integer> parts) {
     private static final Pattern NAME =

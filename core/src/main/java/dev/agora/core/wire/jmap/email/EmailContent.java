@@ -12,8 +12,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives the content of a message, from its summary where possible, so that listing mail reads no
- * message body. Confined to its call.
+ * Gives the content of a message, from its summary where possible, so that listing mail reads no message body. Confined
+ * to its call.
  */
 final class EmailContent {
     /** References that a summary has whole. */

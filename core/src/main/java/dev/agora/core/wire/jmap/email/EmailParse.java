@@ -14,10 +14,7 @@ import dev.agora.core.wire.jmap.call.MethodError;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * {@code Email/parse} (RFC 8621 §4.9): parses blobs as messages, including messages attached to
- * others.
- */
+/** {@code Email/parse} (RFC 8621 §4.9): parses blobs as messages, including messages attached to others. */
 record EmailParse(BlobAccess blobs) {
     ObjectNode call(Arguments arguments, CallContext context) {
         AccountId account = arguments.account(context);

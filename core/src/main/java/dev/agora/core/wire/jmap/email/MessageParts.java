@@ -86,8 +86,8 @@ final class MessageParts {
     }
 
     /**
-     * The text and HTML body lists that parts are added to. A list is null where parts do not
-     * belong in it, as the HTML list is for the plain half of an alternative.
+     * The text and HTML body lists that parts are added to. A list is null where parts do not belong in it, as the HTML
+     * list is for the plain half of an alternative.
      */
     private record Bodies(
             @Nullable List<Part> text, @Nullable List<Part> html) {

@@ -17,8 +17,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reads the properties that a client sets on a mailbox and checks them against the other mailboxes,
- * so that errors name the property (RFC 8621 §2). Confined to its call.
+ * Reads the properties that a client sets on a mailbox and checks them against the other mailboxes, so that errors name
+ * the property (RFC 8621 §2). Confined to its call.
  */
 final class MailboxDraft {
     /** IANA's names of roles that a mailbox may have here. */

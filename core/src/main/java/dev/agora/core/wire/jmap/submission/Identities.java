@@ -24,8 +24,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * The identities that a user may send mail as (RFC 8621 §6). The identity of the account's own
- * address is always there; users make others for their aliases and sub-addresses.
+ * The identities that a user may send mail as (RFC 8621 §6). The identity of the account's own address is always there;
+ * users make others for their aliases and sub-addresses.
  */
 final class Identities {
     static final Set<String> PROPERTIES =

@@ -17,10 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/**
- * The JSON form of submissions (RFC 8621 §7). Each is final from the start: the smarthost has the
- * mail.
- */
+/** The JSON form of submissions (RFC 8621 §7). Each is final from the start: the smarthost has the mail. */
 final class Submission {
     static final Set<String> PROPERTIES = Set.of(
             "id",
