@@ -1,7 +1,7 @@
 package dev.agora.benchmarks;
 
+import dev.agora.benchmarks.guarantees.RefusalCost;
 import dev.agora.core.crypto.ClusterKey;
-import dev.agora.core.crypto.DatagramSealer;
 import dev.agora.core.crypto.KeyRing;
 import dev.agora.core.crypto.Plane;
 import dev.agora.core.crypto.PlaneSealer;
@@ -14,10 +14,10 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /** What sealing, opening and refusing a frame cost in processor time of one thread: medians of rounds after warm ones. */
 final class Sealing {
@@ -27,6 +27,8 @@ final class Sealing {
     private static final int WARM_ROUNDS = 8;
     private static final int ROUNDS = 15;
     private static final int FRAMES_PER_ROUND = 4_000;
+    private static final int FORGERIES = 1_000;
+    private static final int BOOT_ID_OFFSET = 10;
     private static final double MICROS = 1e3;
 
     private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
@@ -52,28 +54,32 @@ final class Sealing {
         double encode = nanos(new Encoding(batch(BATCH))::run);
         double decode = nanos(() -> EventCodec.decode(plain).isPresent());
         Map<String, Double> refusals = new LinkedHashMap<>();
-        forgeries(sealed).forEach((what, forged) -> {
-            refusals.put(what, nanos(() -> isRefused(sealer.open(forged))) / MICROS);
-        });
+        forgeries(sealed)
+                .forEach((what, forged) -> refusals.put(what, new RefusalCost(sealer, forged).mean(forged) / MICROS));
         return new Costs(seal / BATCH, open / BATCH, encode / BATCH, decode / BATCH, refusals);
     }
 
     /** Frames that must be refused, by what is wrong with them. */
-    private static Map<String, byte[]> forgeries(byte[] sealed) {
-        Map<String, byte[]> forged = new LinkedHashMap<>();
-        byte[] altered = sealed.clone();
-        altered[altered.length / 2] ^= 1;
-        forged.put("a bit altered", altered);
-        forged.put("the last byte cut off", Arrays.copyOf(sealed, sealed.length - 1));
-        forged.put("of another cluster", sealer("another key", 1).seal(EventCodec.encode(batch(BATCH))));
-        byte[] started = sealed.clone();
-        started[12] ^= 1; // In the boot id: a start whose key must be derived first.
-        forged.put("of a start that never was", started);
+    private static Map<String, List<byte[]>> forgeries(byte[] sealed) {
+        Map<String, List<byte[]>> forged = new LinkedHashMap<>();
+        forged.put("a bit altered", altered(sealed, sealed.length / 2));
+        forged.put("the last byte cut off", Collections.nCopies(FORGERIES, Arrays.copyOf(sealed, sealed.length - 1)));
+        byte[] foreign = sealer("another key", 1).seal(EventCodec.encode(batch(BATCH)));
+        forged.put("of another cluster", Collections.nCopies(FORGERIES, foreign));
+        // Each boot id needs a key of its own. With one boot id, the cipher would keep its key schedule.
+        forged.put("of a start that never was", altered(sealed, BOOT_ID_OFFSET));
         return forged;
     }
 
-    private static boolean isRefused(Optional<DatagramSealer.Opened> opened) {
-        return opened.isEmpty();
+    /** Copies of a frame, each with one bit of a byte flipped, and another bit than in the copy before. */
+    private static List<byte[]> altered(byte[] sealed, int offset) {
+        List<byte[]> copies = new ArrayList<>();
+        for (int number = 0; number < FORGERIES; number++) {
+            byte[] copy = sealed.clone();
+            copy[offset] ^= (byte) (1 << number % Byte.SIZE);
+            copies.add(copy);
+        }
+        return copies;
     }
 
     private double nanos(Check check) {

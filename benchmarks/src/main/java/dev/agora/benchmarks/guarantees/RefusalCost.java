@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** Measures the processor time that it takes to refuse a forged frame; what else runs on the machine counts little in it. */
-final class RefusalCost {
+public final class RefusalCost {
     private static final int ROUNDS = 21;
     private static final int WARM_UP_REFUSALS = 400_000;
     private static final int REPEATED = 50;
@@ -18,7 +18,7 @@ final class RefusalCost {
     private final DatagramSealer sealer;
 
     /** Of frames that {@code sealer} opens; warms up with some forgeries. */
-    RefusalCost(DatagramSealer sealer, List<byte[]> forgeries) {
+    public RefusalCost(DatagramSealer sealer, List<byte[]> forgeries) {
         this.sealer = sealer;
         for (int refused = 0; refused < WARM_UP_REFUSALS; refused += forgeries.size()) {
             refuse(forgeries);
@@ -34,7 +34,7 @@ final class RefusalCost {
     }
 
     /** Nanoseconds for each frame: the median of rounds after some to warm up. @throws IllegalStateException when one is not refused */
-    double mean(List<byte[]> forgeries) {
+    public double mean(List<byte[]> forgeries) {
         return rounds(forgeries)[ROUNDS / 2];
     }
 

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Seals with AES-256-GCM under a key derived for this plane, node and boot id, the nonce being the counter; so no pair of key and nonce
  * repeats, whatever happens to disks and clocks. The derived keys of others are cached, bounded, only once a tag of theirs verified. Safe for
- * all threads without locks. When the ring changes, all that follows is sealed and opened by the new one. Source: NIST SP 800-38D §8.2.1 (deterministic nonces).
+ * all threads; only deriving a key takes a lock. When the ring changes, all that follows is sealed and opened by the new one. Source: NIST SP 800-38D §8.2.1 (deterministic nonces).
  */
 public final class PlaneSealer implements DatagramSealer {
     private static final String CIPHER = "AES/GCM/NoPadding";
