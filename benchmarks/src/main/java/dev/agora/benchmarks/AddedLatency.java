@@ -4,9 +4,7 @@ import dev.agora.core.bus.EventPlace;
 import dev.agora.core.event.ClusterEvent;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.spi.Coordinator;
-import dev.agora.spi.CoordinatorCapabilities;
 import dev.agora.spi.CoordinatorContext;
-import dev.agora.spi.CoordinatorHealth;
 import dev.agora.spi.CoordinatorProvider;
 import dev.agora.spi.MessageHandler;
 import dev.agora.spi.Payload;
@@ -14,6 +12,7 @@ import dev.agora.spi.PropertySpec;
 import dev.agora.spi.SpiVersion;
 import dev.agora.spi.Subscription;
 import dev.agora.spi.tck.InMemoryProvider;
+import dev.agora.spi.tck.fault.Forwarding;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -239,18 +238,12 @@ final class AddedLatency {
     }
 
     /** A coordinator that stamps what the first node publishes and what the second one gets. */
-    private final class Stamping implements Coordinator {
-        private final Coordinator wrapped;
+    private final class Stamping extends Forwarding {
         private final boolean sends;
 
-        Stamping(Coordinator wrapped, boolean sends) {
-            this.wrapped = wrapped;
+        Stamping(Coordinator sound, boolean sends) {
+            super(sound);
             this.sends = sends;
-        }
-
-        @Override
-        public void start() {
-            wrapped.start();
         }
 
         @Override
@@ -259,33 +252,18 @@ final class AddedLatency {
                 handedNanos[handed] = ticker.nanos();
                 handed++;
             }
-            return wrapped.publish(payload);
+            return sound.publish(payload);
         }
 
         @Override
         public Subscription subscribe(MessageHandler handler) {
-            return wrapped.subscribe(payload -> {
+            return sound.subscribe(payload -> {
                 if (!sends) {
                     cameNanos[came] = ticker.nanos();
                     came++;
                 }
                 handler.onMessage(payload);
             });
-        }
-
-        @Override
-        public CoordinatorCapabilities capabilities() {
-            return wrapped.capabilities();
-        }
-
-        @Override
-        public CoordinatorHealth health() {
-            return wrapped.health();
-        }
-
-        @Override
-        public void close() {
-            wrapped.close();
         }
     }
 }

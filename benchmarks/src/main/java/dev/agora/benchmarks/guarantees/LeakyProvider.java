@@ -1,17 +1,14 @@
 package dev.agora.benchmarks.guarantees;
 
 import dev.agora.spi.Coordinator;
-import dev.agora.spi.CoordinatorCapabilities;
 import dev.agora.spi.CoordinatorContext;
-import dev.agora.spi.CoordinatorHealth;
 import dev.agora.spi.CoordinatorProvider;
 import dev.agora.spi.MessageHandler;
-import dev.agora.spi.Payload;
 import dev.agora.spi.PropertySpec;
 import dev.agora.spi.SpiVersion;
 import dev.agora.spi.Subscription;
+import dev.agora.spi.tck.fault.Forwarding;
 import java.util.List;
-import java.util.concurrent.CompletionStage;
 
 /** The real coordinators of a backend, behind a {@link Leak} that is tight until it is told otherwise. */
 record LeakyProvider(CoordinatorProvider real, Leak leak) implements CoordinatorProvider {
@@ -37,42 +34,15 @@ record LeakyProvider(CoordinatorProvider real, Leak leak) implements Coordinator
 
     @Override
     public Coordinator create(CoordinatorContext context) {
-        return new Leaky(real.create(context), leak);
-    }
-
-    private record Leaky(Coordinator real, Leak leak) implements Coordinator {
-        @Override
-        public void start() {
-            real.start();
-        }
-
-        @Override
-        public CompletionStage<Void> publish(Payload payload) {
-            return real.publish(payload);
-        }
-
-        @Override
-        public Subscription subscribe(MessageHandler handler) {
-            return real.subscribe(payload -> {
-                if (leak.passes(payload)) {
-                    handler.onMessage(payload);
-                }
-            });
-        }
-
-        @Override
-        public CoordinatorCapabilities capabilities() {
-            return real.capabilities();
-        }
-
-        @Override
-        public CoordinatorHealth health() {
-            return real.health();
-        }
-
-        @Override
-        public void close() {
-            real.close();
-        }
+        return new Forwarding(real.create(context)) {
+            @Override
+            public Subscription subscribe(MessageHandler handler) {
+                return sound.subscribe(payload -> {
+                    if (leak.passes(payload)) {
+                        handler.onMessage(payload);
+                    }
+                });
+            }
+        };
     }
 }

@@ -3,6 +3,7 @@ package dev.agora.benchmarks.guarantees;
 import dev.agora.benchmarks.InProcessCluster;
 import dev.agora.core.bus.BusCounter;
 import dev.agora.core.model.HostPort;
+import dev.agora.spi.tck.LogLines;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -22,7 +23,7 @@ final class TwinDetected implements Guarantee {
     @Override
     public void show(Stage stage, Scale scale, Findings findings) {
         try (Trial trial = new Trial(Layout.direct(stage.site(), scale.heartbeat()));
-                LogWatch log = new LogWatch("dev.agora.core.bus");
+                LogLines log = new LogLines("dev.agora.core.bus");
                 InProcessCluster elsewhere = new InProcessCluster();
                 TrialNode twin = twin(stage.site(), trial, elsewhere)) {
             TrialNode first = trial.one();
@@ -69,7 +70,7 @@ final class TwinDetected implements Guarantee {
                         UnaryOperator.identity()));
     }
 
-    private static boolean names(LogWatch log, TrialNode node) {
-        return log.has("two nodes run with one node id", node.boot.toString());
+    private static boolean names(LogLines log, TrialNode node) {
+        return log.has("ERROR", "two nodes run with one node id", node.boot.toString());
     }
 }

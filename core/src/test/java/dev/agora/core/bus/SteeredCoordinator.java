@@ -1,13 +1,11 @@
 package dev.agora.core.bus;
 
 import dev.agora.spi.Coordinator;
-import dev.agora.spi.CoordinatorCapabilities;
 import dev.agora.spi.CoordinatorException;
 import dev.agora.spi.CoordinatorHealth;
-import dev.agora.spi.MessageHandler;
 import dev.agora.spi.Payload;
 import dev.agora.spi.Reading;
-import dev.agora.spi.Subscription;
+import dev.agora.spi.tck.fault.Forwarding;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -15,7 +13,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /** A coordinator whose publishing a test can break in the ways that it does not notice itself. Safe for all threads. */
-final class SteeredCoordinator implements Coordinator {
+final class SteeredCoordinator extends Forwarding {
     /** What becomes of a payload. */
     enum Fault {
         NONE,
@@ -36,21 +34,15 @@ final class SteeredCoordinator implements Coordinator {
     volatile Fault fault = Fault.NONE;
     volatile Supplier<String> remark = () -> "";
     volatile Supplier<List<Reading>> readings = List::of;
-    private final Coordinator delegate;
 
-    SteeredCoordinator(Coordinator delegate) {
-        this.delegate = delegate;
-    }
-
-    @Override
-    public void start() {
-        delegate.start();
+    SteeredCoordinator(Coordinator sound) {
+        super(sound);
     }
 
     @Override
     public CompletionStage<Void> publish(Payload payload) {
         return switch (fault) {
-            case NONE -> delegate.publish(payload);
+            case NONE -> sound.publish(payload);
             case SWALLOW, DEGRADE -> CompletableFuture.completedStage(null);
             case STALL -> new CompletableFuture<>();
             case REFUSE ->
@@ -61,23 +53,13 @@ final class SteeredCoordinator implements Coordinator {
     }
 
     @Override
-    public Subscription subscribe(MessageHandler handler) {
-        return delegate.subscribe(handler);
-    }
-
-    @Override
-    public CoordinatorCapabilities capabilities() {
-        return delegate.capabilities();
-    }
-
-    @Override
     public CoordinatorHealth health() {
         if (fault == Fault.THROW) {
             throw new IllegalStateException("a fault of the plug-in");
         }
         return fault == Fault.DEGRADE
                 ? new CoordinatorHealth.Degraded("it has no peer", Instant.EPOCH)
-                : delegate.health();
+                : sound.health();
     }
 
     @Override
@@ -88,10 +70,5 @@ final class SteeredCoordinator implements Coordinator {
     @Override
     public List<Reading> readings() {
         return readings.get();
-    }
-
-    @Override
-    public void close() {
-        delegate.close();
     }
 }

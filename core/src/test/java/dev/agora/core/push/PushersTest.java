@@ -5,8 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.agora.core.crypto.ClusterKey;
@@ -27,6 +25,7 @@ import dev.agora.core.security.AddressRanges;
 import dev.agora.core.security.Authenticator;
 import dev.agora.core.store.Command;
 import dev.agora.core.store.OperationResult;
+import dev.agora.spi.tck.LogLines;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -40,7 +39,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
@@ -221,22 +219,20 @@ class PushersTest {
     @Test
     void logsOnlyTheHostOfAServiceThatFails() {
         Logger logger = (Logger) LoggerFactory.getLogger(Pushers.class);
-        ListAppender<ILoggingEvent> log = new ListAppender<>();
-        log.list = new CopyOnWriteArrayList<>();
-        log.start();
-        logger.addAppender(log);
         logger.setLevel(Level.INFO);
-        subscribe(EnumSet.allOf(ChangeType.class), Optional.empty());
-        receiver.close();
+        try (LogLines log = new LogLines(Pushers.class.getName())) {
+            subscribe(EnumSet.allOf(ChangeType.class), Optional.empty());
+            receiver.close();
 
-        change(ChangeType.EMAIL, 6);
-        await().atMost(LONG).until(() -> !log.list.isEmpty());
-        logger.detachAppender(log);
-        logger.setLevel(null);
+            change(ChangeType.EMAIL, 6);
+            await().atMost(LONG).until(() -> !log.all().isEmpty());
 
-        assertThat(log.list.getFirst().getFormattedMessage())
-                .startsWith("a push to localhost failed")
-                .doesNotContain("/post");
+            assertThat(log.all().getFirst())
+                    .contains("a push to localhost failed")
+                    .doesNotContain("/post");
+        } finally {
+            logger.setLevel(null);
+        }
     }
 
     @Test

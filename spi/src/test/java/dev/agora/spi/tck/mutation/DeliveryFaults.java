@@ -9,6 +9,7 @@ import dev.agora.spi.Payload;
 import dev.agora.spi.Subscription;
 import dev.agora.spi.tck.fault.Faults;
 import dev.agora.spi.tck.fault.FaultyCoordinator;
+import dev.agora.spi.tck.fault.Forwarding;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;

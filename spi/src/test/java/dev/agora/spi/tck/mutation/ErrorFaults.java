@@ -9,6 +9,7 @@ import dev.agora.spi.CoordinatorHealth.Down;
 import dev.agora.spi.CoordinatorSettings;
 import dev.agora.spi.PropertySpec;
 import dev.agora.spi.tck.InMemoryProvider;
+import dev.agora.spi.tck.fault.Forwarding;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,6 +4,7 @@ import dev.agora.spi.Coordinator;
 import dev.agora.spi.MessageHandler;
 import dev.agora.spi.Payload;
 import dev.agora.spi.Subscription;
+import dev.agora.spi.tck.fault.Forwarding;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;

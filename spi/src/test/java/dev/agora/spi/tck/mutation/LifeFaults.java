@@ -6,6 +6,7 @@ import dev.agora.spi.CoordinatorHealth;
 import dev.agora.spi.MessageHandler;
 import dev.agora.spi.Payload;
 import dev.agora.spi.Subscription;
+import dev.agora.spi.tck.fault.Forwarding;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;

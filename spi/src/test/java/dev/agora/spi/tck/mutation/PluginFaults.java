@@ -4,6 +4,7 @@ import dev.agora.spi.Coordinator;
 import dev.agora.spi.CoordinatorHealth;
 import dev.agora.spi.Payload;
 import dev.agora.spi.Reading;
+import dev.agora.spi.tck.fault.Forwarding;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -12,6 +12,7 @@ import dev.agora.spi.CoordinatorSettings;
 import dev.agora.spi.Payload;
 import dev.agora.spi.PeerAddress;
 import dev.agora.spi.tck.InMemoryProvider;
+import dev.agora.spi.tck.fault.Forwarding;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,4 +1,4 @@
-package dev.agora.spi.tck.mutation;
+package dev.agora.spi.tck.fault;
 
 import dev.agora.spi.Coordinator;
 import dev.agora.spi.CoordinatorCapabilities;
@@ -10,11 +10,13 @@ import dev.agora.spi.Subscription;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/** Hands everything to a sound coordinator; a fault overrides one method. */
-class Forwarding implements Coordinator {
+/** Forwards every call to a sound coordinator. A test overrides the methods that it wants to change. */
+public class Forwarding implements Coordinator {
+    /** The coordinator that gets the calls. */
     protected final Coordinator sound;
 
-    Forwarding(Coordinator sound) {
+    /** Forwards to {@code sound}. */
+    public Forwarding(Coordinator sound) {
         this.sound = sound;
     }
 
