@@ -1,5 +1,6 @@
 package dev.agora.spi;
 
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +53,12 @@ public final class CoordinatorException extends RuntimeException {
      */
     public static CoordinatorException passing(String code, String message) {
         return new CoordinatorException(Kind.TRANSIENT, code, message);
+    }
+
+    /** The message, never null: the code stands in when a plug-in gave none. */
+    @Override
+    public String getMessage() {
+        return Objects.requireNonNullElse(super.getMessage(), code);
     }
 
     /** Stable code, such as {@code BROKER_UNREACHABLE}. */

@@ -129,8 +129,7 @@ final class LiveSwitch implements Guarantee {
                 Optional.empty(),
                 stage.site().fields(0));
         CoordinatorSwitch follower = new CoordinatorSwitch(
-                new CoordinatorSwitch.Parts(
-                        node.id, node.bus, node.membership(), node.rpc(), row.of(node.id), Ticker.system()),
+                new CoordinatorSwitch.Parts(node.bus, node.membership(), node.rpc(), row.of(node.id), Ticker.system()),
                 new CoordinatorMaker(loader, node.loan(), own),
                 new CoordinatorFields(new SecretSealer(KeyRing.of(TrialNode.KEY), random::bytes)));
         node.bus.listen(follower);

@@ -7,7 +7,6 @@ import dev.agora.core.bootstrap.NodeOptions.Request;
 import dev.agora.core.node.CoordinatorListing;
 import dev.agora.spi.CoordinatorException;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -126,7 +125,7 @@ final class CoordinatorCommand implements Runnable {
                 NodeOptions.print(
                         environment, node.isJson() ? found.toPrettyString() + "\n" : CoordinatorText.list(found));
             } catch (CoordinatorException wrong) {
-                throw new CommandFailure(Objects.requireNonNullElse(wrong.getMessage(), wrong.code()));
+                throw new CommandFailure(wrong.getMessage());
             }
         }
     }

@@ -15,8 +15,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 
 /**
- * The context of a coordinator in a running node. Its peers are a live view of membership.
- * Immutable; safe for all threads.
+ * The context of a coordinator in a running node. Its peers are a live view of membership. Immutable; safe for all
+ * threads.
  */
 record BusCoordinatorContext(CoordinatorLoan loan, CoordinatorSettings settings) implements CoordinatorContext {
     @Override
@@ -37,8 +37,7 @@ record BusCoordinatorContext(CoordinatorLoan loan, CoordinatorSettings settings)
 
     @Override
     public List<PeerAddress> peers() {
-        return loan.membership().view().live().stream()
-                .filter(member -> !member.id().equals(loan.node()))
+        return loan.membership().view().livePeers().stream()
                 .filter(member -> member.metadata().bus().port() > 0)
                 .map(BusCoordinatorContext::address)
                 .toList();

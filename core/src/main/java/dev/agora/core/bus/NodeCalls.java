@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes and serves the bus's two node RPCs. A hello exchanges boot ids and positions; a fetch asks
- * the origin or any peer for missing frames. State confined to the bus lane.
+ * Makes and serves the bus's two node RPCs. A hello exchanges boot ids and positions; a fetch asks the origin or any
+ * peer for missing frames. State confined to the bus lane.
  */
 final class NodeCalls implements Receiver.Calls {
     /** Node call that asks for frames. */
@@ -145,7 +145,7 @@ final class NodeCalls implements Receiver.Calls {
         byte[] request = HelloCodec.encode(
                 new HelloCodec.Request(1, new HelloCodec.Place(parts.settings().boot(), 0, 0), false));
         List<CompletableFuture<Long>> answers = new ArrayList<>();
-        for (Member member : others()) {
+        for (Member member : parts.membership().view().livePeers()) {
             answers.add(call(member.id(), HELLO, request, parts.settings().heartbeat())
                     .thenApply(bytes -> HelloCodec.answer(bytes).epochOfCaller())
                     .toCompletableFuture()
@@ -167,7 +167,7 @@ final class NodeCalls implements Receiver.Calls {
         tellPlanned = false;
         long last = publisher.last();
         byte[] request = HelloCodec.encode(new HelloCodec.Request(0, place(), true));
-        for (Member member : others()) {
+        for (Member member : parts.membership().view().livePeers()) {
             NodeId node = member.id();
             if (telling.add(node)) {
                 call(node, HELLO, request, parts.settings().heartbeat())
@@ -206,12 +206,6 @@ final class NodeCalls implements Receiver.Calls {
 
     private boolean isUrgent() {
         return publisher.last() > 0 && (!isUp.getAsBoolean() || publisher.isFailing());
-    }
-
-    private List<Member> others() {
-        return parts.membership().view().live().stream()
-                .filter(member -> !member.id().equals(parts.settings().node()))
-                .toList();
     }
 
     /** Fails when the lane is held up: too many calls wait for it, or this one has waited too long. */

@@ -20,8 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Wraps a plug-in's coordinator, so that the SPI's contract holds whatever the plug-in throws. Safe
- * for all threads.
+ * Wraps a plug-in's coordinator, so that the SPI's contract holds whatever the plug-in throws. Safe for all threads.
  */
 final class PluginCoordinator implements Coordinator {
     private static final Logger log = LoggerFactory.getLogger(PluginCoordinator.class);
@@ -70,7 +69,7 @@ final class PluginCoordinator implements Coordinator {
         try {
             return calls.call("to say how it is", () -> Objects.requireNonNull(made.health(), "no health"));
         } catch (CoordinatorException failure) {
-            return new CoordinatorHealth.Down(words(failure), Instant.EPOCH);
+            return new CoordinatorHealth.Down(failure.getMessage(), Instant.EPOCH);
         }
     }
 
@@ -86,7 +85,7 @@ final class PluginCoordinator implements Coordinator {
         try {
             return calls.call("to give its remark", () -> Objects.requireNonNull(made.remark(), "no remark"));
         } catch (CoordinatorException failure) {
-            return words(failure);
+            return failure.getMessage();
         }
     }
 
@@ -98,7 +97,7 @@ final class PluginCoordinator implements Coordinator {
             readingsFault = "";
             return taken;
         } catch (CoordinatorException failure) {
-            readingsFault = " " + words(failure);
+            readingsFault = " " + failure.getMessage();
             return List.of();
         }
     }
@@ -109,10 +108,6 @@ final class PluginCoordinator implements Coordinator {
                 .limit(Reading.MAX_READINGS)
                 .forEachOrdered(each -> byName.putIfAbsent(each.name(), each));
         return List.copyOf(byName.values());
-    }
-
-    private static String words(CoordinatorException failure) {
-        return Objects.requireNonNullElse(failure.getMessage(), failure.code());
     }
 
     @Override

@@ -9,15 +9,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Objects;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.jar.JarFile;
 
-/**
- * Loads each plug-in jar with its own class loader, and lists the jars that cannot be used.
- * Confined to one thread.
- */
+/** Loads each plug-in jar with its own class loader, and lists the jars that cannot be used. Confined to one thread. */
 final class PluginJars {
     private static final int MAX_BROKEN = 100;
     private static final String SERVICE = "META-INF/services/" + CoordinatorProvider.class.getName();
@@ -102,7 +98,7 @@ final class PluginJars {
         try {
             found.add(Plugin.of(provider));
         } catch (CoordinatorException failure) {
-            broken.add(Objects.requireNonNullElse(failure.getMessage(), failure.code()));
+            broken.add(failure.getMessage());
         }
     }
 }

@@ -29,11 +29,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The sending half of the bus: batches events into frames, then numbers, seals, journals and
- * publishes each frame. A frame never waits for a slow coordinator; peers are told to fetch it from
- * the journal instead. Keeps at most 65 536 waiting events, 64 frames under way to each
- * coordinator, and the last 16 384 frames or 32 MiB in the journal. State confined to the bus lane;
- * {@link #publish} is for all threads.
+ * The sending half of the bus: batches events into frames, then numbers, seals, journals and publishes each frame. A
+ * frame never waits for a slow coordinator; peers are told to fetch it from the journal instead. Keeps at most 65 536
+ * waiting events, 64 frames under way to each coordinator, and the last 16 384 frames or 32 MiB in the journal. State
+ * confined to the bus lane; {@link #publish} is for all threads.
  */
 final class Publisher {
     /** Frames that the journal keeps for peers. */
@@ -240,9 +239,7 @@ final class Publisher {
     private static String words(Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-        return cause instanceof CoordinatorException told && told.getMessage() != null
-                ? told.getMessage()
-                : cause.toString();
+        return cause instanceof CoordinatorException told ? told.getMessage() : cause.toString();
     }
 
     private void failed(String why) {

@@ -23,10 +23,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the cluster's time: the latest time that the clocks of a majority of the voters have
- * reached. Asks the other nodes for their clocks and names those that are off. Each reading goes on
- * by the monotonic clock, so a clock that jumps moves only its own reading. State is confined to
- * the lane; time and faults are published to all threads.
+ * Tells the cluster's time: the latest time that the clocks of a majority of the voters have reached. Asks the other
+ * nodes for their clocks and names those that are off. Each reading goes on by the monotonic clock, so a clock that
+ * jumps moves only its own reading. State is confined to the lane; time and faults are published to all threads.
  */
 public final class ClusterClock implements WallClock, AutoCloseable {
     /** Node RPC that answers with the machine's clock. */
@@ -143,10 +142,7 @@ public final class ClusterClock implements WallClock, AutoCloseable {
         seen = view;
         long now = ticker.nanos();
         List<NodeId> known = view.members().stream().map(Member::id).toList();
-        List<NodeId> others = view.live().stream()
-                .map(Member::id)
-                .filter(node -> !node.equals(view.self().id()))
-                .toList();
+        List<NodeId> others = view.livePeers().stream().map(Member::id).toList();
         readings.keySet().retainAll(known);
         if (hasJumped(now)) {
             readings.clear();

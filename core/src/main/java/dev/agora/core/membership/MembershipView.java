@@ -20,4 +20,9 @@ public record MembershipView(Member self, List<Member> members) {
     public List<Member> live() {
         return members.stream().filter(member -> member.state().isLive()).toList();
     }
+
+    /** The live members except this node. */
+    public List<Member> livePeers() {
+        return live().stream().filter(member -> !member.id().equals(self.id())).toList();
+    }
 }

@@ -27,10 +27,7 @@ import java.net.ServerSocket;
 import java.util.Map;
 import java.util.Optional;
 
-/**
- * Wires a node's coordinator: the plug-ins, their resources, and the switch that follows the
- * cluster's choice.
- */
+/** Wires a node's coordinator: the plug-ins, their resources, and the switch that follows the cluster's choice. */
 record ClusterCoordinator(CoordinatorMaker maker, CoordinatorSwitch follower, Member self, Surroundings around) {
     /** Node id of the sending end of a probe: no node of a cluster bears it. */
     private static final NodeId PROBE_SENDER = new NodeId(Integer.MAX_VALUE);
@@ -71,7 +68,7 @@ record ClusterCoordinator(CoordinatorMaker maker, CoordinatorSwitch follower, Me
         OwnCoordinator own = new OwnCoordinator(config.type(), config.typeWasSet(), config.override(), config.fields());
         CoordinatorMaker maker = new CoordinatorMaker(loader, loan, own);
         CoordinatorSwitch.Parts parts =
-                new CoordinatorSwitch.Parts(self.id(), bus, around.membership, around.rpc, rows, around.ticker);
+                new CoordinatorSwitch.Parts(bus, around.membership, around.rpc, rows, around.ticker);
         CoordinatorSwitch follower =
                 closing.add("coordinator switch", new CoordinatorSwitch(parts, maker, new CoordinatorFields(secrets)));
         bus.listen(follower);

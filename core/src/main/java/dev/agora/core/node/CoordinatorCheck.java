@@ -16,7 +16,6 @@ import dev.agora.spi.PropertySpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -26,8 +25,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Validates a node's coordinator settings against the plug-ins found. It checks the type and each
- * field, then creates a coordinator without starting it. Safe for all threads.
+ * Validates a node's coordinator settings against the plug-ins found. It checks the type and each field, then creates a
+ * coordinator without starting it. Safe for all threads.
  */
 public final class CoordinatorCheck implements CoordinatorRules {
     private static final String PREFIX = "coordinator.";
@@ -76,7 +75,7 @@ public final class CoordinatorCheck implements CoordinatorRules {
                     .distinct()
                     .toList();
         } catch (CoordinatorException wrong) {
-            return List.of(new ConfigProblem("", "", "", words(wrong)));
+            return List.of(new ConfigProblem("", "", "", wrong.getMessage()));
         }
     }
 
@@ -128,7 +127,7 @@ public final class CoordinatorCheck implements CoordinatorRules {
         if (refusal.isEmpty() || (!withFaults && CoordinatorLoader.isFault(refusal.get()))) {
             return List.of();
         }
-        String why = words(refusal.get());
+        String why = refusal.get().getMessage();
         if (ABOUT_TYPE.contains(refusal.get().code()) || CoordinatorLoader.isFault(refusal.get())) {
             return List.of(given.problem(value.key, why));
         }
@@ -164,7 +163,7 @@ public final class CoordinatorCheck implements CoordinatorRules {
             var _ = CoordinatorSettings.of(table, fields);
             return Optional.empty();
         } catch (CoordinatorException wrong) {
-            return Optional.of(words(wrong));
+            return Optional.of(wrong.getMessage());
         }
     }
 
@@ -188,12 +187,8 @@ public final class CoordinatorCheck implements CoordinatorRules {
         Map<String, String> others = new TreeMap<>(value.fields);
         others.remove(field);
         return dry.refusal(loader, value.type, others)
-                .filter(other -> words(other).equals(refusal))
+                .filter(other -> other.getMessage().equals(refusal))
                 .isPresent();
-    }
-
-    private static String words(CoordinatorException wrong) {
-        return Objects.requireNonNullElse(wrong.getMessage(), wrong.code());
     }
 
     /** The settings as they were given and may be shown. */

@@ -23,8 +23,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Caches each node's last answer to one question about itself. The others are asked while somebody
- * looks, once a second at most, and nobody has to wait for them. Safe for all threads.
+ * Caches each node's last answer to one question about itself. The others are asked while somebody looks, once a second
+ * at most, and nobody has to wait for them. Safe for all threads.
  */
 final class LastAnswers {
     private static final Logger log = LoggerFactory.getLogger(LastAnswers.class);
@@ -79,8 +79,7 @@ final class LastAnswers {
 
     private List<CompletableFuture<Void>> ask() {
         answers.keySet().removeIf(node -> membership.view().member(node).isEmpty());
-        return membership.view().live().stream()
-                .filter(member -> !member.equals(membership.view().self()))
+        return membership.view().livePeers().stream()
                 .map(member -> ask(member.id()))
                 .toList();
     }

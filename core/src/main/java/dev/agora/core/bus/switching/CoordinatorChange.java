@@ -19,8 +19,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 
 /**
- * Changes the cluster's coordinator for an operator, and waits until the switch has ended. Blocks
- * its caller; safe for all threads.
+ * Changes the cluster's coordinator for an operator, and waits until the switch has ended. Blocks its caller; safe for
+ * all threads.
  */
 public final class CoordinatorChange {
     private static final Duration LIMIT = Duration.ofSeconds(90);
@@ -93,7 +93,7 @@ public final class CoordinatorChange {
             present.maker().make(type, given).close();
             return Optional.empty();
         } catch (CoordinatorException wrong) {
-            return Optional.of(Objects.requireNonNullElse(wrong.getMessage(), wrong.code()));
+            return Optional.of(wrong.getMessage());
         } catch (IllegalArgumentException wrong) {
             return Optional.of(Objects.requireNonNullElse(wrong.getMessage(), wrong.toString()));
         }

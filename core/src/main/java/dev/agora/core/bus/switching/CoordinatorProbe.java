@@ -23,9 +23,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Tests coordinator settings without touching the coordinator in use. Two fresh instances connect;
- * one publishes a probe on the topic, and the other must receive it. Running nodes cannot open the
- * probe and count it as refused. Blocks; each object is used once.
+ * Tests coordinator settings without touching the coordinator in use. Two fresh instances connect; one publishes a
+ * probe on the topic, and the other must receive it. Running nodes cannot open the probe and count it as refused.
+ * Blocks; each object is used once.
  */
 public final class CoordinatorProbe {
     private static final Duration START_LIMIT = Duration.ofSeconds(20);
@@ -165,8 +165,6 @@ public final class CoordinatorProbe {
         if (cause instanceof TimeoutException) {
             return "the backend did not confirm within " + RECEIVE_LIMIT.toSeconds() + " s";
         }
-        return cause instanceof CoordinatorException known
-                ? Objects.requireNonNullElse(known.getMessage(), known.code())
-                : "the plug-in failed: " + cause;
+        return cause instanceof CoordinatorException known ? known.getMessage() : "the plug-in failed: " + cause;
     }
 }

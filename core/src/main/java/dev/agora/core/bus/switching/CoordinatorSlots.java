@@ -7,16 +7,14 @@ import dev.agora.spi.Coordinator;
 import dev.agora.spi.CoordinatorException;
 import dev.agora.spi.CoordinatorHealth;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens and closes coordinators on the bus, and remembers which are open. If the old and the new
- * coordinator both listen on the node's address, the old one is closed first. Events then travel by
- * node RPC, and opening the new one reports a possible gap. One thread at a time may open and
- * close; {@link #besideTrouble} is for all threads.
+ * Opens and closes coordinators on the bus, and remembers which are open. If the old and the new coordinator both
+ * listen on the node's address, the old one is closed first. Events then travel by node RPC, and opening the new one
+ * reports a possible gap. One thread at a time may open and close; {@link #besideTrouble} is for all threads.
  */
 final class CoordinatorSlots {
     private static final Logger log = LoggerFactory.getLogger(CoordinatorSlots.class);
@@ -53,7 +51,7 @@ final class CoordinatorSlots {
             if (!mayPass && !CoordinatorLoader.isFault(failed)) {
                 throw failed;
             }
-            return inUseIsLost(type, new Trouble(words(failed), !mayPass));
+            return inUseIsLost(type, new Trouble(failed.getMessage(), !mayPass));
         }
         inUse = new Open(type, given);
         return Optional.empty();
@@ -164,7 +162,7 @@ final class CoordinatorSlots {
             return Optional.empty();
         } catch (CoordinatorException failed) {
             boolean mayPass = failed.kind() == CoordinatorException.Kind.TRANSIENT || (isMade && !isForGood);
-            return Optional.of(new Trouble(words(failed), !mayPass));
+            return Optional.of(new Trouble(failed.getMessage(), !mayPass));
         } catch (RuntimeException fault) {
             log.error("coordinator {} failed while it was opened", wanted.type(), fault);
             return Optional.of(new Trouble("the plug-in failed: " + fault, true));
@@ -186,10 +184,6 @@ final class CoordinatorSlots {
 
     private String address() {
         return maker.loan().localAddress().toString();
-    }
-
-    private static String words(CoordinatorException failed) {
-        return Objects.requireNonNullElse(failed.getMessage(), failed.code());
     }
 
     /** Starts a coordinator and subscribes to it; blocks meanwhile. */

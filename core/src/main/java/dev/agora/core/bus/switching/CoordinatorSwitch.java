@@ -31,9 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps this node's bus on the coordinator that the cluster has chosen, by carrying out a {@link
- * SwitchPlan}. The plan is confined to one lane. Opening and closing block, so they run on a second
- * lane. Safe for all threads.
+ * Keeps this node's bus on the coordinator that the cluster has chosen, by carrying out a {@link SwitchPlan}. The plan
+ * is confined to one lane. Opening and closing block, so they run on a second lane. Safe for all threads.
  */
 public final class CoordinatorSwitch implements BusListener, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(CoordinatorSwitch.class);
@@ -62,8 +61,7 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
     private @Nullable MembershipView calm;
 
     /** The parts of the node that the switch depends on. */
-    public record Parts(
-            NodeId self, ClusterBus bus, Membership membership, NodeRpc rpc, CoordinatorRows rows, Ticker ticker) {}
+    public record Parts(ClusterBus bus, Membership membership, NodeRpc rpc, CoordinatorRows rows, Ticker ticker) {}
 
     /** Registers its node call, so it must be made before the node RPC's server starts. */
     public CoordinatorSwitch(Parts parts, CoordinatorMaker maker, CoordinatorFields fields) {
@@ -73,7 +71,7 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
         this.fields = fields;
         this.slots = new CoordinatorSlots(parts.bus(), maker, fields);
         this.ticker = parts.ticker();
-        this.calls = new ValueCalls(parts.self(), parts.membership(), parts.rpc(), fields, this::known);
+        this.calls = new ValueCalls(parts.membership(), parts.rpc(), fields, this::known);
     }
 
     /**

@@ -2,7 +2,6 @@ package dev.agora.core.bus.switching;
 
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.Membership;
-import dev.agora.core.model.NodeId;
 import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.store.CoordinatorCodec;
@@ -19,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks peers for the stored coordinator, which a front end or a node that was down needs, and
- * answers the same question. Remembers the latest answer. Safe for all threads.
+ * Asks peers for the stored coordinator, which a front end or a node that was down needs, and answers the same
+ * question. Remembers the latest answer. Safe for all threads.
  */
 final class ValueCalls {
     /** Node call that asks for the row; answered with no bytes where there is none. */
@@ -29,18 +28,12 @@ final class ValueCalls {
     private static final Logger log = LoggerFactory.getLogger(ValueCalls.class);
     private static final Duration LIMIT = Duration.ofSeconds(2);
 
-    private final NodeId self;
     private final Membership membership;
     private final NodeRpc rpc;
     private final AtomicReference<Optional<StoredCoordinator>> latest = new AtomicReference<>(Optional.empty());
 
     ValueCalls(
-            NodeId self,
-            Membership membership,
-            NodeRpc rpc,
-            CoordinatorFields fields,
-            Supplier<Optional<StoredCoordinator>> own) {
-        this.self = self;
+            Membership membership, NodeRpc rpc, CoordinatorFields fields, Supplier<Optional<StoredCoordinator>> own) {
         this.membership = membership;
         this.rpc = rpc;
         rpc.serve(
@@ -59,8 +52,8 @@ final class ValueCalls {
     /** Asks all live peers that hold the row; the stage completes when each has answered or its time is over, and never fails. */
     CompletableFuture<Void> ask() {
         List<CompletableFuture<?>> calls = new ArrayList<>();
-        for (Member member : membership.view().live()) {
-            if (!member.id().equals(self) && member.metadata().replica() != ReplicaKind.NONE) {
+        for (Member member : membership.view().livePeers()) {
+            if (member.metadata().replica() != ReplicaKind.NONE) {
                 calls.add(rpc.call(member.id(), METHOD, new byte[0], LIMIT)
                         .thenAccept(this::learn)
                         .exceptionally(failure -> {

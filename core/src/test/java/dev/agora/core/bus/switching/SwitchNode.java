@@ -81,9 +81,7 @@ final class SwitchNode implements AutoCloseable {
         this.maker = new CoordinatorMaker(CoordinatorLoader.of(providers, "the test"), loan, own);
         CoordinatorFields fields = new CoordinatorFields(new SecretSealer(TestCluster.RING, random::bytes));
         this.follower = new CoordinatorSwitch(
-                new CoordinatorSwitch.Parts(id, bus, new View(), new Calls(), new Rows(), Ticker.system()),
-                maker,
-                fields);
+                new CoordinatorSwitch.Parts(bus, new View(), new Calls(), new Rows(), Ticker.system()), maker, fields);
         bus.listen(new Recorder());
         bus.listen(follower);
     }

@@ -1,0 +1,34 @@
+package dev.agora.core.membership;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.agora.core.model.BootId;
+import dev.agora.core.model.DataId;
+import dev.agora.core.model.HostPort;
+import dev.agora.core.model.MemberState;
+import dev.agora.core.model.NodeId;
+import dev.agora.core.model.ReplicaKind;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** The selections of members that a view offers. */
+class MembershipViewTest {
+    @Test
+    void listsAliveAndSuspectedPeersButNotThisNode() {
+        Member self = member(1, MemberState.ALIVE);
+        Member alive = member(2, MemberState.ALIVE);
+        Member suspected = member(3, MemberState.SUSPECT);
+
+        MembershipView view = new MembershipView(self, List.of(self, alive, suspected, member(4, MemberState.DOWN)));
+
+        assertThat(view.livePeers()).containsExactly(alive, suspected);
+    }
+
+    private static Member member(int id, MemberState state) {
+        HostPort address = new HostPort("10.0.0." + id, 7911);
+        NodeMetadata metadata = new NodeMetadata(
+                address, address, ReplicaKind.VOTER, Optional.empty(), new DataId(0, id), List.of(), "1.0", 1, 0, 0);
+        return new Member(new NodeId(id), new BootId(0, id), state, metadata);
+    }
+}
