@@ -3,13 +3,9 @@ package dev.agora.core.rpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import ch.qos.logback.classic.Level;
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import dev.agora.core.model.NodeId;
+import dev.agora.spi.tck.LogLines;
 import java.time.Duration;
-import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -17,9 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 
 /** What a node says of calls that it did not answer in time, and what the caller hears. */
 class LateCallsTest {
@@ -29,18 +23,11 @@ class LateCallsTest {
             new RpcException(RpcException.Kind.UNKNOWN, "the bus did not answer within 5 s", new TimeoutException());
 
     private final RpcDispatcher dispatcher = new RpcDispatcher();
-    private final Logger logger = (Logger) LoggerFactory.getLogger(RpcDispatcher.class);
-    private final ListAppender<ILoggingEvent> log = new ListAppender<>();
-
-    @BeforeEach
-    void listen() {
-        log.start();
-        logger.addAppender(log);
-    }
+    private final LogLines log = new LogLines(RpcDispatcher.class.getName());
 
     @AfterEach
     void stop() {
-        logger.detachAppender(log);
+        log.close();
         dispatcher.close();
     }
 
@@ -69,13 +56,6 @@ class LateCallsTest {
         }
     }
 
-    private List<String> lines(Level atLeast) {
-        return List.copyOf(log.list).stream()
-                .filter(event -> event.getLevel().isGreaterOrEqual(atLeast))
-                .map(ILoggingEvent::getFormattedMessage)
-                .toList();
-    }
-
     /** Seen: the caller waited until its time was up, and nobody said why. */
     @Test
     void aHandlerThatBreaksIsLoggedAndItsCallerHearsOfIt() {
@@ -87,9 +67,7 @@ class LateCallsTest {
                 .failsWithin(LONG)
                 .withThrowableThat()
                 .withMessageContaining("'break' broke", "gone");
-        assertThat(log.list)
-                .singleElement()
-                .satisfies(line -> assertThat(line.getLevel()).isEqualTo(Level.ERROR));
+        assertThat(log.all()).singleElement().asString().startsWith("ERROR");
     }
 
     @Test
@@ -100,15 +78,18 @@ class LateCallsTest {
         assertThat(failure()).isSameAs(late);
         answers.failure = new CompletionException(new TimeoutException());
         assertThat(failure().kind()).isEqualTo(RpcException.Kind.UNKNOWN);
-        assertThat(lines(Level.WARN)).singleElement().asString().contains("hello", "node 2", "within 5 s");
-        assertThat(log.list).allMatch(event -> event.getThrowableProxy() == null);
+        assertThat(log.all())
+                .singleElement()
+                .asString()
+                .contains("WARN", "hello", "node 2", "within 5 s")
+                .endsWith("until one is"); // A cause would follow.
 
         answers.works = true;
         assertThat(dispatcher.dispatch(TWO, "hello", new byte[3])).succeedsWithin(LONG);
         answers.works = false;
         assertThat(failure().kind()).isEqualTo(RpcException.Kind.UNKNOWN);
 
-        assertThat(lines(Level.INFO)).hasSize(3).element(1).asString().contains("in time again");
+        assertThat(log.all()).hasSize(3).element(1).asString().contains("in time again");
     }
 
     /** Seen in reading: a call that was given up before its thread began kept its place for ever. */
@@ -134,7 +115,7 @@ class LateCallsTest {
         dispatcher.serveAsync("hello", (_, _) -> CompletableFuture.failedFuture(new TimeoutException()));
 
         assertThat(failure().kind()).isEqualTo(RpcException.Kind.UNKNOWN);
-        assertThat(lines(Level.WARN)).singleElement().asString().contains("not answered in time");
+        assertThat(log.all()).singleElement().asString().contains("WARN", "not answered in time");
     }
 
     @Test
@@ -145,6 +126,6 @@ class LateCallsTest {
 
         assertThat(failure().kind()).isEqualTo(RpcException.Kind.FAILED);
 
-        assertThat(log.list).singleElement().matches(event -> event.getThrowableProxy() != null);
+        assertThat(log.all()).singleElement().asString().endsWith(": broken");
     }
 }
