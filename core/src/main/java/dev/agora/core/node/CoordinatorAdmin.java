@@ -101,7 +101,7 @@ final class CoordinatorAdmin {
 
     JsonNode test(JsonNode arguments) throws AdminException {
         String given = arguments.path("type").asText("");
-        String type = given.isEmpty() ? presentType() : given;
+        String type = given.isEmpty() ? coordinator.follower().presentType() : given;
         Map<String, String> fields = given.isEmpty() ? presentFields() : fields(arguments);
         List<CoordinatorProbe.Step> steps;
         try {
@@ -120,18 +120,8 @@ final class CoordinatorAdmin {
         return answer;
     }
 
-    private String presentType() {
-        return coordinator
-                .follower()
-                .present()
-                .map(row -> row.value().type())
-                .orElseGet(() -> bus.health().type());
-    }
-
     private Map<String, String> presentFields() throws AdminException {
-        if (coordinator.follower().present().isEmpty()) {
-            return Map.of();
-        }
+
         return coordinator.follower().presentFields().orElseThrow(() -> new AdminException(UNREADABLE));
     }
 

@@ -70,8 +70,18 @@ public final class CoordinatorMaker {
         return shared;
     }
 
+    /** The type that this node starts with while the cluster has no value. */
+    String ownType() {
+        return own.override().orElse(own.type());
+    }
+
+    /** The fields that go with {@link #ownType()}. */
+    Map<String, String> ownFields() {
+        return own.override().map(this::overrideFields).orElseGet(() -> shared(own.type(), own.fields()));
+    }
+
     /** The own fields that the type knows; all of them when no other type was set that they could be meant for. */
-    Map<String, String> overrideFields(String type) {
+    private Map<String, String> overrideFields(String type) {
         boolean isOfOther = own.typeWasSet() && !own.type().equals(type);
         Map<String, String> fields = new TreeMap<>(own.fields());
         if (isOfOther) {

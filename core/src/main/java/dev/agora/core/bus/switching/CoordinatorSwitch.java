@@ -84,7 +84,7 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
     public void start() {
         OwnCoordinator own = maker.own();
         if (own.override().isPresent() || own.typeWasSet()) {
-            maker.loader().require(own.override().orElse(own.type()));
+            maker.loader().require(maker.ownType());
         }
         calls.ask().join();
         Optional<StoredCoordinator> stored = present();
@@ -93,7 +93,7 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
             String type = own.override().get();
             log.warn(
                     "coordinator.override: this node starts with coordinator {} whatever the cluster has chosen", type);
-            Optional<Trouble> trouble = slots.useOwn(type, maker.overrideFields(type));
+            Optional<Trouble> trouble = slots.useOwn(type, maker.ownFields());
             started = new SwitchPlan(0, trouble, true);
         } else if (stored.isPresent()) {
             StoredCoordinator row = stored.get();
@@ -104,7 +104,7 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
             Optional<Trouble> trouble = slots.use(row.value());
             started = new SwitchPlan(row.epoch(), trouble, false);
         } else {
-            Optional<Trouble> trouble = slots.useOwn(own.type(), maker.shared(own.type(), own.fields()));
+            Optional<Trouble> trouble = slots.useOwn(own.type(), maker.ownFields());
             started = new SwitchPlan(0, trouble, false);
         }
         lane.execute(() -> {
@@ -124,9 +124,14 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
         return rows.isReplica() ? present() : calls.latest();
     }
 
-    /** The fields of the value in force, secrets included; empty when there is none or it was sealed with another cluster key. */
+    /** The type of the cluster's value, or of this node's own settings until a value is stored. */
+    public String presentType() {
+        return present().map(row -> row.value().type()).orElseGet(maker::ownType);
+    }
+
+    /** The fields that go with {@link #presentType()}, secrets included; empty when they were sealed with another cluster key. */
     public Optional<Map<String, String>> presentFields() {
-        return present().flatMap(row -> fields.open(row.value()));
+        return present().map(row -> fields.open(row.value())).orElseGet(() -> Optional.of(maker.ownFields()));
     }
 
     /** What the live nodes last said of their coordinator. */

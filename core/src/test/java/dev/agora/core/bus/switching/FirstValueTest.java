@@ -30,4 +30,18 @@ class FirstValueTest {
         assertThat(cluster.row().orElseThrow().value().type()).isEqualTo("Default");
         assertThat(node.follower.presentFields()).contains(Map.of());
     }
+
+    /** Seen in reading: {@code agora coordinator test} tried the node's type with no fields at all. */
+    @Test
+    void offersItsOwnFieldsForATestUntilAValueIsStored() {
+        Map<String, String> fields = Map.of("authSecret", "s3cret");
+        SwitchNode set = cluster.start(2, 1, new OwnCoordinator("First", true, Optional.empty(), fields));
+        SwitchNode overridden = cluster.start(3, 1, new OwnCoordinator("First", true, Optional.of("Second"), fields));
+
+        assertThat(cluster.row()).as("the value, while the leader is absent").isEmpty();
+        assertThat(set.follower.presentType()).isEqualTo("First");
+        assertThat(set.follower.presentFields()).contains(fields);
+        assertThat(overridden.follower.presentType()).isEqualTo("Second");
+        assertThat(overridden.follower.presentFields()).contains(fields);
+    }
 }
