@@ -74,10 +74,10 @@ record PeerDiagnosis(State state, String reason) {
             return differing;
         }
         return Optional.of(
-                "both coordinators say they are up, yet frames were lost on the way and fetched by node RPC");
+                "both coordinators say they are up, yet frames were late or lost on the way and were asked for by node RPC");
     }
 
-    /** Whether frames of the peer were lost lately. */
+    /** Whether frames of the peer were missed lately. They may have been late, not lost. */
     static boolean isLossy(PeerView view, Surroundings around) {
         return view.lastLossNanos().isPresent()
                 && around.nowNanos() - view.lastLossNanos().getAsLong() < LOSS_HEARTBEATS * around.heartbeatNanos();
