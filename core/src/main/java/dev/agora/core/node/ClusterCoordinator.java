@@ -19,9 +19,7 @@ import dev.agora.core.membership.NodeMetadata;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.rpc.NodeRpc;
-import dev.agora.core.runtime.RandomSource;
-import dev.agora.core.runtime.Ticker;
-import dev.agora.core.runtime.WallClock;
+import dev.agora.core.runtime.Sources;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.util.Map;
@@ -38,9 +36,7 @@ record ClusterCoordinator(CoordinatorMaker maker, CoordinatorSwitch follower, Me
             NodeRpc rpc,
             HostPort busAddress,
             NodeCertificate certificate,
-            Ticker ticker,
-            WallClock clock,
-            RandomSource random,
+            Sources sources,
             CoordinatorThreads threads) {}
 
     /**
@@ -62,13 +58,13 @@ record ClusterCoordinator(CoordinatorMaker maker, CoordinatorSwitch follower, Me
                 around.busAddress,
                 around.membership,
                 () -> Optional.of(around.certificate.get()),
-                around.clock,
+                around.sources.clock(),
                 bus.reporter(),
                 around.threads);
         OwnCoordinator own = new OwnCoordinator(config.type(), config.typeWasSet(), config.override(), config.fields());
         CoordinatorMaker maker = new CoordinatorMaker(loader, loan, own);
         CoordinatorSwitch.Parts parts =
-                new CoordinatorSwitch.Parts(bus, around.membership, around.rpc, rows, around.ticker);
+                new CoordinatorSwitch.Parts(bus, around.membership, around.rpc, rows, around.sources.ticker());
         CoordinatorSwitch follower =
                 closing.add("coordinator switch", new CoordinatorSwitch(parts, maker, new CoordinatorFields(secrets)));
         bus.listen(follower);
@@ -81,7 +77,7 @@ record ClusterCoordinator(CoordinatorMaker maker, CoordinatorSwitch follower, Me
         Member receiver = end(self.id(), freePort());
         Member sender = end(PROBE_SENDER, freePort());
         CoordinatorProbe.Loans loans = new CoordinatorProbe.Loans(loan(receiver, sender), loan(sender, receiver));
-        return new CoordinatorProbe(maker, loans, around.random, around.ticker);
+        return new CoordinatorProbe(maker, loans, around.sources);
     }
 
     private Member end(NodeId node, int port) {
@@ -98,7 +94,7 @@ record ClusterCoordinator(CoordinatorMaker maker, CoordinatorSwitch follower, Me
                 now.formatVersion(),
                 0,
                 0);
-        return new Member(node, around.random.bootId(), self.state(), listening);
+        return new Member(node, around.sources.random().bootId(), self.state(), listening);
     }
 
     private CoordinatorLoan loan(Member end, Member other) {

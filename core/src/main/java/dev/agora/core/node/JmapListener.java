@@ -2,13 +2,11 @@ package dev.agora.core.node;
 
 import dev.agora.core.config.AgoraConfig;
 import dev.agora.core.config.JmapConfig;
-import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Sources;
-import dev.agora.core.runtime.Ticker;
-import dev.agora.core.runtime.WallClock;
 import dev.agora.core.wire.http.HttpServer;
 import dev.agora.core.wire.jmap.JmapService;
 import dev.agora.core.wire.jmap.JmapSettings;
+import dev.agora.core.wire.net.ListenerConfig;
 import dev.agora.core.wire.setup.ClientSetup;
 
 /** Makes the listener of JMAP from a node's settings. */
@@ -16,8 +14,7 @@ final class JmapListener {
     private JmapListener() {}
 
     /** One that does not listen yet. */
-    static HttpServer prepare(
-            AgoraConfig config, int maxBytes, Ticker ticker, WallClock clock, Listeners.Services services) {
+    static HttpServer prepare(AgoraConfig config, int maxBytes, Sources sources, Listeners.Services services) {
         JmapConfig jmap = config.jmap();
         JmapSettings settings = new JmapSettings(jmap, maxBytes, config.reads().serveReadsWhenIsolated());
         JmapService service = new JmapService(
@@ -32,12 +29,12 @@ final class JmapListener {
                         services.tokens(),
                         services.sessions(),
                         services.cluster(),
-                        new Sources(clock, ticker, RandomSource.secure())));
+                        sources));
         return new HttpServer(
-                Listeners.listener("jmap", jmap.bindAddr(), jmap.port(), true, "jmap.port"),
+                ListenerConfig.of("jmap", jmap.bindAddr(), jmap.port(), true, "jmap.port"),
                 services.jmapTls(),
                 new ClientSetup(jmap.url(), config.imap().tlsPort().number(), service),
                 services.watch(),
-                new Sources(clock, ticker, RandomSource.secure()));
+                sources);
     }
 }

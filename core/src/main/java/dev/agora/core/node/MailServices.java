@@ -13,10 +13,7 @@ import dev.agora.core.membership.Membership;
 import dev.agora.core.node.metrics.Deliveries;
 import dev.agora.core.push.PushClient;
 import dev.agora.core.push.Pushers;
-import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Sources;
-import dev.agora.core.runtime.Ticker;
-import dev.agora.core.runtime.WallClock;
 import dev.agora.core.search.WordSearch;
 import dev.agora.core.security.AddressRanges;
 import dev.agora.core.security.Authenticator;
@@ -68,8 +65,7 @@ record MailServices(
                 search,
                 new EmailQuery(objects, search, SEARCH_WAIT),
                 new Deliveries(
-                        new AnsweringDelivery(delivery, objects, outgoing, parts.clock, parts.random),
-                        parts.around.ticker),
+                        new AnsweringDelivery(delivery, objects, outgoing, parts.sources), parts.sources.ticker()),
                 outgoing,
                 pushers(config, closing, objects, parts),
                 parts.around.pushKey);
@@ -85,8 +81,7 @@ record MailServices(
                                 .collect(Collectors.toSet()),
                         config.jmap().push().trust()),
                 parts.around.pushKey,
-                parts.clock,
-                parts.random);
+                parts.sources);
         Pushers pushers = closing.add(
                 "push",
                 new Pushers(
@@ -97,14 +92,13 @@ record MailServices(
                                 parts.around.authenticator,
                                 config.jmap().pushThrottle(),
                                 PushMethods.words(objects),
-                                new Sources(parts.clock, parts.around.ticker, parts.random))));
+                                parts.sources)));
         parts.around.relay.tellOfMail(pushers);
         return pushers;
     }
 
     /** The further dependencies of push notifications. */
-    record Around(
-            Membership membership, Authenticator authenticator, ChangeRelay relay, WebPushKey pushKey, Ticker ticker) {}
+    record Around(Membership membership, Authenticator authenticator, ChangeRelay relay, WebPushKey pushKey) {}
 
     /**
      * The dependencies of the mail services. {@code noSpace} gives the reason if the disks have no room for new mail.
@@ -114,7 +108,6 @@ record MailServices(
             OperationWriter writer,
             Bodies bodies,
             Supplier<Optional<String>> noSpace,
-            WallClock clock,
-            RandomSource random,
+            Sources sources,
             Around around) {}
 }

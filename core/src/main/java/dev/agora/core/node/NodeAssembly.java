@@ -289,8 +289,7 @@ public final class NodeAssembly {
                 config,
                 closing,
                 security.tls(),
-                ticker,
-                replication.clock(),
+                new Sources(replication.clock(), ticker, random),
                 new Listeners.Services(
                         services,
                         security.authenticator(),
@@ -335,13 +334,12 @@ public final class NodeAssembly {
     }
 
     private History history(Replication replication, ClusterBus bus, Sessions sessions) {
-        History history = new History(new History.Sources(
-                ticker,
-                clock,
+        History.Parts parts = new History.Parts(
                 replication.store()::deliveries,
                 config.cluster().replica() == ReplicaKind.NONE,
                 sessions::count,
-                () -> replication.raft().readiness().now().isolation().isEmpty()));
+                () -> replication.raft().readiness().now().isolation().isEmpty());
+        History history = new History(parts, new Sources(clock, ticker, random));
         bus.listen(history);
         relay.onPublished(history::published);
         return history;
@@ -368,14 +366,12 @@ public final class NodeAssembly {
                         writer,
                         bodies,
                         replication::noSpace,
-                        replication.clock(),
-                        random,
+                        new Sources(replication.clock(), ticker, random),
                         new MailServices.Around(
                                 replication.membership(),
                                 authenticator,
                                 relay,
-                                replication.secret().pushKey(replication.served()),
-                                ticker)));
+                                replication.secret().pushKey(replication.served()))));
     }
 
     private Map<String, Integer> ports(Replication replication, Listeners listeners, HostPort busAddress) {
@@ -423,8 +419,8 @@ public final class NodeAssembly {
     }
 
     private Roles roles(Replication replication, OperationWriter writer, NodeSecurity security) {
-        Roles.Parts parts =
-                new Roles.Parts(replication.membership(), replication.served(), writer, replication.clock(), ticker);
+        Sources sources = new Sources(replication.clock(), ticker, random);
+        Roles.Parts parts = new Roles.Parts(replication.membership(), replication.served(), writer, sources);
         Roles roles = closing.add("roles", new Roles(parts, config.cluster().roles()));
         roles.add(AccountPurge.ofObjects(replication.served()));
         roles.add(AccountPurge.ofChanges(replication.served()));
@@ -461,8 +457,9 @@ public final class NodeAssembly {
                 replication.raft().log(),
                 config.cluster().replica() != ReplicaKind.NONE,
                 replication.raft().readiness());
+        Sources sources = new Sources(clock, ticker, random);
         ClusterCoordinator.Surroundings around = new ClusterCoordinator.Surroundings(
-                replication.membership(), replication.raft().rpc(), busAddress, tls, ticker, clock, random, threads);
+                replication.membership(), replication.raft().rpc(), busAddress, tls, sources, threads);
         return ClusterCoordinator.start(config.coordinator(), around, bus, rows, replication.secrets(), closing);
     }
 

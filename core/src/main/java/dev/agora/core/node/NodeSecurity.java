@@ -135,11 +135,7 @@ final class NodeSecurity implements ChangeListener {
                 ClientCertificates.start(
                         shown, ClientTls.files(config, sources.clock(), sources.random()), fileUse(config)));
         AcmeRenewal.Parts orders = new AcmeRenewal.Parts(
-                stored,
-                new AcmeMemory(parts.store, parts.secrets),
-                certificates::announce,
-                sources.clock(),
-                sources.random());
+                stored, new AcmeMemory(parts.store, parts.secrets), certificates::announce, sources);
         CertificateAdmin certificateAdmin = new CertificateAdmin(
                 certificates,
                 stored,

@@ -5,8 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.crypto.WebPushCipher;
 import dev.agora.core.crypto.WebPushKey;
-import dev.agora.core.runtime.RandomSource;
-import dev.agora.core.runtime.WallClock;
+import dev.agora.core.runtime.Sources;
 import dev.agora.core.security.AddressRanges;
 import java.io.IOException;
 import java.io.InputStream;
@@ -54,8 +53,7 @@ public final class PushClient implements AutoCloseable {
 
     private final CloseableHttpClient client;
     private final WebPushKey key;
-    private final WallClock clock;
-    private final RandomSource random;
+    private final Sources sources;
 
     /**
      * The hosts that the client may connect to, and the certificates that it trusts.
@@ -67,10 +65,9 @@ public final class PushClient implements AutoCloseable {
     public record Reach(AddressRanges allowed, Supplier<Set<String>> members, Optional<Path> trust) {}
 
     /** A client that presents itself with the cluster's key. @throws IOException when the file of authorities cannot be read; the message names it */
-    public PushClient(Reach reach, WebPushKey key, WallClock clock, RandomSource random) throws IOException {
+    public PushClient(Reach reach, WebPushKey key, Sources sources) throws IOException {
         this.key = key;
-        this.clock = clock;
-        this.random = random;
+        this.sources = sources;
         PoolingHttpClientConnectionManagerBuilder connections = PoolingHttpClientConnectionManagerBuilder.create()
                 .setDnsResolver(new PushTargets(reach.allowed, reach.members))
                 .setMaxConnTotal(MOST_CONNECTIONS)
@@ -136,7 +133,7 @@ public final class PushClient implements AutoCloseable {
                     clear,
                     Base64.getUrlDecoder().decode(keys.p256dh()),
                     Base64.getUrlDecoder().decode(keys.auth()),
-                    random.bytes(WebPushCipher.SECRET_BYTES));
+                    sources.random().bytes(WebPushCipher.SECRET_BYTES));
             post.setHeader(HttpHeaders.CONTENT_ENCODING, "aes128gcm");
         }
         post.setEntity(new ByteArrayEntity(body, type));
@@ -153,7 +150,7 @@ public final class PushClient implements AutoCloseable {
         ObjectNode claims = JsonNodeFactory.instance
                 .objectNode()
                 .put("aud", place.getScheme() + "://" + place.getRawAuthority())
-                .put("exp", clock.instant().plus(SIGNED_FOR).getEpochSecond());
+                .put("exp", sources.clock().instant().plus(SIGNED_FOR).getEpochSecond());
         int at = address.lastIndexOf('@');
         if (at >= 0) {
             // Apple's service insists on a contact. Each mail domain has this one (RFC 5321 §4.5.1).

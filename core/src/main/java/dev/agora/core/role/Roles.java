@@ -8,9 +8,8 @@ import dev.agora.core.model.NodeId;
 import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.role.Task.Runners;
 import dev.agora.core.runtime.Lane;
-import dev.agora.core.runtime.Ticker;
+import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.UnavailableException;
-import dev.agora.core.runtime.WallClock;
 import dev.agora.core.store.Applied;
 import dev.agora.core.store.Command;
 import dev.agora.core.store.OperationResult;
@@ -51,7 +50,7 @@ public final class Roles implements AutoCloseable {
             Thread.ofVirtual().name("task-", 0).factory());
 
     /** The parts of the node that the tasks depend on. */
-    public record Parts(Membership membership, Store store, OperationWriter writer, WallClock clock, Ticker ticker) {}
+    public record Parts(Membership membership, Store store, OperationWriter writer, Sources sources) {}
 
     /**
      * Begins to look after tasks, of which there are none yet.
@@ -160,7 +159,12 @@ public final class Roles implements AutoCloseable {
             this.name = task.name().toString();
             this.plan = new TaskPlan(task.period(), self.boot());
             this.own = task.runners() == Runners.EACH_NODE
-                    ? StoredTask.claimed(name, Optional.empty(), self.id(), self.boot(), parts.clock.instant())
+                    ? StoredTask.claimed(
+                            name,
+                            Optional.empty(),
+                            self.id(),
+                            self.boot(),
+                            parts.sources.clock().instant())
                     : null;
         }
 
@@ -185,7 +189,7 @@ public final class Roles implements AutoCloseable {
 
         void tell(TaskPlan.Event event) {
             lane.requireOwner();
-            plan.step(event, parts.ticker.nanos()).ifPresent(effect -> {
+            plan.step(event, parts.sources.ticker().nanos()).ifPresent(effect -> {
                 switch (effect) {
                     case TaskPlan.Effect.Claim(long revision) -> start(() -> claim(revision));
                     case TaskPlan.Effect.Run(long token) -> start(() -> run(token));
@@ -236,7 +240,7 @@ public final class Roles implements AutoCloseable {
         private boolean report(long token, Optional<Outcome> outcome) {
             StoredTask present = own;
             if (present != null) {
-                own = present.reported(outcome, parts.clock.instant());
+                own = present.reported(outcome, parts.sources.clock().instant());
                 return true;
             }
             int tries = outcome.isPresent() ? TRIES_OF_END : 1;

@@ -3,8 +3,7 @@ package dev.agora.core.store;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.ReplicatedLog;
-import dev.agora.core.runtime.Ticker;
-import dev.agora.core.runtime.WallClock;
+import dev.agora.core.runtime.Sources;
 import dev.agora.core.wireformat.store.OperationRecord;
 import java.time.Duration;
 import java.util.Collections;
@@ -16,29 +15,29 @@ import java.util.concurrent.CompletionStage;
 /** Writes each batch of operations as one entry into the log of this node, which leads. Called on the batcher's lane, for one batch at a time. */
 final class LogDestination implements OperationBatcher.Destination {
     private final ReplicatedLog log;
-    private final WallClock clock;
-    private final Ticker ticker;
+    private final Sources sources;
     private final DeliveryStream stream = new DeliveryStream();
 
-    /** @param clock command time, while it is confirmed; nothing is written without it */
-    LogDestination(ReplicatedLog log, WallClock clock, Ticker ticker) {
+    /** @param sources their clock gives the time of commands; nothing is written unless it is confirmed */
+    LogDestination(ReplicatedLog log, Sources sources) {
         this.log = log;
-        this.clock = clock;
-        this.ticker = ticker;
+        this.sources = sources;
     }
 
     @Override
     public CompletionStage<List<CommitOutcome<Applied>>> send(List<OperationRecord> operations) {
         // The client of any other command may wait to read it on a follower.
-        boolean isStream = stream.goesOn(ticker.nanos()) && operations.stream().allMatch(OperationRecord::hasDeliver);
+        boolean isStream =
+                stream.goesOn(sources.ticker().nanos()) && operations.stream().allMatch(OperationRecord::hasDeliver);
         Duration next = isStream ? DeliveryStream.GAP : Duration.ZERO;
         log.expectMoreWithin(next);
         // With a time that is only guessed, the next entry could forget what this one remembers.
-        CompletionStage<CommitOutcome<byte[]>> entry = clock.confirmed()
+        CompletionStage<CommitOutcome<byte[]>> entry = sources.clock()
+                .confirmed()
                 .map(time -> log.submit(CommandCodec.encode(time, operations)))
                 .orElseGet(() -> CompletableFuture.completedFuture(new CommitOutcome.NotLeader<>(Optional.empty())));
         return entry.thenApply(outcome -> {
-            stream.ended(ticker.nanos());
+            stream.ended(sources.ticker().nanos());
             log.expectMoreWithin(next);
             return outcomes(outcome, operations.size());
         });

@@ -66,8 +66,7 @@ public final class OperationWriter implements AutoCloseable {
         this.store = store;
         this.times = times;
         this.sources = sources;
-        this.toLog = new OperationBatcher(
-                new LogDestination(log, sources.clock(), sources.ticker()), lane, sources.ticker());
+        this.toLog = new OperationBatcher(new LogDestination(log, sources), lane, sources.ticker());
         LeaderDestination.serve(rpc, toLog::submit);
     }
 

@@ -16,8 +16,7 @@ import dev.agora.core.mime.Slice;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
-import dev.agora.core.runtime.RandomSource;
-import dev.agora.core.runtime.WallClock;
+import dev.agora.core.runtime.Sources;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -46,18 +45,15 @@ public final class AnsweringDelivery implements DeliveryService {
     private final DeliveryService delivery;
     private final MailObjects mail;
     private final Outgoing outgoing;
-    private final WallClock clock;
-    private final RandomSource random;
+    private final Sources sources;
     private final Semaphore free = new Semaphore(MOST_AT_ONCE);
 
     /** Delivers by {@code delivery}, answers by {@code outgoing}. */
-    public AnsweringDelivery(
-            DeliveryService delivery, MailObjects mail, Outgoing outgoing, WallClock clock, RandomSource random) {
+    public AnsweringDelivery(DeliveryService delivery, MailObjects mail, Outgoing outgoing, Sources sources) {
         this.delivery = delivery;
         this.mail = mail;
         this.outgoing = outgoing;
-        this.clock = clock;
-        this.random = random;
+        this.sources = sources;
     }
 
     @Override
@@ -79,7 +75,7 @@ public final class AnsweringDelivery implements DeliveryService {
     public List<WriteResult<Delivered>> deliver(String sender, List<Recipient> recipients, Spool message) {
         List<Integer> away = new ArrayList<>();
         for (int index = 0; index < recipients.size() && !sender.isEmpty(); index++) {
-            if (vacation(recipients.get(index).account()).isOn(clock.instant())) {
+            if (vacation(recipients.get(index).account()).isOn(sources.clock().instant())) {
                 away.add(index);
             }
         }
@@ -119,9 +115,14 @@ public final class AnsweringDelivery implements DeliveryService {
             List<String> own = mail.read(account, AccountView::addresses).orElse(List.of());
             if (!own.isEmpty() && VacationRules.answers(sender, own, header) && remember(account, sender)) {
                 String domain = own.getFirst().substring(own.getFirst().lastIndexOf('@') + 1);
-                String id = HexFormat.of().formatHex(random.bytes(16)) + "@" + domain;
-                Slice message =
-                        VacationAnswer.write(vacation(account), own.getFirst(), sender, header, id, clock.instant());
+                String id = HexFormat.of().formatHex(sources.random().bytes(16)) + "@" + domain;
+                Slice message = VacationAnswer.write(
+                        vacation(account),
+                        own.getFirst(),
+                        sender,
+                        header,
+                        id,
+                        sources.clock().instant());
                 Outgoing.Sent sent = outgoing.send(new Outgoing.Letter("", List.of(sender), List.of(message)));
                 log.debug("vacation of account {}: {}", account, sent);
             }
@@ -134,7 +135,7 @@ public final class AnsweringDelivery implements DeliveryService {
 
     /** Notes that a sender is answered now; false when that was done lately, or cannot be noted. */
     private boolean remember(AccountId account, String sender) {
-        Instant now = clock.instant();
+        Instant now = sources.clock().instant();
         ObjectNode answered = read(one(account, ObjectKind.VACATION_ANSWERED));
         String name = AccountView.plain(sender);
         boolean isRecent = answered.path(name).asLong() > now.minus(BETWEEN).getEpochSecond();

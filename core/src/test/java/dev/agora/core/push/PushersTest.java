@@ -18,9 +18,7 @@ import dev.agora.core.model.NodeId;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
 import dev.agora.core.model.Position;
-import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Sources;
-import dev.agora.core.runtime.WallClock;
 import dev.agora.core.security.AddressRanges;
 import dev.agora.core.security.Authenticator;
 import dev.agora.core.store.Command;
@@ -79,8 +77,7 @@ class PushersTest {
                 new PushClient.Reach(
                         AddressRanges.parse(List.of("127.0.0.0/8", "::1")), Set::of, Optional.of(receiver.authority())),
                 new WebPushKey(() -> CLUSTER_KEY),
-                WallClock.system(),
-                RandomSource.secure());
+                Sources.system());
         return new Pushers(
                 node.objects,
                 client,

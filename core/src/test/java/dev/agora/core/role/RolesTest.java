@@ -6,6 +6,8 @@ import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.model.BootId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.push.TestMembers;
+import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.store.Command;
 import dev.agora.core.store.StoredTask;
@@ -52,8 +54,10 @@ class RolesTest {
                 new TestMembers(1, 2),
                 node.store,
                 node.writer,
-                WallClock.system(),
-                () -> Duration.ofSeconds(seconds.incrementAndGet()).toNanos());
+                new Sources(
+                        WallClock.system(),
+                        () -> Duration.ofSeconds(seconds.incrementAndGet()).toNanos(),
+                        RandomSource.seeded(1)));
         return new Roles(parts, listed, Duration.ofMillis(5));
     }
 

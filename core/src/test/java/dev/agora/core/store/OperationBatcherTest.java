@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.OperationId;
 import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.store.rocks.RocksStore;
@@ -40,18 +42,20 @@ class OperationBatcherTest {
         batcher = new OperationBatcher(
                 new LogDestination(
                         log,
-                        new WallClock() {
-                            @Override
-                            public Instant instant() {
-                                return AHEAD;
-                            }
+                        new Sources(
+                                new WallClock() {
+                                    @Override
+                                    public Instant instant() {
+                                        return AHEAD;
+                                    }
 
-                            @Override
-                            public Optional<Instant> confirmed() {
-                                return confirmed.get();
-                            }
-                        },
-                        Ticker.system()),
+                                    @Override
+                                    public Optional<Instant> confirmed() {
+                                        return confirmed.get();
+                                    }
+                                },
+                                Ticker.system(),
+                                RandomSource.seeded(1))),
                 lane,
                 Ticker.system());
     }

@@ -10,8 +10,7 @@ import dev.agora.core.mail.WriteResult;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
-import dev.agora.core.runtime.RandomSource;
-import dev.agora.core.runtime.WallClock;
+import dev.agora.core.runtime.Sources;
 import dev.agora.core.store.Command;
 import dev.agora.core.store.OperationResult;
 import dev.agora.core.submission.Outgoing.Letter;
@@ -70,8 +69,7 @@ class AnsweringDeliveryTest {
                     sent.add(letter);
                     return new Sent.Accepted(Map.of(), false);
                 },
-                WallClock.system(),
-                RandomSource.secure());
+                Sources.system());
         var anna = ((Resolution.Found) delivery.resolve("anna@example.org")).recipient();
         try (Spool spool = delivery.spool()) {
             byte[] bytes = message.replace("\n", "\r\n").getBytes(StandardCharsets.UTF_8);

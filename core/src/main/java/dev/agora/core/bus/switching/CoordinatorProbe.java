@@ -1,8 +1,7 @@
 package dev.agora.core.bus.switching;
 
 import dev.agora.core.bus.CoordinatorLoan;
-import dev.agora.core.runtime.RandomSource;
-import dev.agora.core.runtime.Ticker;
+import dev.agora.core.runtime.Sources;
 import dev.agora.spi.Coordinator;
 import dev.agora.spi.CoordinatorException;
 import dev.agora.spi.CoordinatorHealth;
@@ -37,8 +36,7 @@ public final class CoordinatorProbe {
     private final CoordinatorMaker maker;
     private final CoordinatorLoan receiverLoan;
     private final CoordinatorLoan senderLoan;
-    private final RandomSource random;
-    private final Ticker ticker;
+    private final Sources sources;
     private final List<Step> steps = new ArrayList<>();
 
     /** One step of the test and its duration. {@code trouble} is empty when it worked. */
@@ -48,12 +46,11 @@ public final class CoordinatorProbe {
     public record Loans(CoordinatorLoan receiver, CoordinatorLoan sender) {}
 
     /** A probe by the plug-ins of {@code maker}. */
-    public CoordinatorProbe(CoordinatorMaker maker, Loans loans, RandomSource random, Ticker ticker) {
+    public CoordinatorProbe(CoordinatorMaker maker, Loans loans, Sources sources) {
         this.maker = maker;
         this.receiverLoan = loans.receiver();
         this.senderLoan = loans.sender();
-        this.random = random;
-        this.ticker = ticker;
+        this.sources = sources;
     }
 
     /** Tries; the last step has trouble when it does not work, and no later one was tried. */
@@ -81,7 +78,7 @@ public final class CoordinatorProbe {
         }
         Coordinator receiver = made.get(0);
         Coordinator sender = made.get(1);
-        Payload payload = Payload.copyOf(random.bytes(PROBE_BYTES)); // As unreadable as a frame.
+        Payload payload = Payload.copyOf(sources.random().bytes(PROBE_BYTES)); // As unreadable as a frame.
         CountDownLatch received = new CountDownLatch(1);
         var _ = step("connect", worker, START_LIMIT, () -> {
                     receiver.start();
@@ -102,7 +99,7 @@ public final class CoordinatorProbe {
     }
 
     private boolean step(String name, ExecutorService worker, Duration limit, Callable<String> work) {
-        long begin = ticker.nanos();
+        long begin = sources.ticker().nanos();
         String trouble;
         try {
             trouble = worker.submit(work).get(limit.toMillis(), TimeUnit.MILLISECONDS);
@@ -115,15 +112,16 @@ public final class CoordinatorProbe {
             Thread.currentThread().interrupt();
             trouble = "interrupted, the node stops";
         }
-        steps.add(new Step(name, Duration.ofNanos(ticker.nanos() - begin).toMillis(), trouble));
+        steps.add(new Step(
+                name, Duration.ofNanos(sources.ticker().nanos() - begin).toMillis(), trouble));
         return trouble.isEmpty();
     }
 
     private String awaitUp(Coordinator receiver, Coordinator sender) {
-        long deadline = ticker.nanos() + UP_LIMIT.toNanos();
+        long deadline = sources.ticker().nanos() + UP_LIMIT.toNanos();
         String trouble = trouble(receiver, sender);
         while (!trouble.isEmpty()
-                && ticker.nanos() - deadline < 0
+                && sources.ticker().nanos() - deadline < 0
                 && !Thread.currentThread().isInterrupted()) {
             LockSupport.parkNanos(LOOK_AGAIN.toNanos());
             trouble = trouble(receiver, sender);

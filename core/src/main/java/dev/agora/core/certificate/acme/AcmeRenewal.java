@@ -11,8 +11,7 @@ import dev.agora.core.config.AcmeConfig;
 import dev.agora.core.role.Task;
 import dev.agora.core.role.TaskName;
 import dev.agora.core.role.Tenure;
-import dev.agora.core.runtime.RandomSource;
-import dev.agora.core.runtime.WallClock;
+import dev.agora.core.runtime.Sources;
 import dev.agora.core.store.Command;
 import java.io.IOException;
 import java.net.URI;
@@ -54,12 +53,7 @@ public final class AcmeRenewal implements Task.Work {
      *
      * @param renewed told of each new certificate, once it is stored
      */
-    public record Parts(
-            StoredCertificates stored,
-            AcmeMemory memory,
-            Consumer<KeyedChain> renewed,
-            WallClock clock,
-            RandomSource random) {}
+    public record Parts(StoredCertificates stored, AcmeMemory memory, Consumer<KeyedChain> renewed, Sources sources) {}
 
     private AcmeRenewal(AcmeConfig settings, Parts parts) {
         this.settings = settings;
@@ -86,7 +80,8 @@ public final class AcmeRenewal implements Task.Work {
         Optional<KeyedChain> present = renewal.present(stored, run.state);
         run.askWhenToRenew(present);
         long wish = parts.memory.lastWish();
-        return switch (renewal.decide(present, run.state, wish, parts.clock.instant())) {
+        return switch (renewal.decide(
+                present, run.state, wish, parts.sources.clock().instant())) {
             case Decision.Rest(String words) -> words;
             case Decision.Order(String reason) -> {
                 KeyedChain chain = run.order(present, wish);
@@ -112,7 +107,7 @@ public final class AcmeRenewal implements Task.Work {
         }
 
         void askWhenToRenew(Optional<KeyedChain> present) throws IOException {
-            Instant now = parts.clock.instant();
+            Instant now = parts.sources.clock().instant();
             Optional<Issued> last = present.flatMap(state::issued)
                     .filter(issued ->
                             issued.directory().equals(settings.directory().toString()))
@@ -127,7 +122,11 @@ public final class AcmeRenewal implements Task.Work {
                 long bounded = Math.clamp(pause.toSeconds(), ASK_LEAST.toSeconds(), ASK_MOST.toSeconds());
                 note(state.withSuggestion(last.get()
                         .suggestion()
-                        .updated(told.window(), now.plusSeconds(bounded), present.get(), parts.random.fraction())));
+                        .updated(
+                                told.window(),
+                                now.plusSeconds(bounded),
+                                present.get(),
+                                parts.sources.random().fraction())));
             } catch (AcmeFailure silent) {
                 log.info(
                         "the time to renew stays {}: {}",
@@ -156,17 +155,17 @@ public final class AcmeRenewal implements Task.Work {
                 Issued issued = new Issued(
                         settings.directory().toString(),
                         chain.fingerprint(),
-                        Suggestion.first(chain, parts.clock.instant()));
+                        Suggestion.first(chain, parts.sources.clock().instant()));
                 note(state.succeeded(issued, wish));
                 parts.renewed.accept(chain);
                 return chain;
             } catch (AcmeFailure failed) {
                 Setback setback = Setback.after(
                         state.setback(),
-                        parts.clock.instant(),
+                        parts.sources.clock().instant(),
                         String.valueOf(failed.getMessage()),
                         failed.notBefore(),
-                        parts.random.fraction());
+                        parts.sources.random().fraction());
                 note(state.failed(setback, wish));
                 throw new IOException(failed.getMessage() + "; the next order is made after " + setback.next(), failed);
             }

@@ -11,8 +11,7 @@ import dev.agora.core.event.ClusterEvent;
 import dev.agora.core.event.ClusterEvent.StateChanged;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.NodeId;
-import dev.agora.core.runtime.Ticker;
-import dev.agora.core.runtime.WallClock;
+import dev.agora.core.runtime.Sources;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -40,6 +39,7 @@ public final class History implements BusListener {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
     private static final long MOST_MILLIS = Duration.ofHours(1).toMillis();
 
+    private final Parts parts;
     private final Sources sources;
     private final long begun;
     private final LongAdder heard = new LongAdder();
@@ -62,26 +62,21 @@ public final class History implements BusListener {
     private volatile Shown shown;
 
     /**
-     * The sources that each step samples.
+     * The counts and facts that each step samples.
      *
      * @param applied messages that the replica of this node has brought to recipients so far
      * @param isFrontEnd whether there is no replica, so that deliveries are known by the bus alone
      * @param isUpToDate whether the node takes part in its cluster; what it makes up for did not happen now
      */
-    public record Sources(
-            Ticker ticker,
-            WallClock clock,
-            LongSupplier applied,
-            boolean isFrontEnd,
-            IntSupplier sessions,
-            BooleanSupplier isUpToDate) {}
+    public record Parts(LongSupplier applied, boolean isFrontEnd, IntSupplier sessions, BooleanSupplier isUpToDate) {}
 
     /** Knows of nothing yet. */
-    public History(Sources sources) {
+    public History(Parts parts, Sources sources) {
+        this.parts = parts;
         this.sources = sources;
-        this.begun = sources.ticker.nanos();
+        this.begun = sources.ticker().nanos();
         this.closedAt = begun;
-        this.shown = new Shown(sources.clock.instant(), Collections.nCopies(STEPS, Step.UNKNOWN));
+        this.shown = new Shown(sources.clock().instant(), Collections.nCopies(STEPS, Step.UNKNOWN));
     }
 
     /** An event that this node published. */
@@ -96,7 +91,7 @@ public final class History implements BusListener {
         published(event);
         if (place.publishedMillis() > 0 && !place.equals(measured)) {
             measured = place;
-            long millis = Math.clamp(sources.clock.millis() - place.publishedMillis(), 0, MOST_MILLIS);
+            long millis = Math.clamp(sources.clock().millis() - place.publishedMillis(), 0, MOST_MILLIS);
             timed.accept(millis);
             Recorder recorder = latencies;
             if (recorder != null) {
@@ -117,7 +112,7 @@ public final class History implements BusListener {
 
     /** Closes the step that has passed. A lane that was held up calls several times in a row: the first call closes all of them as one. */
     void step() {
-        long now = sources.ticker.nanos();
+        long now = sources.ticker().nanos();
         long passed = (now - begun) / STEP.toNanos();
         if (passed == closedSteps) {
             return;
@@ -127,18 +122,18 @@ public final class History implements BusListener {
         steps.add(close(now));
         closedSteps = passed;
         closedAt = now;
-        shown = new Shown(sources.clock.instant(), List.copyOf(steps.subList(steps.size() - STEPS, steps.size())));
+        shown = new Shown(sources.clock().instant(), List.copyOf(steps.subList(steps.size() - STEPS, steps.size())));
     }
 
     private Step close(long now) {
-        long messages = sources.isFrontEnd ? heard.sum() : sources.applied.getAsLong();
+        long messages = parts.isFrontEnd ? heard.sum() : parts.applied.getAsLong();
         double perSecond = (messages - countedMessages) / ((now - closedAt) / 1e9);
         countedMessages = messages;
-        boolean isUpToDate = sources.isUpToDate.getAsBoolean();
+        boolean isUpToDate = parts.isUpToDate.getAsBoolean();
         ValueNode rate =
                 isUpToDate && wasUpToDate ? JSON.numberNode(Math.round(perSecond * 10) / 10.0) : JSON.nullNode();
         wasUpToDate = isUpToDate;
-        ValueNode sessions = JSON.numberNode(sources.sessions.getAsInt());
+        ValueNode sessions = JSON.numberNode(parts.sessions.getAsInt());
         Recorder recorder = latencies;
         if (recorder == null) {
             latencies = new Recorder(MOST_MILLIS, 2);

@@ -169,7 +169,7 @@ final class ImapConnection implements ConnectionHandler, Transport {
                 FrameLimits.afterLogin(settings.maxMessageBytes()),
                 shared.users().of(account));
         framer.spoolMessages(services.mail()::spool);
-        connection.idleTimeout(settings.idle());
+        connection.idleTimeout(ImapSettings.IDLE);
     }
 
     @Override
@@ -181,7 +181,7 @@ final class ImapConnection implements ConnectionHandler, Transport {
     }
 
     private void scheduleKeepalive() {
-        keepalive = connection.after(settings.idleKeepalive(), () -> {
+        keepalive = connection.after(settings.config().idleKeepalive(), () -> {
             if (idleTag != null && !connection.isClosing()) {
                 client.out().untagged("OK Still here");
                 client.drain();

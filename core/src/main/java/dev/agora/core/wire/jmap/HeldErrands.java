@@ -1,7 +1,6 @@
 package dev.agora.core.wire.jmap;
 
-import dev.agora.core.runtime.RandomSource;
-import dev.agora.core.runtime.Ticker;
+import dev.agora.core.runtime.Sources;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -24,14 +23,12 @@ final class HeldErrands {
     private static final long MOST_OCTETS = 32L << 20;
     private static final int TOKEN_BYTES = 16;
 
-    private final Ticker ticker;
-    private final RandomSource random;
+    private final Sources sources;
     /** Guarded by this object, as is what it holds. */
     private final Map<String, Held> held = new LinkedHashMap<>();
 
-    HeldErrands(Ticker ticker, RandomSource random) {
-        this.ticker = ticker;
-        this.random = random;
+    HeldErrands(Sources sources) {
+        this.sources = sources;
     }
 
     private static final class Held {
@@ -55,8 +52,8 @@ final class HeldErrands {
         if (all + octets > MOST_OCTETS) {
             return Optional.empty();
         }
-        String token = HexFormat.of().formatHex(random.bytes(TOKEN_BYTES));
-        held.put(token, new Held(errand, octets, ticker.nanos()));
+        String token = HexFormat.of().formatHex(sources.random().bytes(TOKEN_BYTES));
+        held.put(token, new Held(errand, octets, sources.ticker().nanos()));
         return Optional.of(token);
     }
 
@@ -86,14 +83,14 @@ final class HeldErrands {
                 found.answer.completeExceptionally(fault);
             }
             synchronized (this) {
-                found.since = ticker.nanos();
+                found.since = sources.ticker().nanos();
             }
         }
         return Optional.of(found.answer.join());
     }
 
     private void forget() {
-        long now = ticker.nanos();
+        long now = sources.ticker().nanos();
         held.values().removeIf(one -> {
             boolean isUnderWay = one.isBegun && !one.answer.isDone();
             Duration time = one.isBegun ? REPEATS : PATIENCE;

@@ -91,11 +91,11 @@ public final class JmapService implements HttpService {
         this.blobs = new BlobAccess(mail);
         this.session = new SessionResource(settings, mail, services.pushKey, services.tokens);
         List<JmapMethod> methods = new ArrayList<>(MailboxMethods.all());
-        EmailMethods.Parts email = new EmailMethods.Parts(
-                services.query, blobs, services.sources.clock(), services.sources.random(), settings.mostOctets());
+        EmailMethods.Parts email =
+                new EmailMethods.Parts(services.query, blobs, services.sources, settings.mostOctets());
         methods.addAll(EmailMethods.all(email));
         methods.addAll(SendingMethods.all(services.outgoing, services.sources.clock(), EmailMethods.set(email)));
-        methods.addAll(PushMethods.all(services.pushers, services.sources.clock(), services.sources.random()));
+        methods.addAll(PushMethods.all(services.pushers, services.sources));
         methods.addAll(AccountMethods.all(blobs, settings.mostOctets()));
         Requests requests = new Requests(
                 settings,
@@ -105,7 +105,7 @@ public final class JmapService implements HttpService {
                 new UnderWay(JmapSettings.MOST_REQUESTS),
                 new KeyedRequests(mail, services.sources),
                 () -> services.sources.clock().instant().minus(services.cluster.cutOffFor.get()));
-        HeldErrands held = new HeldErrands(services.sources.ticker(), services.sources.random());
+        HeldErrands held = new HeldErrands(services.sources);
         this.routing = new Routing(services.cluster, settings.config().url(), requests, held);
         this.events = feed(services, settings.config().eventSourceThrottle());
         this.socketEvents = feed(services, settings.config().webSocketThrottle());

@@ -1,7 +1,9 @@
 package dev.agora.core.wire.lmtp;
 
+import dev.agora.core.config.LmtpConfig;
 import dev.agora.core.mail.DeliveryService;
 import dev.agora.core.runtime.Repeats;
+import dev.agora.core.security.AddressRanges;
 import dev.agora.core.wire.lmtp.LmtpAction.Close;
 import dev.agora.core.wire.lmtp.LmtpAction.Deliver;
 import dev.agora.core.wire.lmtp.LmtpAction.Reply;
@@ -30,16 +32,21 @@ final class LmtpConnection implements ConnectionHandler {
     private final ReceivedLines receivedLines;
 
     LmtpConnection(
-            Connection connection, LmtpSettings settings, DeliveryService delivery, ReceivedLines receivedLines) {
+            Connection connection,
+            LmtpConfig config,
+            String hostName,
+            AddressRanges trusted,
+            DeliveryService delivery,
+            ReceivedLines receivedLines) {
         this.connection = connection;
         this.delivery = delivery;
         this.receivedLines = receivedLines;
-        this.hostName = settings.hostName();
-        this.isTrusted = settings.mayDeliver(connection.peer());
+        this.hostName = hostName;
+        this.isTrusted = connection.peer().isLoopbackAddress() || trusted.contains(connection.peer());
         this.session = new LmtpSession(
-                settings.hostName(),
-                settings.maxMessageBytes(),
-                settings.refusesOverQuota(),
+                hostName,
+                Math.toIntExact(config.maxSizeBytes()),
+                config.refuseOverQuota(),
                 delivery::spool,
                 delivery::noSpace);
     }

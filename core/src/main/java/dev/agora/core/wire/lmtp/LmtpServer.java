@@ -1,33 +1,40 @@
 package dev.agora.core.wire.lmtp;
 
+import dev.agora.core.config.LmtpConfig;
 import dev.agora.core.mail.DeliveryService;
-import dev.agora.core.runtime.Ticker;
-import dev.agora.core.runtime.WallClock;
+import dev.agora.core.runtime.Sources;
+import dev.agora.core.security.AddressRanges;
+import dev.agora.core.wire.net.ListenerConfig;
 import dev.agora.core.wire.net.NetLimits;
 import dev.agora.core.wire.net.PeerGate;
 import dev.agora.core.wire.net.TcpServer;
 import dev.agora.core.wire.net.TlsContextSource;
+import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
 
 /** Takes mail from MTAs by LMTP. Safe for all threads. */
 public final class LmtpServer implements AutoCloseable {
-    private final LmtpSettings settings;
+    private static final String LISTENER = "lmtp";
+
+    /** How long an MTA may be silent (RFC 5321 §4.5.3.2.7). */
+    private static final Duration IDLE = Duration.ofMinutes(5);
+
     private final TcpServer server;
 
-    /** A server that does not listen yet. */
+    /** A server that does not listen yet. Its greeting calls it {@code hostName}. */
     public LmtpServer(
-            LmtpSettings settings, DeliveryService delivery, TlsContextSource tls, Ticker ticker, WallClock clock) {
-        this.settings = settings;
-        ReceivedLines receivedLines = new ReceivedLines(settings.hostName(), clock);
+            LmtpConfig config, String hostName, DeliveryService delivery, TlsContextSource tls, Sources sources) {
+        AddressRanges trusted = AddressRanges.parse(config.trustedIps());
+        ReceivedLines receivedLines = new ReceivedLines(hostName, sources.clock());
         this.server = new TcpServer(
                 "lmtp",
-                List.of(settings.listener()),
-                NetLimits.standard(settings.idle()),
+                List.of(ListenerConfig.of(LISTENER, config.bindAddr(), config.port(), false, "lmtp.port")),
+                NetLimits.standard(IDLE),
                 tls,
-                connection -> new LmtpConnection(connection, settings, delivery, receivedLines),
+                connection -> new LmtpConnection(connection, config, hostName, trusted, delivery, receivedLines),
                 "421 4.3.2 Too many connections, try again later\r\n",
-                ticker);
+                sources.ticker());
     }
 
     /** Tries the ports without listening. @throws dev.agora.core.wire.net.ListenException when a required one cannot be bound */
@@ -42,7 +49,7 @@ public final class LmtpServer implements AutoCloseable {
 
     /** The port; empty when it is not bound. */
     public OptionalInt boundPort() {
-        return server.boundPort(settings.listener().name());
+        return server.boundPort(LISTENER);
     }
 
     /** Turns away whom {@code gate} does not admit, from now on. */

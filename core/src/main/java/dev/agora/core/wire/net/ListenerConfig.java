@@ -1,5 +1,6 @@
 package dev.agora.core.wire.net;
 
+import dev.agora.core.config.PortSetting;
 import dev.agora.core.model.HostPort;
 
 /**
@@ -11,4 +12,9 @@ import dev.agora.core.model.HostPort;
  * @param setting key of the setting that names the port, for error texts
  * @param isRequired whether a port that cannot be bound fails the start; otherwise it is a warning
  */
-public record ListenerConfig(String name, HostPort address, boolean implicitTls, String setting, boolean isRequired) {}
+public record ListenerConfig(String name, HostPort address, boolean implicitTls, String setting, boolean isRequired) {
+    /** A listener on the port of a setting; required when somebody set the port. */
+    public static ListenerConfig of(String name, String host, PortSetting port, boolean implicitTls, String setting) {
+        return new ListenerConfig(name, new HostPort(host, port.number()), implicitTls, setting, port.wasSet());
+    }
+}

@@ -8,6 +8,8 @@ import dev.agora.core.bus.switching.CoordinatorChange.Result;
 import dev.agora.core.membership.CoordinatorReport.Stage;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.runtime.Sources;
+import dev.agora.core.runtime.WallClock;
 import dev.agora.core.store.StoredCoordinator.Phase;
 import java.time.Duration;
 import java.util.List;
@@ -247,8 +249,10 @@ class LiveSwitchTest {
         return new CoordinatorProbe(
                 node.maker,
                 loans,
-                RandomSource.seeded(1),
-                () -> hurried.addAndGet(Duration.ofMillis(200).toNanos()));
+                new Sources(
+                        WallClock.system(),
+                        () -> hurried.addAndGet(Duration.ofMillis(200).toNanos()),
+                        RandomSource.seeded(1)));
     }
 
     private static ConditionFactory eventually() {

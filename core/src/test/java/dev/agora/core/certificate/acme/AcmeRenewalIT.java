@@ -168,8 +168,7 @@ class AcmeRenewalIT {
                 Optional.of(pebble.trust()),
                 Optional.empty(),
                 Optional.empty());
-        AcmeRenewal.Parts parts =
-                new AcmeRenewal.Parts(stored, memory, told::add, WallClock.system(), RandomSource.secure());
+        AcmeRenewal.Parts parts = new AcmeRenewal.Parts(stored, memory, told::add, Sources.system());
         return AcmeRenewal.task(settings, parts).work().run(new Tenure(node.writer, fence));
     }
 }

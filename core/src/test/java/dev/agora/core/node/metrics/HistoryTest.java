@@ -11,6 +11,8 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.Position;
+import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.runtime.Sources;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -30,13 +32,9 @@ class HistoryTest {
     private long sequence;
 
     private History history(boolean isFrontEnd) {
-        return new History(new History.Sources(
-                () -> passed.toNanos(),
-                () -> BEGIN.plus(passed),
-                () -> applied,
-                isFrontEnd,
-                () -> sessions,
-                () -> isUpToDate));
+        return new History(
+                new History.Parts(() -> applied, isFrontEnd, () -> sessions, () -> isUpToDate),
+                new Sources(() -> BEGIN.plus(passed), () -> passed.toNanos(), RandomSource.seeded(1)));
     }
 
     /** Lets steps pass, one after another. */

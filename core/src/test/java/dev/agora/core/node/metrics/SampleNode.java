@@ -20,6 +20,8 @@ import dev.agora.core.model.NodeId;
 import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.raft.LogStatus;
 import dev.agora.core.role.ClusterTotals;
+import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.runtime.Sources;
 import dev.agora.spi.CoordinatorHealth;
 import dev.agora.spi.Reading;
 import java.time.Duration;
@@ -35,7 +37,9 @@ final class SampleNode {
 
     final Deliveries deliveries = new Deliveries(new Refusing(), () -> 0);
     final LoginCounts logins = new LoginCounts();
-    final History history = new History(new History.Sources(() -> 0, () -> BEGIN, () -> 0, false, () -> 0, () -> true));
+    final History history = new History(
+            new History.Parts(() -> 0, false, () -> 0, () -> true),
+            new Sources(() -> BEGIN, () -> 0, RandomSource.seeded(1)));
     volatile List<Reading> readings = List.of(Reading.counter("opened_links", 2), Reading.gauge("lag_records", 9));
 
     MeterSources sources() {

@@ -8,13 +8,11 @@ import dev.agora.core.mail.ReplicatedMail;
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
-import dev.agora.core.model.HostPort;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.notify.Feed;
 import dev.agora.core.runtime.RandomSource;
-import dev.agora.core.runtime.Ticker;
-import dev.agora.core.runtime.WallClock;
+import dev.agora.core.runtime.Sources;
 import dev.agora.core.security.Authenticator.LoginOutcome;
 import dev.agora.core.session.Sessions;
 import dev.agora.core.store.Command;
@@ -24,7 +22,6 @@ import dev.agora.core.store.Operation;
 import dev.agora.core.store.OperationResult;
 import dev.agora.core.store.rocks.RocksStore;
 import dev.agora.core.wire.imap.execute.ImapServices;
-import dev.agora.core.wire.net.ListenerConfig;
 import dev.agora.core.wire.net.TlsContextSource;
 import java.io.IOException;
 import java.io.InputStream;
@@ -89,11 +86,7 @@ final class ImapTranscriptTest {
         account = ((OperationResult.AccountChanged) node.write(new Command.CreateAccount("anna", "hash"))).account();
         node.write(new Command.SetQuota("anna", 10_240));
         server = new ImapServer(
-                ImapSettings.standard(
-                        List.of(new ListenerConfig("imap", new HostPort("127.0.0.1", 0), false, "imap.port", true)),
-                        "test",
-                        1_000_000,
-                        Duration.ofMinutes(2)),
+                new ImapSettings(Loopback.IMAP, "test", 1_000_000),
                 new ImapServices(
                         node.mail,
                         node.search,
@@ -101,9 +94,8 @@ final class ImapTranscriptTest {
                                 ? new LoginOutcome.Accepted(account, name, "first")
                                 : new LoginOutcome.Denied(),
                         new Sessions(node.notifier),
-                        WallClock.system()),
-                TlsContextSource.none(),
-                Ticker.system());
+                        Sources.system()),
+                TlsContextSource.none());
         server.start();
     }
 

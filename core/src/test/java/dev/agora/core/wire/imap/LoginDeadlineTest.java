@@ -3,13 +3,10 @@ package dev.agora.core.wire.imap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.mail.SingleNodeMail;
-import dev.agora.core.model.HostPort;
-import dev.agora.core.runtime.Ticker;
-import dev.agora.core.runtime.WallClock;
+import dev.agora.core.runtime.Sources;
 import dev.agora.core.security.Authenticator.LoginOutcome;
 import dev.agora.core.session.Sessions;
 import dev.agora.core.wire.imap.execute.ImapServices;
-import dev.agora.core.wire.net.ListenerConfig;
 import dev.agora.core.wire.net.TlsContextSource;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -20,7 +17,6 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,19 +25,16 @@ class LoginDeadlineTest {
     @Test
     void endsHoweverBusyTheClientIs(@TempDir Path folder) throws IOException {
         SingleNodeMail node = new SingleNodeMail(folder);
-        List<ListenerConfig> listeners =
-                List.of(new ListenerConfig("imap", new HostPort("127.0.0.1", 0), false, "imap.port", true));
         Duration limit = Duration.ofSeconds(1);
         ImapServer server = new ImapServer(
-                new ImapSettings(listeners, "test", 1000, Duration.ofMinutes(2), limit, Duration.ofMinutes(30)),
+                new ImapSettings(Loopback.IMAP, "test", 1000, limit),
                 new ImapServices(
                         node.mail,
                         node.search,
                         (_, _) -> new LoginOutcome.Denied(),
                         new Sessions(node.notifier),
-                        WallClock.system()),
-                TlsContextSource.none(),
-                Ticker.system());
+                        Sources.system()),
+                TlsContextSource.none());
         server.start();
         try (Socket socket = new Socket(
                         InetAddress.getLoopbackAddress(),

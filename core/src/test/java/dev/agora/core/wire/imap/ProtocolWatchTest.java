@@ -4,21 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.model.AccountId;
-import dev.agora.core.model.HostPort;
-import dev.agora.core.runtime.RandomSource;
-import dev.agora.core.runtime.Ticker;
-import dev.agora.core.runtime.WallClock;
+import dev.agora.core.runtime.Sources;
 import dev.agora.core.security.Authenticator.LoginOutcome;
 import dev.agora.core.session.Sessions;
 import dev.agora.core.wire.imap.execute.ImapServices;
-import dev.agora.core.wire.net.ListenerConfig;
 import dev.agora.core.wire.net.TlsContextSource;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -42,11 +37,7 @@ final class ProtocolWatchTest {
     void start() {
         node = new SingleNodeMail(folder);
         server = new ImapServer(
-                ImapSettings.standard(
-                        List.of(new ListenerConfig("imap", new HostPort("127.0.0.1", 0), false, "imap.port", true)),
-                        "test",
-                        1_000_000,
-                        Duration.ofMinutes(2)),
+                new ImapSettings(Loopback.IMAP, "test", 1_000_000),
                 new ImapServices(
                         node.mail,
                         node.search,
@@ -57,10 +48,8 @@ final class ProtocolWatchTest {
                         broken::add,
                         () -> isolation,
                         false,
-                        WallClock.system(),
-                        RandomSource.secure()),
-                TlsContextSource.none(),
-                Ticker.system());
+                        Sources.system()),
+                TlsContextSource.none());
         server.start();
     }
 

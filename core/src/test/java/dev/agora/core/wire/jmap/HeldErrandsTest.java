@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.model.AccountId;
 import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.runtime.Sources;
+import dev.agora.core.runtime.WallClock;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.RequestError;
 import dev.agora.core.wire.jmap.call.User;
@@ -20,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /** What is held, for how long, and that it runs once. */
 final class HeldErrandsTest {
     private final AtomicLong now = new AtomicLong();
-    private final HeldErrands held = new HeldErrands(now::get, RandomSource.seeded(7));
+    private final HeldErrands held = new HeldErrands(new Sources(WallClock.system(), now::get, RandomSource.seeded(7)));
     private final AtomicInteger runs = new AtomicInteger();
     private Errand errand;
 

@@ -149,8 +149,7 @@ final class JmapNode implements AutoCloseable {
                             new PushClient.Reach(
                                     AddressRanges.parse(List.of("127.0.0.0/8", "::1")), Set::of, authority),
                             PUSH_KEY,
-                            WallClock.system(),
-                            RandomSource.secure()),
+                            Sources.system()),
                     new Pushers.Parts(
                             new TestMembers(1),
                             (name, password) -> new LoginOutcome.Denied(),

@@ -2,14 +2,16 @@ package dev.agora.core.wire.lmtp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agora.core.config.LmtpConfig;
+import dev.agora.core.config.PortSetting;
 import dev.agora.core.mail.DeliveryService;
 import dev.agora.core.mail.Spool;
 import dev.agora.core.mail.WriteResult;
 import dev.agora.core.model.AccountId;
-import dev.agora.core.model.HostPort;
 import dev.agora.core.model.Position;
+import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Ticker;
-import dev.agora.core.wire.net.ListenerConfig;
 import dev.agora.core.wire.net.TlsContextSource;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -29,12 +31,11 @@ final class LmtpTranscriptTest {
     private final List<String> traces = new CopyOnWriteArrayList<>();
     private volatile Instant now = Instant.parse("2026-06-01T09:00:00Z");
     private final LmtpServer server = new LmtpServer(
-            LmtpSettings.standard(
-                    new ListenerConfig("lmtp", new HostPort("127.0.0.1", 0), false, "lmtp.port", true), "test", 20_000),
+            new LmtpConfig(new PortSetting(0, true), "127.0.0.1", List.of(), 20_000, false),
+            "test",
             new Keeping(),
             TlsContextSource.none(),
-            Ticker.system(),
-            () -> now);
+            new Sources(() -> now, Ticker.system(), RandomSource.secure()));
 
     @BeforeEach
     void start() {

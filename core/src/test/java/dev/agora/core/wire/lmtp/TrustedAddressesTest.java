@@ -2,13 +2,14 @@ package dev.agora.core.wire.lmtp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agora.core.config.LmtpConfig;
+import dev.agora.core.config.PortSetting;
 import dev.agora.core.mail.DeliveryService;
 import dev.agora.core.mail.Spool;
 import dev.agora.core.mail.WriteResult;
-import dev.agora.core.model.HostPort;
 import dev.agora.core.runtime.WallClock;
+import dev.agora.core.security.AddressRanges;
 import dev.agora.core.wire.net.Connection;
-import dev.agora.core.wire.net.ListenerConfig;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -20,10 +21,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Only trusted addresses, and loopback, get a greeting. */
 final class TrustedAddressesTest {
-    private static final InetAddress TRUSTED = InetAddress.ofLiteral("192.0.2.7");
-    private static final LmtpSettings SETTINGS = LmtpSettings.standard(
-                    new ListenerConfig("lmtp", new HostPort("127.0.0.1", 0), false, "lmtp.port", true), "test", 20_000)
-            .trusting(TRUSTED::equals);
+    private static final LmtpConfig CONFIG =
+            new LmtpConfig(new PortSetting(0, true), "127.0.0.1", List.of("192.0.2.7"), 20_000, false);
 
     @Test
     void turnsAnotherAddressAwayInPlaceOfTheGreeting() {
@@ -44,7 +43,14 @@ final class TrustedAddressesTest {
 
     private static Recorded greeted(String address) {
         Recorded connection = new Recorded(InetAddress.ofLiteral(address));
-        new LmtpConnection(connection, SETTINGS, new Nobody(), new ReceivedLines("test", WallClock.system())).opened();
+        new LmtpConnection(
+                        connection,
+                        CONFIG,
+                        "test",
+                        AddressRanges.parse(CONFIG.trustedIps()),
+                        new Nobody(),
+                        new ReceivedLines("test", WallClock.system()))
+                .opened();
         return connection;
     }
 

@@ -58,7 +58,7 @@ final class AppendCommand {
     }
 
     private WriteResult<AppendedUids> append(MailboxInfo mailbox, List<NewMessage> messages) {
-        Instant now = client.services.clock().instant();
+        Instant now = client.services.sources().clock().instant();
         List<MailService.NewMail> mails = new ArrayList<>();
         try {
             for (NewMessage message : messages) {

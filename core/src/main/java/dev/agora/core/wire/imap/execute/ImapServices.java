@@ -1,8 +1,7 @@
 package dev.agora.core.wire.imap.execute;
 
 import dev.agora.core.mail.MailService;
-import dev.agora.core.runtime.RandomSource;
-import dev.agora.core.runtime.WallClock;
+import dev.agora.core.runtime.Sources;
 import dev.agora.core.search.WordSearch;
 import dev.agora.core.security.Authenticator;
 import dev.agora.core.security.ProtocolWatch;
@@ -20,8 +19,7 @@ import java.util.function.Supplier;
  * @param watch who hears of broken protocol
  * @param isolation why this node cannot reach the cluster, empty when it can; asked before each command that touches mail, cheap
  * @param readsWhenIsolated whether mail is read meanwhile
- * @param clock the date
- * @param random for the nonces of SCRAM
+ * @param sources the date, the time of connections, and the nonces of SCRAM
  */
 public record ImapServices(
         MailService mail,
@@ -31,20 +29,10 @@ public record ImapServices(
         ProtocolWatch watch,
         Supplier<Optional<String>> isolation,
         boolean readsWhenIsolated,
-        WallClock clock,
-        RandomSource random) {
+        Sources sources) {
     /** Where nobody hears of broken protocol and the cluster is always in reach. */
     public ImapServices(
-            MailService mail, WordSearch search, Authenticator authenticator, Sessions sessions, WallClock clock) {
-        this(
-                mail,
-                search,
-                authenticator,
-                sessions,
-                ProtocolWatch.none(),
-                Optional::empty,
-                true,
-                clock,
-                RandomSource.secure());
+            MailService mail, WordSearch search, Authenticator authenticator, Sessions sessions, Sources sources) {
+        this(mail, search, authenticator, sessions, ProtocolWatch.none(), Optional::empty, true, sources);
     }
 }

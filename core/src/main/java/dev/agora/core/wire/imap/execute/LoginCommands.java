@@ -49,7 +49,7 @@ final class LoginCommands {
                 authenticate.mechanism(),
                 client.services.authenticator(),
                 Optional.of(connection.peer()),
-                client.services.random());
+                client.services.sources().random());
         if (mechanism.isEmpty()) {
             client.out.tagged(
                     tag,

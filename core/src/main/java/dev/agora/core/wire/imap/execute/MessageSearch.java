@@ -38,7 +38,7 @@ final class MessageSearch {
         SearchContext context = new SearchContext(
                 mailbox.uids().size(),
                 mailbox.uids().last(),
-                client.services.clock().instant(),
+                client.services.sources().clock().instant(),
                 mailbox::isRecent,
                 mailbox.saved()::contains,
                 hints::of);

@@ -55,7 +55,9 @@ final class ReplaceCommand {
                     replaced.at(1),
                     target.id(),
                     new MailService.NewMail(
-                            spool, message.flags(), message.date().orElseGet(client.services.clock()::instant)));
+                            spool,
+                            message.flags(),
+                            message.date().orElseGet(client.services.sources().clock()::instant)));
         }
     }
 }

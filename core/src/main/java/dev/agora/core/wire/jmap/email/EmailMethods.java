@@ -5,8 +5,7 @@ import dev.agora.core.mail.objects.MailboxObject;
 import dev.agora.core.mail.query.EmailQuery;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.Ids;
-import dev.agora.core.runtime.RandomSource;
-import dev.agora.core.runtime.WallClock;
+import dev.agora.core.runtime.Sources;
 import dev.agora.core.wire.jmap.call.Capability;
 import dev.agora.core.wire.jmap.call.ChangesMethod;
 import dev.agora.core.wire.jmap.call.GetMethod;
@@ -21,7 +20,7 @@ public final class EmailMethods {
     private EmailMethods() {}
 
     /** The dependencies of these methods. {@code mostOctets} limits the size of a new message. */
-    public record Parts(EmailQuery query, BlobAccess blobs, WallClock clock, RandomSource random, long mostOctets) {}
+    public record Parts(EmailQuery query, BlobAccess blobs, Sources sources, long mostOctets) {}
 
     /** All of them. */
     public static List<JmapMethod> all(Parts parts) {
@@ -31,7 +30,7 @@ public final class EmailMethods {
                 read("Email/query", new EmailQueryMethod(parts.query)::call),
                 read("Email/queryChanges", new EmailQueryChanges(parts.query)::call),
                 set(parts),
-                new EmailImport(parts.blobs, parts.clock),
+                new EmailImport(parts.blobs, parts.sources.clock()),
                 new EmailCopy(set(parts)),
                 read("Email/parse", new EmailParse(parts.blobs)::call),
                 new GetMethod("Thread/get", Capability.MAIL, ThreadGet.PROPERTIES, new ThreadGet()),
@@ -45,7 +44,7 @@ public final class EmailMethods {
                 "Email/set",
                 Capability.MAIL,
                 ChangeType.EMAIL,
-                new EmailSet(parts.blobs, parts.clock, parts.random, parts.mostOctets));
+                new EmailSet(parts.blobs, parts.sources, parts.mostOctets));
     }
 
     private static JmapMethod read(String name, ReadMethod.Answer answer) {

@@ -7,8 +7,7 @@ import dev.agora.core.mail.objects.Outcome;
 import dev.agora.core.model.EmailChange;
 import dev.agora.core.model.EmailId;
 import dev.agora.core.model.Ids;
-import dev.agora.core.runtime.RandomSource;
-import dev.agora.core.runtime.WallClock;
+import dev.agora.core.runtime.Sources;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.MethodError;
 import dev.agora.core.wire.jmap.call.Results;
@@ -27,7 +26,7 @@ import java.util.Set;
  *
  * @param mostOctets largest message that is made
  */
-record EmailSet(BlobAccess blobs, WallClock clock, RandomSource random, long mostOctets) implements SetMethod.Changes {
+record EmailSet(BlobAccess blobs, Sources sources, long mostOctets) implements SetMethod.Changes {
     private static final Set<String> PLACING = Set.of(Placement.MAILBOXES, Placement.KEYWORDS, Placement.RECEIVED);
 
     @Override
@@ -93,12 +92,13 @@ record EmailSet(BlobAccess blobs, WallClock clock, RandomSource random, long mos
     }
 
     private ObjectNode create(SetCall call, ObjectNode email) {
-        var placing = Placement.of(email, call, clock.instant());
+        var placing = Placement.of(email, call, sources.clock().instant());
         ObjectNode content = email.deepCopy().remove(PLACING);
         Draft draft = Draft.of(content, id -> blobs.open(call.account(), id));
         String name = call.context().user().name();
         try (Spool message = call.context().mail().spool()) {
-            draft.write(message, clock.instant(), name.substring(name.lastIndexOf('@') + 1), random);
+            draft.write(
+                    message, sources.clock().instant(), name.substring(name.lastIndexOf('@') + 1), sources.random());
             if (message.octets() > mostOctets) {
                 throw new MethodError("tooLarge", "a message has at most " + mostOctets + " octets");
             }

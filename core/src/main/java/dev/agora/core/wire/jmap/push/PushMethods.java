@@ -12,8 +12,7 @@ import dev.agora.core.model.ObjectKind;
 import dev.agora.core.model.Position;
 import dev.agora.core.push.Pushers;
 import dev.agora.core.push.Subscription;
-import dev.agora.core.runtime.RandomSource;
-import dev.agora.core.runtime.WallClock;
+import dev.agora.core.runtime.Sources;
 import dev.agora.core.wire.jmap.call.Arguments;
 import dev.agora.core.wire.jmap.call.CallContext;
 import dev.agora.core.wire.jmap.call.Capability;
@@ -50,18 +49,16 @@ public final class PushMethods {
     private static final String CODE = "verificationCode";
 
     private final Pushers pushers;
-    private final WallClock clock;
-    private final RandomSource random;
+    private final Sources sources;
 
-    private PushMethods(Pushers pushers, WallClock clock, RandomSource random) {
+    private PushMethods(Pushers pushers, Sources sources) {
         this.pushers = pushers;
-        this.clock = clock;
-        this.random = random;
+        this.sources = sources;
     }
 
     /** Both methods. */
-    public static List<JmapMethod> all(Pushers pushers, WallClock clock, RandomSource random) {
-        PushMethods methods = new PushMethods(pushers, clock, random);
+    public static List<JmapMethod> all(Pushers pushers, Sources sources) {
+        PushMethods methods = new PushMethods(pushers, sources);
         return List.of(
                 new OfUser(new GetMethod(
                         "PushSubscription/get",
@@ -202,7 +199,7 @@ public final class PushMethods {
                 object.path(DEVICE).asText(),
                 url(object.path(URL).asText()),
                 keys(object.path(KEYS)),
-                HexFormat.of().formatHex(random.bytes(16)),
+                HexFormat.of().formatHex(sources.random().bytes(16)),
                 false,
                 expires(object.path(EXPIRES)),
                 types(object.path(TYPES)),
@@ -240,7 +237,7 @@ public final class PushMethods {
     }
 
     private Instant expires(JsonNode wish) {
-        Instant latest = clock.instant().plus(LONGEST);
+        Instant latest = sources.clock().instant().plus(LONGEST);
         if (wish.isNull() || wish.isMissingNode()) {
             return latest;
         }
