@@ -38,6 +38,21 @@ interface SettingsChecks extends KitChecks {
                         assertThat(spec.secret()).as("%s is secret", spec.key()).isTrue());
     }
 
+    /** As a text it would get no validation and no field of its kind in forms, and the kit would ask for no wrong address. */
+    @Test
+    default void theServersAddressIsAPropertyOfTypeAddresses() {
+        KitServer server = bench().kit().server();
+        List<String> addresses = server.isNone() ? List.of() : List.of(server.address());
+        assertThat(bench().table())
+                .filteredOn(spec -> spec.type() != PropertySpec.Type.ADDRESSES)
+                .filteredOn(spec -> addresses.contains(bench().kit()
+                        .settings()
+                        .getOrDefault(spec.key(), spec.defaultValue().orElse(""))))
+                .extracting(PropertySpec::key)
+                .as("properties that hold the server's address; make them by PropertySpec.address or addresses")
+                .isEmpty();
+    }
+
     @Test
     default void anUnknownPropertySuggestsTheNearest() {
         for (PropertySpec spec : bench().table()) {

@@ -42,7 +42,9 @@ interface SubscriptionChecks extends KitChecks {
         List<TckNode> nodes = bench().cluster(2);
         AtomicInteger calls = new AtomicInteger();
         nodes.get(1).coordinator().subscribe(payload -> {
-            calls.incrementAndGet();
+            if (calls.incrementAndGet() % 2 == 0) {
+                throw new NoClassDefFoundError("thrown on purpose by the kit");
+            }
             throw new IllegalStateException("thrown on purpose by the kit");
         });
         List<Payload> sent =

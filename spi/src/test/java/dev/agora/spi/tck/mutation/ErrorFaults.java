@@ -55,6 +55,13 @@ final class ErrorFaults {
                         "has a default out of its range",
                         "everyDefaultLiesWithinItsRange",
                         each("inbox", spec -> spec.withDefault("0"))),
+                Fault.inTable(
+                        "takes its server's address as a text",
+                        "theServersAddressIsAPropertyOfTypeAddresses",
+                        each(
+                                "address",
+                                spec -> PropertySpec.text(spec.key(), spec.doc())
+                                        .withDefault(spec.defaultValue().orElseThrow()))),
                 Fault.inTable("names a property twice", EXPLAINED, table -> {
                     List<PropertySpec> twice = new ArrayList<>(table);
                     twice.add(PropertySpec.text("Echo ", "whether own payloads come back"));

@@ -41,7 +41,11 @@ final class HandlerFaults {
                 Fault.of(
                         "stops delivering after a handler threw",
                         "aHandlerThatThrowsIsReportedAndCalledAgain",
-                        DeliveryFaults.receiving(HandlerFaults::onceThrown)),
+                        DeliveryFaults.receiving(handler -> endedBy(RuntimeException.class, handler))),
+                Fault.of(
+                        "survives exceptions and ends with an Error",
+                        "aHandlerThatThrowsIsReportedAndCalledAgain",
+                        DeliveryFaults.receiving(handler -> endedBy(Error.class, handler))),
                 Fault.of(
                         "hides what a handler threw",
                         "aHandlerThatThrowsIsReportedAndCalledAgain",
@@ -103,13 +107,16 @@ final class HandlerFaults {
         };
     }
 
-    private static MessageHandler onceThrown(MessageHandler handler) {
+    private static MessageHandler endedBy(Class<? extends Throwable> fatal, MessageHandler handler) {
         AtomicBoolean dead = new AtomicBoolean();
         return payload -> {
             if (!dead.get()) {
-                dead.set(true);
-                handler.onMessage(payload);
-                dead.set(false);
+                try {
+                    handler.onMessage(payload);
+                } catch (RuntimeException | Error thrown) {
+                    dead.set(fatal.isInstance(thrown));
+                    throw thrown;
+                }
             }
         };
     }
@@ -117,7 +124,7 @@ final class HandlerFaults {
     private static void hiding(MessageHandler handler, Payload payload) {
         try {
             handler.onMessage(payload);
-        } catch (RuntimeException hidden) {
+        } catch (RuntimeException | Error hidden) {
             // the fault itself: nobody learns of it
         }
     }

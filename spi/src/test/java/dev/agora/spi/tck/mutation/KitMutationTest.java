@@ -73,6 +73,13 @@ class KitMutationTest {
                         .isNotEmpty());
     }
 
+    @Test
+    void namesTheHookThatMendsAFailedCheck() {
+        Fault lacksAClass = PluginFaults.all().getFirst();
+
+        assertThat(run(lacksAClass).failures).singleElement().asString().contains("see pluginClassPath() of the kit");
+    }
+
     private static List<Fault> faults() {
         return Stream.of(
                         DeliveryFaults.all(),

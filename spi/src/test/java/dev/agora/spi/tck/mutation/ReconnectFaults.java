@@ -69,7 +69,14 @@ final class ReconnectFaults {
                         "does not notice a silent link",
                         "aLinkWhoseBytesAreSwallowedIsNoticed",
                         sound -> showing(sound, health -> health instanceof Degraded ? new Up(Instant.EPOCH) : health)),
-                Fault.of("fails without a word when the server is absent", ABSENT, ReconnectFaults::fatal),
+                Fault.of(
+                        "fails without a word when the server is absent",
+                        ABSENT,
+                        sound -> fatal(sound, _ -> "java.net.ConnectException")),
+                Fault.of(
+                        "fails its start with the address of the absent server",
+                        ABSENT,
+                        sound -> fatal(sound, Down::reason)),
                 Fault.of("never finds a server that was absent at the start", ABSENT, ReconnectFaults::neverHealing),
                 Fault.inContext(
                         "keeps the list of peers it saw at the start",
@@ -133,14 +140,14 @@ final class ReconnectFaults {
         return health instanceof Down down ? new Down("connection lost", down.since()) : health;
     }
 
-    private static Coordinator fatal(Coordinator sound) {
+    private static Coordinator fatal(Coordinator sound, Function<Down, String> words) {
         return new Forwarding(sound) {
             @Override
             public void start() {
                 super.start();
-                if (health() instanceof Down) {
+                if (health() instanceof Down down) {
                     super.close();
-                    throw new CoordinatorException(Kind.TRANSIENT, "FAILED", "java.net.ConnectException");
+                    throw new CoordinatorException(Kind.TRANSIENT, "FAILED", words.apply(down));
                 }
             }
         };
