@@ -14,7 +14,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** A broker on a port of the loopback: the distribution's {@code broker} script, run as a server of the conformance kit. */
+/**
+ * A broker on a port of the loopback: the distribution's {@code broker} script, run as a server of the conformance kit. The kit can freeze it, and ends it
+ * with this JVM. The distribution's {@code BrokerProcess} does neither; it ships in the archive, so it cannot use the kit.
+ */
 public record Broker(int port, ServerProcess server, Path data) implements AutoCloseable {
     /** Starts one of a kind that the script knows, with more in the script's environment. */
     public static Broker start(String kind, Path script, Path folder, Map<String, String> environment)
