@@ -1,5 +1,5 @@
 /**
- * The coordinator over Apache Kafka, and what speaks its protocol. {@link dev.agora.spi.support.LinkedCoordinator} calls
+ * The coordinator over Apache Kafka and compatible brokers. {@link dev.agora.spi.support.LinkedCoordinator} calls
  * {@link dev.agora.coordinator.kafka.KafkaDialler}, whose links own the clients; read these two first.
  */
 @NullMarked

@@ -3,7 +3,7 @@ package dev.agora.core.admin;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.OptionalLong;
 
-/** What one command does. Called on a virtual thread, by several connections at once; may block. */
+/** Carries out one admin command. Called on a virtual thread, by several connections at once; may block. */
 @FunctionalInterface
 public interface AdminHandler {
     /**

@@ -7,12 +7,12 @@ import dev.agora.core.membership.CoordinatorState;
 import dev.agora.core.membership.NodeMetadata;
 import java.util.Optional;
 
-/** Why a node hears another one as it does: the first fault that explains it. Pure. */
+/** The state of the link from a peer, with the first fault that explains that state. Pure. */
 record PeerDiagnosis(State state, String reason) {
     private static final int LOSS_HEARTBEATS = 10;
 
     /**
-     * What is known besides the peer's own view.
+     * The facts that a diagnosis needs besides the {@link PeerView}.
      *
      * @param here this node's coordinator
      * @param there the peer's
@@ -74,10 +74,10 @@ record PeerDiagnosis(State state, String reason) {
             return differing;
         }
         return Optional.of(
-                "both coordinators say they are up, yet frames were lost on the way and fetched by node RPC");
+                "both coordinators say they are up, yet frames were late or lost on the way and were asked for by node RPC");
     }
 
-    /** Whether frames of the peer were lost lately. */
+    /** Whether frames of the peer were missed lately. They may have been late, not lost. */
     static boolean isLossy(PeerView view, Surroundings around) {
         return view.lastLossNanos().isPresent()
                 && around.nowNanos() - view.lastLossNanos().getAsLong() < LOSS_HEARTBEATS * around.heartbeatNanos();

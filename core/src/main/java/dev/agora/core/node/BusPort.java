@@ -10,7 +10,7 @@ import java.net.ServerSocket;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Where the peer-to-peer coordinator is reached, and where it listens. Port 0 takes one that is free now. */
+/** Picks the addresses at which the peer-to-peer coordinator is reached and listens; for port 0 it takes a free port. */
 final class BusPort {
     private static final Logger log = LoggerFactory.getLogger(BusPort.class);
 

@@ -19,28 +19,24 @@ import dev.agora.core.membership.NodeMetadata;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.rpc.NodeRpc;
-import dev.agora.core.runtime.RandomSource;
-import dev.agora.core.runtime.Ticker;
-import dev.agora.core.runtime.WallClock;
+import dev.agora.core.runtime.Sources;
 import java.io.IOException;
 import java.net.ServerSocket;
 import java.util.Map;
 import java.util.Optional;
 
-/** The coordinator of a node: the plug-ins found, what they are lent, and the switch that keeps the bus on the cluster's value. */
+/** Wires a node's coordinator: the plug-ins, their resources, and the switch that follows the cluster's choice. */
 record ClusterCoordinator(CoordinatorMaker maker, CoordinatorSwitch follower, Member self, Surroundings around) {
     /** Node id of the sending end of a probe: no node of a cluster bears it. */
     private static final NodeId PROBE_SENDER = new NodeId(Integer.MAX_VALUE);
 
-    /** What of the node it needs beside the bus. */
+    /** The parts of the node that a coordinator needs besides the bus. */
     record Surroundings(
             Membership membership,
             NodeRpc rpc,
             HostPort busAddress,
             NodeCertificate certificate,
-            Ticker ticker,
-            WallClock clock,
-            RandomSource random,
+            Sources sources,
             CoordinatorThreads threads) {}
 
     /**
@@ -62,13 +58,13 @@ record ClusterCoordinator(CoordinatorMaker maker, CoordinatorSwitch follower, Me
                 around.busAddress,
                 around.membership,
                 () -> Optional.of(around.certificate.get()),
-                around.clock,
+                around.sources.clock(),
                 bus.reporter(),
                 around.threads);
         OwnCoordinator own = new OwnCoordinator(config.type(), config.typeWasSet(), config.override(), config.fields());
         CoordinatorMaker maker = new CoordinatorMaker(loader, loan, own);
         CoordinatorSwitch.Parts parts =
-                new CoordinatorSwitch.Parts(self.id(), bus, around.membership, around.rpc, rows, around.ticker);
+                new CoordinatorSwitch.Parts(bus, around.membership, around.rpc, rows, around.sources.ticker());
         CoordinatorSwitch follower =
                 closing.add("coordinator switch", new CoordinatorSwitch(parts, maker, new CoordinatorFields(secrets)));
         bus.listen(follower);
@@ -81,7 +77,7 @@ record ClusterCoordinator(CoordinatorMaker maker, CoordinatorSwitch follower, Me
         Member receiver = end(self.id(), freePort());
         Member sender = end(PROBE_SENDER, freePort());
         CoordinatorProbe.Loans loans = new CoordinatorProbe.Loans(loan(receiver, sender), loan(sender, receiver));
-        return new CoordinatorProbe(maker, loans, around.random, around.ticker);
+        return new CoordinatorProbe(maker, loans, around.sources);
     }
 
     private Member end(NodeId node, int port) {
@@ -98,7 +94,7 @@ record ClusterCoordinator(CoordinatorMaker maker, CoordinatorSwitch follower, Me
                 now.formatVersion(),
                 0,
                 0);
-        return new Member(node, around.random.bootId(), self.state(), listening);
+        return new Member(node, around.sources.random().bootId(), self.state(), listening);
     }
 
     private CoordinatorLoan loan(Member end, Member other) {

@@ -113,7 +113,7 @@ final class CoordinatorAdmin {
 
     JsonNode test(JsonNode arguments) throws AdminException {
         String given = arguments.path("type").asText("");
-        String type = given.isEmpty() ? presentType() : given;
+        String type = given.isEmpty() ? coordinator.follower().presentType() : given;
         if (type.equals(CoordinatorLoader.DISABLED)) {
             throw new AdminException("without a coordinator there is no connection to test: the nodes call each other");
         }
@@ -135,18 +135,8 @@ final class CoordinatorAdmin {
         return answer;
     }
 
-    private String presentType() {
-        return coordinator
-                .follower()
-                .present()
-                .map(row -> row.value().type())
-                .orElseGet(() -> bus.health().type());
-    }
-
     private Map<String, String> presentFields() throws AdminException {
-        if (coordinator.follower().present().isEmpty()) {
-            return Map.of();
-        }
+
         return coordinator.follower().presentFields().orElseThrow(() -> new AdminException(UNREADABLE));
     }
 

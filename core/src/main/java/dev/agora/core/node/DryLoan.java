@@ -24,7 +24,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is lent to a coordinator that is made only to hear whether its fields fit: a node that is alone and listens nowhere. Confined to one
+ * Resources for a coordinator that is created only to validate its settings: no peers, and no port. Confined to one
  * thread.
  */
 final class DryLoan implements AutoCloseable {

@@ -54,8 +54,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What all nodes enforce together: blocked addresses, revoked credentials, the certificate of the client listeners. Carries what the log and the bus bring to them. Safe for all
- * threads.
+ * Wires the security state that all nodes share: blocked addresses, revoked credentials, and the client listeners'
+ * certificate. Carries what the log and the bus bring to them. Safe for all threads.
  */
 final class NodeSecurity implements ChangeListener {
     private final AddressBlocking blocking;
@@ -88,7 +88,7 @@ final class NodeSecurity implements ChangeListener {
         this.tokens = ways.tokens;
     }
 
-    /** How users show who they are, beside sending a password. */
+    /** The ways to log in without sending a password: tokens and SCRAM. */
     private record Ways(AccessTokens tokens, Optional<ScramLogins> scram) {
         static Ways of(AgoraConfig config, Parts parts, WallClock clock) {
             ScramLogins scram = new StoredScram(parts.accounts, () -> parts.keys.oldest(parts.store));
@@ -135,11 +135,7 @@ final class NodeSecurity implements ChangeListener {
                 ClientCertificates.start(
                         shown, ClientTls.files(config, sources.clock(), sources.random()), fileUse(config)));
         AcmeRenewal.Parts orders = new AcmeRenewal.Parts(
-                stored,
-                new AcmeMemory(parts.store, parts.secrets),
-                certificates::announce,
-                sources.clock(),
-                sources.random());
+                stored, new AcmeMemory(parts.store, parts.secrets), certificates::announce, sources);
         CertificateAdmin certificateAdmin = new CertificateAdmin(
                 certificates,
                 stored,
@@ -328,7 +324,7 @@ final class NodeSecurity implements ChangeListener {
         revocations.lookAgain();
     }
 
-    /** What it is made of. */
+    /** The dependencies of {@link NodeSecurity}. */
     record Parts(
             Store store,
             OperationWriter writer,

@@ -66,8 +66,7 @@ public final class OperationWriter implements AutoCloseable {
         this.store = store;
         this.times = times;
         this.sources = sources;
-        this.toLog = new OperationBatcher(
-                new LogDestination(log, sources.clock(), sources.ticker()), lane, sources.ticker());
+        this.toLog = new OperationBatcher(new LogDestination(log, sources), lane, sources.ticker());
         LeaderDestination.serve(rpc, toLog::submit);
     }
 
@@ -320,7 +319,7 @@ public final class OperationWriter implements AutoCloseable {
         return deadline - sources.ticker().nanos();
     }
 
-    /** How long a commit may take, and how long a node may stay silent. */
+    /** The timeouts of a commit and of a node RPC. */
     public record Times(Duration commit, Duration rpc) {
         private Duration whole() {
             return commit.plus(rpc);

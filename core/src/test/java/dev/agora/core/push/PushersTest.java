@@ -5,8 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.agora.core.crypto.ClusterKey;
@@ -20,13 +18,12 @@ import dev.agora.core.model.NodeId;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
 import dev.agora.core.model.Position;
-import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Sources;
-import dev.agora.core.runtime.WallClock;
 import dev.agora.core.security.AddressRanges;
 import dev.agora.core.security.Authenticator;
 import dev.agora.core.store.Command;
 import dev.agora.core.store.OperationResult;
+import dev.agora.spi.tck.LogLines;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -40,7 +37,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
@@ -81,8 +77,7 @@ class PushersTest {
                 new PushClient.Reach(
                         AddressRanges.parse(List.of("127.0.0.0/8", "::1")), Set::of, Optional.of(receiver.authority())),
                 new WebPushKey(() -> CLUSTER_KEY),
-                WallClock.system(),
-                RandomSource.secure());
+                Sources.system());
         return new Pushers(
                 node.objects,
                 client,
@@ -221,22 +216,20 @@ class PushersTest {
     @Test
     void logsOnlyTheHostOfAServiceThatFails() {
         Logger logger = (Logger) LoggerFactory.getLogger(Pushers.class);
-        ListAppender<ILoggingEvent> log = new ListAppender<>();
-        log.list = new CopyOnWriteArrayList<>();
-        log.start();
-        logger.addAppender(log);
         logger.setLevel(Level.INFO);
-        subscribe(EnumSet.allOf(ChangeType.class), Optional.empty());
-        receiver.close();
+        try (LogLines log = new LogLines(Pushers.class.getName())) {
+            subscribe(EnumSet.allOf(ChangeType.class), Optional.empty());
+            receiver.close();
 
-        change(ChangeType.EMAIL, 6);
-        await().atMost(LONG).until(() -> !log.list.isEmpty());
-        logger.detachAppender(log);
-        logger.setLevel(null);
+            change(ChangeType.EMAIL, 6);
+            await().atMost(LONG).until(() -> !log.all().isEmpty());
 
-        assertThat(log.list.getFirst().getFormattedMessage())
-                .startsWith("a push to localhost failed")
-                .doesNotContain("/post");
+            assertThat(log.all().getFirst())
+                    .contains("a push to localhost failed")
+                    .doesNotContain("/post");
+        } finally {
+            logger.setLevel(null);
+        }
     }
 
     @Test

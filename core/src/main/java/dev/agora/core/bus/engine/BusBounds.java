@@ -1,14 +1,15 @@
 package dev.agora.core.bus.engine;
 
 /**
- * What the receiving half keeps at most. What exceeds a bound is fetched again or becomes a Resync, never silence.
+ * The memory bounds of the receiving half of the bus. A frame beyond a bound is fetched again or causes a Resync; it is
+ * never lost in silence.
  *
  * @param heldFrames frames of one origin held while others are missing; more are let go and fetched later
  * @param heldBytes the same in bytes
  * @param unprovenFrames frames held, of all origins, whose boot id is not proven yet; the oldest are dropped
  * @param unprovenBytes the same in bytes
  * @param ringFrames frames kept for peers, of each origin
- * @param ringBytes bytes kept for peers, of all origins; the longest row gives way
+ * @param ringBytes bytes kept for peers, of all origins; the largest ring is trimmed first
  */
 public record BusBounds(
         int heldFrames, long heldBytes, int unprovenFrames, long unprovenBytes, int ringFrames, long ringBytes) {

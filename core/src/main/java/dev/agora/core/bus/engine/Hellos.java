@@ -5,8 +5,9 @@ import dev.agora.core.runtime.RandomSource;
 import java.util.OptionalLong;
 
 /**
- * Decides when to call one other node. A hello tells both positions, so the node that has published calls within a heartbeat, and nodes without news call
- * rarely. While something is in doubt they call each heartbeat or sooner. One hello is under way at a time. Confined to the bus lane.
+ * Decides when to send a hello to one peer. A hello exchanges both nodes' positions. A node that has published calls
+ * within a heartbeat; a node without news calls rarely. While the peer's boot id is unproven or hellos fail, it calls
+ * each heartbeat or sooner. One hello is under way at a time. Confined to the bus lane.
  */
 final class Hellos {
     private static final int SLOW_HEARTBEATS = 8;
@@ -50,7 +51,7 @@ final class Hellos {
         this.staggerNanos = (long) (random.fraction() * LONGEST_STAGGER * heartbeatNanos);
     }
 
-    /** The one to a live node whose start is proven; this node has published up to {@code position}, and has so many peers. */
+    /** Sends a hello, if one is due, to a live peer whose start is proven. This node has published up to {@code position}. */
     void tick(long position, int peers, long nowNanos) {
         if (published == told) {
             newsNanos = nowNanos;
@@ -65,7 +66,7 @@ final class Hellos {
         }
     }
 
-    /** The one to a node that has news to hear, or of which something is in doubt. */
+    /** Sends a hello each heartbeat, to a peer that has news to hear or whose start is in doubt. */
     void tickEachHeartbeat(long nowNanos) {
         sendUnless(nowNanos, isWanted ? heartbeatNanos / 8 : heartbeatNanos);
     }
@@ -76,12 +77,12 @@ final class Hellos {
         told = published;
     }
 
-    /** The one to a node that is convicted: it may live all the same. */
+    /** Sends a rare hello to a convicted peer, which may be alive all the same. */
     void tickSlowly(long nowNanos) {
         sendUnless(nowNanos, isWanted ? heartbeatNanos / 8 : SLOW_HEARTBEATS * heartbeatNanos);
     }
 
-    /** One out of turn, now or at the next tick; at most eight a heartbeat, whatever arrives. */
+    /** Sends an extra hello, now or at the next tick; at most eight a heartbeat, whatever arrives. */
     void soon(long nowNanos) {
         isWanted = true;
         sendUnless(nowNanos, heartbeatNanos / 8);
@@ -123,7 +124,7 @@ final class Hellos {
         }
     }
 
-    /** Why they fail; empty when the last one was answered. */
+    /** Why hellos fail; empty when the last one was answered. */
     String trouble() {
         return trouble;
     }

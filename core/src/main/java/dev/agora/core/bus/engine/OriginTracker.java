@@ -11,9 +11,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The row of one start of one origin: each frame is delivered exactly once and in order, or a Resync says that some are lost. A frame ahead
- * of the row is held, bounded, while the missing ones are fetched; beyond the bound the farthest frames are let go and fetched later. Pure;
- * confined to its owner's lane.
+ * Orders the frames of one start of one origin. Each frame is delivered exactly once and in order, or a Resync says
+ * that frames are lost. A frame that arrives early is held while the missing ones are fetched. Beyond the bound, the
+ * frames with the highest sequences are dropped and fetched later. Pure; confined to its owner's lane.
  */
 final class OriginTracker {
     private final BusBounds bounds;
@@ -24,7 +24,7 @@ final class OriginTracker {
     private long reportedTo;
     private long missing;
 
-    /** A row whose first expected sequence is {@code next}, at least 1. */
+    /** A tracker whose first expected sequence is {@code next}, at least 1. */
     OriginTracker(long next, BusBounds bounds) {
         if (next < 1) {
             throw new IllegalArgumentException("next must be at least 1, was " + next);
@@ -45,7 +45,7 @@ final class OriginTracker {
         return highest;
     }
 
-    /** What is missing first. */
+    /** The first range of missing frames. */
     Optional<Gap> gap() {
         if (!held.isEmpty()) {
             return Optional.of(new Gap(next, held.firstKey() - 1));

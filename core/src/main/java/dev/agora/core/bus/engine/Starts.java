@@ -5,7 +5,9 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The starts of one other node that are known: the one that is followed, with its epoch, and those before it. Confined to the bus lane. */
+/**
+ * Remembers the boot ids of one peer: the current one with its epoch, and the earlier ones. Confined to the bus lane.
+ */
 final class Starts {
     private static final int MAX_FORMER = 16;
 
@@ -13,7 +15,7 @@ final class Starts {
     private @Nullable BootId followed;
     private long epoch;
     private long formerEpoch;
-    /** Whether the start is followed from its first frame, and whether it is its node's first start is not known yet. */
+    /** True while a start is followed from its first frame and its epoch, which tells whether the node ran before, is unknown. */
     private boolean owesEpoch;
 
     /** The start that is followed; null when none is proven yet. */

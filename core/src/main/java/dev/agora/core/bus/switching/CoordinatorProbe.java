@@ -1,8 +1,7 @@
 package dev.agora.core.bus.switching;
 
 import dev.agora.core.bus.CoordinatorLoan;
-import dev.agora.core.runtime.RandomSource;
-import dev.agora.core.runtime.Ticker;
+import dev.agora.core.runtime.Sources;
 import dev.agora.spi.Coordinator;
 import dev.agora.spi.CoordinatorException;
 import dev.agora.spi.CoordinatorHealth;
@@ -23,8 +22,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Tries a value without touching what is in use: two fresh instances connect, one subscribes, the other publishes a probe on the topic, and
- * the first must receive it. Running nodes see the probe as a frame they cannot open and count it as refused. Blocks; one use each.
+ * Tests coordinator settings without touching the coordinator in use. Two fresh instances connect; one publishes a
+ * probe on the topic, and the other must receive it. Running nodes cannot open the probe and count it as refused.
+ * Blocks; each object is used once.
  */
 public final class CoordinatorProbe {
     private static final Duration START_LIMIT = Duration.ofSeconds(20);
@@ -36,23 +36,21 @@ public final class CoordinatorProbe {
     private final CoordinatorMaker maker;
     private final CoordinatorLoan receiverLoan;
     private final CoordinatorLoan senderLoan;
-    private final RandomSource random;
-    private final Ticker ticker;
+    private final Sources sources;
     private final List<Step> steps = new ArrayList<>();
 
-    /** One thing that was tried. {@code trouble} is empty when it worked. */
+    /** One step of the test and its duration. {@code trouble} is empty when it worked. */
     public record Step(String name, long millis, String trouble) {}
 
-    /** Two loans, so that instances that listen do not meet on one port. */
+    /** Separate resources for the two instances, so that they do not listen on the same port. */
     public record Loans(CoordinatorLoan receiver, CoordinatorLoan sender) {}
 
     /** A probe by the plug-ins of {@code maker}. */
-    public CoordinatorProbe(CoordinatorMaker maker, Loans loans, RandomSource random, Ticker ticker) {
+    public CoordinatorProbe(CoordinatorMaker maker, Loans loans, Sources sources) {
         this.maker = maker;
         this.receiverLoan = loans.receiver();
         this.senderLoan = loans.sender();
-        this.random = random;
-        this.ticker = ticker;
+        this.sources = sources;
     }
 
     /** Tries; the last step has trouble when it does not work, and no later one was tried. */
@@ -80,7 +78,7 @@ public final class CoordinatorProbe {
         }
         Coordinator receiver = made.get(0);
         Coordinator sender = made.get(1);
-        Payload payload = Payload.copyOf(random.bytes(PROBE_BYTES)); // As unreadable as a frame.
+        Payload payload = Payload.copyOf(sources.random().bytes(PROBE_BYTES)); // As unreadable as a frame.
         CountDownLatch received = new CountDownLatch(1);
         var _ = step("connect", worker, START_LIMIT, () -> {
                     receiver.start();
@@ -101,7 +99,7 @@ public final class CoordinatorProbe {
     }
 
     private boolean step(String name, ExecutorService worker, Duration limit, Callable<String> work) {
-        long begin = ticker.nanos();
+        long begin = sources.ticker().nanos();
         String trouble;
         try {
             trouble = worker.submit(work).get(limit.toMillis(), TimeUnit.MILLISECONDS);
@@ -114,15 +112,16 @@ public final class CoordinatorProbe {
             Thread.currentThread().interrupt();
             trouble = "interrupted, the node stops";
         }
-        steps.add(new Step(name, Duration.ofNanos(ticker.nanos() - begin).toMillis(), trouble));
+        steps.add(new Step(
+                name, Duration.ofNanos(sources.ticker().nanos() - begin).toMillis(), trouble));
         return trouble.isEmpty();
     }
 
     private String awaitUp(Coordinator receiver, Coordinator sender) {
-        long deadline = ticker.nanos() + UP_LIMIT.toNanos();
+        long deadline = sources.ticker().nanos() + UP_LIMIT.toNanos();
         String trouble = trouble(receiver, sender);
         while (!trouble.isEmpty()
-                && ticker.nanos() - deadline < 0
+                && sources.ticker().nanos() - deadline < 0
                 && !Thread.currentThread().isInterrupted()) {
             LockSupport.parkNanos(LOOK_AGAIN.toNanos());
             trouble = trouble(receiver, sender);
@@ -164,8 +163,6 @@ public final class CoordinatorProbe {
         if (cause instanceof TimeoutException) {
             return "the backend did not confirm within " + RECEIVE_LIMIT.toSeconds() + " s";
         }
-        return cause instanceof CoordinatorException known
-                ? Objects.requireNonNullElse(known.getMessage(), known.code())
-                : "the plug-in failed: " + cause;
+        return cause instanceof CoordinatorException known ? known.getMessage() : "the plug-in failed: " + cause;
     }
 }

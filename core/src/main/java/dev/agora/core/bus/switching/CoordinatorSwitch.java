@@ -31,8 +31,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps this node's bus on the cluster's coordinator: opens it at start, follows the replicated value, and carries out its {@link SwitchPlan}.
- * The plan belongs to the lane; what blocks (opening, closing) runs one after another on a second one. Safe for all threads.
+ * Keeps this node's bus on the coordinator that the cluster has chosen, by carrying out a {@link SwitchPlan}. The plan
+ * is confined to one lane. Opening and closing block, so they run on a second lane. Safe for all threads.
  */
 public final class CoordinatorSwitch implements BusListener, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(CoordinatorSwitch.class);
@@ -60,9 +60,8 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
     /** The members at the last beat; null while a change is under way or trouble with what is in use. */
     private @Nullable MembershipView calm;
 
-    /** The parts of the node that it works with. */
-    public record Parts(
-            NodeId self, ClusterBus bus, Membership membership, NodeRpc rpc, CoordinatorRows rows, Ticker ticker) {}
+    /** The parts of the node that the switch depends on. */
+    public record Parts(ClusterBus bus, Membership membership, NodeRpc rpc, CoordinatorRows rows, Ticker ticker) {}
 
     /** Registers its node call, so it must be made before the node RPC's server starts. */
     public CoordinatorSwitch(Parts parts, CoordinatorMaker maker, CoordinatorFields fields) {
@@ -72,7 +71,7 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
         this.fields = fields;
         this.slots = new CoordinatorSlots(parts.bus(), maker, fields);
         this.ticker = parts.ticker();
-        this.calls = new ValueCalls(parts.self(), parts.membership(), parts.rpc(), fields, this::known);
+        this.calls = new ValueCalls(parts.membership(), parts.rpc(), fields, this::known);
     }
 
     /**
@@ -85,7 +84,7 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
     public void start() {
         OwnCoordinator own = maker.own();
         if (own.override().isPresent() || own.typeWasSet()) {
-            maker.loader().require(own.override().orElse(own.type()));
+            maker.loader().require(maker.ownType());
         }
         calls.ask().join();
         Optional<StoredCoordinator> stored = present();
@@ -94,7 +93,7 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
             String type = own.override().get();
             log.warn(
                     "coordinator.override: this node starts with coordinator {} whatever the cluster has chosen", type);
-            Optional<Trouble> trouble = slots.useOwn(type, maker.overrideFields(type));
+            Optional<Trouble> trouble = slots.useOwn(type, maker.ownFields());
             started = new SwitchPlan(0, trouble, true);
         } else if (stored.isPresent()) {
             StoredCoordinator row = stored.get();
@@ -105,7 +104,7 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
             Optional<Trouble> trouble = slots.use(row.value());
             started = new SwitchPlan(row.epoch(), trouble, false);
         } else {
-            Optional<Trouble> trouble = slots.useOwn(own.type(), maker.shared(own.type(), own.fields()));
+            Optional<Trouble> trouble = slots.useOwn(own.type(), maker.ownFields());
             started = new SwitchPlan(0, trouble, false);
         }
         lane.execute(() -> {
@@ -125,9 +124,14 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
         return rows.isReplica() ? present() : calls.latest();
     }
 
-    /** The fields of the value in force, secrets included; empty when there is none or it was sealed with another cluster key. */
+    /** The type of the cluster's value, or of this node's own settings until a value is stored. */
+    public String presentType() {
+        return present().map(row -> row.value().type()).orElseGet(maker::ownType);
+    }
+
+    /** The fields that go with {@link #presentType()}, secrets included; empty when they were sealed with another cluster key. */
     public Optional<Map<String, String>> presentFields() {
-        return present().flatMap(row -> fields.open(row.value()));
+        return present().map(row -> fields.open(row.value())).orElseGet(() -> Optional.of(maker.ownFields()));
     }
 
     /** What the live nodes last said of their coordinator. */

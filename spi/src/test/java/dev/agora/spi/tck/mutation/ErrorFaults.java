@@ -9,6 +9,7 @@ import dev.agora.spi.CoordinatorHealth.Down;
 import dev.agora.spi.CoordinatorSettings;
 import dev.agora.spi.PropertySpec;
 import dev.agora.spi.tck.InMemoryProvider;
+import dev.agora.spi.tck.fault.Forwarding;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,6 +55,13 @@ final class ErrorFaults {
                         "has a default out of its range",
                         "everyDefaultLiesWithinItsRange",
                         each("inbox", spec -> spec.withDefault("0"))),
+                Fault.inTable(
+                        "takes its server's address as a text",
+                        "theServersAddressIsAPropertyOfTypeAddresses",
+                        each(
+                                "address",
+                                spec -> PropertySpec.text(spec.key(), spec.doc())
+                                        .withDefault(spec.defaultValue().orElseThrow()))),
                 Fault.inTable("names a property twice", EXPLAINED, table -> {
                     List<PropertySpec> twice = new ArrayList<>(table);
                     twice.add(PropertySpec.text("Echo ", "whether own payloads come back"));
