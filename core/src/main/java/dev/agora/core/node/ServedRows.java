@@ -4,6 +4,7 @@ import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.AdminHandler;
 import dev.agora.core.admin.AdminTransfer;
 import dev.agora.core.config.AgoraConfig;
+import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.raft.RaftNode;
@@ -22,6 +23,7 @@ import dev.agora.core.store.rocks.RocksStore;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
@@ -41,12 +43,12 @@ record ServedRows(Store store, RaftNode raft, Optional<RemoteStore> remote, Dura
             return new ServedRows(own, raft, Optional.empty(), timeout);
         }
         RemoteStore remote = closing.add(
-                "remote store",
-                new RemoteStore(own, replicas(raft.serving()), raft.rpc(), timeout, ticker, random.nextLong()));
+                "remote store", new RemoteStore(own, replicas(raft), raft.rpc(), timeout, ticker, random.nextLong()));
         return new ServedRows(remote, raft, Optional.of(remote), timeout);
     }
 
-    private static RemoteStore.Replicas replicas(ServingReplica serving) {
+    private static RemoteStore.Replicas replicas(RaftNode raft) {
+        ServingReplica serving = raft.serving();
         return new RemoteStore.Replicas() {
             @Override
             public Optional<NodeId> node() {
@@ -56,6 +58,15 @@ record ServedRows(Store store, RaftNode raft, Optional<RemoteStore> remote, Dura
             @Override
             public void failed(NodeId replica) {
                 serving.failed(replica);
+            }
+
+            @Override
+            public OptionalLong committed() {
+                // Each voter that is asked answers or is given up within the timeout of calls.
+                return raft.log().readIndex().toCompletableFuture().join()
+                                instanceof CommitOutcome.Committed<Long>(Long index)
+                        ? OptionalLong.of(index)
+                        : OptionalLong.empty();
             }
         };
     }

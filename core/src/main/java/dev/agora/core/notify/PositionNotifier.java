@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The notifier with two feeds. A position that neither feed brought before is passed to the account's listeners once this node serves reads
+ * The notifier of all feeds. A position that no feed brought before is passed to the account's listeners once this node serves reads
  * of it. Nothing is held for accounts without listeners but a bounded count of who came first. Safe for all threads; each account's moves are
  * merged under its map entry, listeners run on the executor.
  */
@@ -81,14 +81,20 @@ public final class PositionNotifier implements Notifier {
             all.add(telling);
             return all;
         });
-        tellWhatIsUnderWay(account, telling);
-        return () -> {
+        Registration registration = () -> {
             telling.end();
             listeners.computeIfPresent(account, (id, present) -> {
                 present.remove(telling);
                 return present.isEmpty() ? null : present;
             });
         };
+        try {
+            tellWhatIsUnderWay(account, telling);
+        } catch (RuntimeException unreadable) {
+            registration.close();
+            throw unreadable;
+        }
+        return registration;
     }
 
     // The bus may have brought a position before this listener came, which the log brings again only as late.
@@ -112,9 +118,9 @@ public final class PositionNotifier implements Notifier {
     public void reread() {
         executor.execute(() -> listeners.forEach((account, told) -> {
             Position served = applied.applied(account);
-            boolean missed = firstFeed.positions(account).values().stream().noneMatch(known -> !served.isAfter(known));
-            if (missed) {
-                Set<ChangeType> news = firstFeed.advance(account, EnumSet.allOf(ChangeType.class), served);
+            // Type by type: word of a later change of an identity does not make up for lost word of mail.
+            Set<ChangeType> news = firstFeed.advance(account, EnumSet.allOf(ChangeType.class), served);
+            if (!news.isEmpty()) {
                 told.forEach(telling -> telling.tell(news, served));
             }
         }));

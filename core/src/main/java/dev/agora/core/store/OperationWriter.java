@@ -10,6 +10,7 @@ import dev.agora.core.raft.ReplicatedLog;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Sources;
+import dev.agora.core.runtime.UnavailableException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -285,9 +286,9 @@ public final class OperationWriter implements AutoCloseable {
             return store.read(reads -> reads.operation(id))
                     .<CommitOutcome<Applied>>map(CommitOutcome.Committed::new)
                     .orElseGet(() -> new CommitOutcome.Unknown<>("operation " + id + " was not confirmed in time"));
-        } catch (StoreClosedException stopping) {
+        } catch (UnavailableException unreadable) {
             return new CommitOutcome.Unknown<>(
-                    "operation " + id + " was not confirmed before the end: " + stopping.getMessage());
+                    "operation " + id + " was not confirmed, and cannot be looked up: " + unreadable.getMessage());
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.agora.core.notify;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
@@ -65,10 +66,37 @@ class PositionNotifierTest {
     }
 
     @Test
+    void tellsOfLostMailThoughAnotherTypeMovedLater() {
+        store.apply(11);
+        listen();
+        notifier.advance(ACCOUNT, EnumSet.of(ChangeType.IDENTITY), new Position(11), Feed.BUS);
+        run();
+        told.clear();
+
+        notifier.reread();
+        run();
+
+        assertThat(told).singleElement().asString().contains("EMAIL,").doesNotContain("IDENTITY");
+    }
+
+    @Test
+    void keepsNoListenerWhoseRegistrationFailed() {
+        store.isAway = true;
+        assertThatThrownBy(this::listen).hasMessage("no replica answers");
+        store.isAway = false;
+
+        store.apply(10);
+        notifier.advance(ACCOUNT, EMAIL, new Position(10), Feed.BUS);
+        run();
+
+        assertThat(told).isEmpty();
+    }
+
+    @Test
     void keepsSilentWhenARereadFindsNothingNew() {
         store.apply(10);
         listen();
-        notifier.advance(ACCOUNT, EMAIL, new Position(10), Feed.LOG);
+        notifier.advance(ACCOUNT, EnumSet.allOf(ChangeType.class), new Position(10), Feed.LOG);
         run();
         told.clear();
 
@@ -158,6 +186,7 @@ class PositionNotifierTest {
     private static final class FakeStore implements AppliedPositions {
         private final List<Waiting> waiting = new ArrayList<>();
         private Position applied = Position.NONE;
+        private boolean isAway;
 
         void apply(long position) {
             applied = new Position(position);
@@ -170,6 +199,9 @@ class PositionNotifierTest {
 
         @Override
         public Position applied(AccountId account) {
+            if (isAway) {
+                throw new IllegalStateException("no replica answers");
+            }
             return applied;
         }
 

@@ -4,6 +4,7 @@ import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -18,6 +19,11 @@ public final class InProcessNodes {
     public final AtomicInteger calls = new AtomicInteger();
 
     private final Map<String, NodeRpc.Handler> handlers = new ConcurrentHashMap<>();
+
+    /** Runs a node's handler on the caller's thread. */
+    public byte[] handle(NodeId node, String method, byte[] request) {
+        return Objects.requireNonNull(handlers.get(node + " " + method)).handle(node, request);
+    }
 
     /** What a node calls and serves by. */
     public NodeRpc of(NodeId self) {

@@ -106,8 +106,11 @@ public final class ReadServer implements AutoCloseable {
                     .build();
         } catch (TimeoutException late) {
             return AwaitAnswer.getDefaultInstance();
-        } catch (InterruptedException | ExecutionException stopping) {
-            throw new IllegalStateException("the node stops", stopping);
+        } catch (InterruptedException givenUp) {
+            Thread.currentThread().interrupt();
+            return AwaitAnswer.getDefaultInstance();
+        } catch (ExecutionException failed) {
+            throw new IllegalStateException("a position could not be waited for: " + failed, failed);
         }
     }
 
@@ -116,7 +119,10 @@ public final class ReadServer implements AutoCloseable {
             return answer.get(patience.toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException late) {
             return only(ReadAnswer.Kind.OVER);
-        } catch (InterruptedException | ExecutionException failed) {
+        } catch (InterruptedException givenUp) {
+            Thread.currentThread().interrupt();
+            return only(ReadAnswer.Kind.OVER);
+        } catch (ExecutionException failed) {
             throw new IllegalStateException("rows could not be read: " + failed, failed);
         }
     }

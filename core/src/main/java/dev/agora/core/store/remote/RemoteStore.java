@@ -17,6 +17,7 @@ import dev.agora.core.wireformat.read.ReadRequest;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -37,7 +38,6 @@ import org.slf4j.LoggerFactory;
 public final class RemoteStore implements Store, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(RemoteStore.class);
     private static final Duration PAUSE = Duration.ofMillis(20);
-    private static final Duration AWAIT = Duration.ofSeconds(10);
     private static final int MOST_ENDED = 64;
 
     private final Store own;
@@ -61,6 +61,9 @@ public final class RemoteStore implements Store, AutoCloseable {
 
         /** Says that a replica did not answer. */
         void failed(NodeId replica);
+
+        /** The last entry that the cluster has committed; empty when no majority confirms one in time. Blocks. */
+        OptionalLong committed();
     }
 
     /**
@@ -145,20 +148,13 @@ public final class RemoteStore implements Store, AutoCloseable {
         return read(reads -> reads.account(account).map(StoredAccount::position).orElse(Position.NONE));
     }
 
+    /** Runs the action also when the cluster has confirmed that it lacks the position, as it may after a restore. */
     @Override
     public void whenApplied(AccountId account, Position position, Runnable action) {
-        byte[] request = AwaitRequest.newBuilder()
-                .setAccount(account.value())
-                .setPosition(position.value())
-                .setMillis((int) AWAIT.toMillis())
-                .build()
-                .toByteArray();
         threads.execute(() -> {
             while (!Thread.currentThread().isInterrupted()) {
                 try {
-                    AwaitAnswer answer = AwaitAnswer.parseFrom(ask(ReadServer.AWAIT, request, AWAIT.plus(timeout)));
-                    if (answer.hasPlace()) {
-                        saw(Place.of(answer.getPlace()));
+                    if (isShown(account, position) || catchUp(account)) {
                         action.run();
                         return;
                     }
@@ -169,6 +165,30 @@ public final class RemoteStore implements Store, AutoCloseable {
                 }
             }
         });
+    }
+
+    /** Waits no longer than a read does: the replica may be frozen, stalled or cut off from the leader. */
+    private boolean isShown(AccountId account, Position position) throws InvalidProtocolBufferException {
+        AwaitRequest request = AwaitRequest.newBuilder()
+                .setAccount(account.value())
+                .setPosition(position.value())
+                .setMillis((int) timeout.dividedBy(2).toMillis())
+                .build();
+        AwaitAnswer answer = AwaitAnswer.parseFrom(ask(ReadServer.AWAIT, request.toByteArray(), timeout));
+        if (answer.hasPlace()) {
+            saw(Place.of(answer.getPlace()));
+        }
+        return answer.hasPlace();
+    }
+
+    /** Finds a replica that has all that is committed; false when the cluster does not confirm how much that is. */
+    private boolean catchUp(AccountId account) {
+        OptionalLong committed = replicas.committed();
+        if (committed.isPresent()) {
+            awaitApplied(committed.getAsLong(), timeout);
+            var _ = applied(account); // A read passes over the replicas that lack the entry.
+        }
+        return committed.isPresent();
     }
 
     private void saw(Place place) {

@@ -5,20 +5,26 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.model.AccountId;
+import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.Position;
 import dev.agora.core.rpc.InProcessNodes;
+import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.store.Command;
 import dev.agora.core.store.MailReads;
+import dev.agora.core.store.OperationWriter;
 import dev.agora.core.store.StoredAccount;
 import dev.agora.core.store.StoredMailbox;
 import dev.agora.core.store.rocks.RocksStore;
+import dev.agora.core.wireformat.read.AwaitRequest;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -32,6 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Reads of a node without rows of its own, from two replicas. */
 class RemoteStoreTest {
     private static final Duration TIMEOUT = Duration.ofMillis(500);
+    private static final Duration LONG = Duration.ofSeconds(30);
     private static final NodeId SELF = new NodeId(9);
     private static final AccountId ADA = new AccountId(1);
 
@@ -144,6 +151,66 @@ class RemoteStoreTest {
     }
 
     @Test
+    void tellsOfAPositionThoughItsReplicaNeverAppliesIt() {
+        first.write(new Command.CreateAccount("ada@example.org", "hash"));
+        second.log.submit(first.log.entries.getFirst());
+        first.write(new Command.CreateMailbox(ADA, "New"));
+        Position next = first.store.applied(ADA);
+        choice.now = new NodeId(2);
+        choice.committed = OptionalLong.of(first.store.appliedIndex());
+        CompletableFuture<Position> shown = new CompletableFuture<>();
+
+        remote.whenApplied(ADA, next, () -> shown.complete(remote.applied(ADA)));
+
+        assertThat(shown).succeedsWithin(LONG).isEqualTo(next);
+    }
+
+    @Test
+    void stopsWaitingForAPositionThatTheClusterLacks() {
+        first.write(new Command.CreateAccount("ada@example.org", "hash"));
+        choice.committed = OptionalLong.of(first.store.appliedIndex());
+        CompletableFuture<Boolean> over = new CompletableFuture<>();
+
+        remote.whenApplied(ADA, new Position(remote.applied(ADA).value() + 1), () -> over.complete(true));
+
+        assertThat(over).succeedsWithin(LONG);
+        assertThat(choice.failed).isEmpty();
+    }
+
+    @Test
+    void givesUpAWriteAsUnknownWhenNoReplicaAnswers() {
+        first.write(new Command.CreateAccount("ada@example.org", "hash"));
+        assertThat(remote.read(MailReads::hasAccounts)).isTrue();
+        first.log.outcomes.addAll(Collections.nCopies(1000, new CommitOutcome.Unknown<>("the leader is silent")));
+        choice.now = null;
+        OperationWriter.Times times = new OperationWriter.Times(Duration.ofMillis(50), Duration.ofMillis(50));
+        CompletableFuture<Boolean> resync = new CompletableFuture<>();
+
+        try (OperationWriter writer =
+                new OperationWriter(first.log, wire.of(SELF), SELF, remote, times, Sources.system())) {
+            writer.onUnknown(() -> resync.complete(true));
+
+            assertThat(writer.commit(new Command.CreateMailbox(ADA, "New"))).isInstanceOf(CommitOutcome.Unknown.class);
+        }
+        assertThat(resync).isDone();
+    }
+
+    @Test
+    void endsWithoutAFailureWhenItsCallerGivesUp() {
+        AwaitRequest request = AwaitRequest.newBuilder()
+                .setAccount(ADA.value())
+                .setPosition(1)
+                .setMillis((int) LONG.toMillis())
+                .build();
+        Thread.currentThread().interrupt();
+
+        byte[] answer = wire.handle(new NodeId(1), ReadServer.AWAIT, request.toByteArray());
+
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(answer).isEmpty();
+    }
+
+    @Test
     void withoutAnyReplicaItsOwnEmptyStoreIsReadAtFirstAndLaterNothing() {
         choice.now = null;
         assertThat(remote.read(MailReads::hasAccounts)).isFalse();
@@ -162,6 +229,12 @@ class RemoteStoreTest {
     private static final class Choice implements RemoteStore.Replicas {
         private final List<NodeId> failed = new CopyOnWriteArrayList<>();
         private volatile @Nullable NodeId now = new NodeId(1);
+        private volatile OptionalLong committed = OptionalLong.empty();
+
+        @Override
+        public OptionalLong committed() {
+            return committed;
+        }
 
         @Override
         public Optional<NodeId> node() {
