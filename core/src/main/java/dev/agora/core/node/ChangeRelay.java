@@ -27,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Carries a change to those who must hear of it: from the applied log to the notifier, from the accepted write to the bus, from the bus to the
+ * Carries a change to those who must hear of it: from the applied log to the notifier, from the accepted write to the notifier and the bus, from the bus to the
  * notifier and the caches. Safe for all threads; never blocks.
  */
 final class ChangeRelay implements ChangeListener, BusListener {
@@ -59,10 +59,7 @@ final class ChangeRelay implements ChangeListener, BusListener {
 
     @Override
     public void changed(AccountId account, Set<ChangeType> types, Position position) {
-        Notifier target = notifier;
-        if (target != null) {
-            target.advance(account, types, position, Feed.LOG);
-        }
+        advance(account, types, position, Feed.LOG);
         subscribers.changed(account, types, position);
     }
 
@@ -112,7 +109,7 @@ final class ChangeRelay implements ChangeListener, BusListener {
         }
     }
 
-    /** A write that this node accepted is committed: tells the other nodes. */
+    /** A write that this node accepted is committed: tells the other nodes, and the sessions of this one. */
     void committed(CommittedChange change) {
         ClusterBus target = bus;
         if (target == null) {
@@ -125,9 +122,13 @@ final class ChangeRelay implements ChangeListener, BusListener {
                 StateChanged event = new StateChanged(account, positions);
                 target.publishSoon(event);
                 published.accept(event);
+                advance(account, change.types(), position, Feed.OWN);
             }
         });
-        change.revoked().forEach(account -> publish(target, new CredentialRevoked(account)));
+        for (AccountId account : change.revoked()) {
+            forgetVerified();
+            publish(target, new CredentialRevoked(account));
+        }
         if (!change.settings().isEmpty()) {
             publish(target, new SettingsChanged(change.settings()));
         }
@@ -145,14 +146,8 @@ final class ChangeRelay implements ChangeListener, BusListener {
 
     @Override
     public void event(EventPlace place, ClusterEvent event) {
-        tellSessions(event);
-    }
-
-    /** Passes an event on to this node's sessions and to its cache of logins. */
-    void tellSessions(ClusterEvent event) {
-        Notifier target = notifier;
-        if (event instanceof StateChanged(AccountId account, Map<ChangeType, Position> positions) && target != null) {
-            positions.forEach((type, position) -> target.advance(account, Set.of(type), position, Feed.BUS));
+        if (event instanceof StateChanged(AccountId account, Map<ChangeType, Position> positions)) {
+            positions.forEach((type, position) -> advance(account, Set.of(type), position, Feed.BUS));
         } else if (event instanceof CredentialRevoked) {
             forgetVerified();
         }
@@ -175,6 +170,13 @@ final class ChangeRelay implements ChangeListener, BusListener {
         Notifier target = notifier;
         if (target != null) {
             target.reread();
+        }
+    }
+
+    private void advance(AccountId account, Set<ChangeType> types, Position position, Feed feed) {
+        Notifier target = notifier;
+        if (target != null) {
+            target.advance(account, types, position, feed);
         }
     }
 

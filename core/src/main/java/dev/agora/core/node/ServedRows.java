@@ -83,15 +83,11 @@ record ServedRows(Store store, RaftNode raft, Optional<RemoteStore> remote, Dura
         return search;
     }
 
-    /**
-     * On a front end, tells the relay what a replica would hear from its log. That is each write of this node, which the bus brings only to the others. And each time
-     * that the node finds the cluster, all may be new. To be called before clients are let in.
-     */
+    /** On a front end, tells the relay that all may be new each time that the node finds the cluster. To be called before clients are let in. */
     void standInForLog(ChangeRelay relay) {
         if (remote.isEmpty()) {
             return;
         }
-        relay.onPublished(relay::tellSessions);
         AtomicBoolean wasServed = new AtomicBoolean();
         raft.readiness().listen((Readiness now) -> {
             boolean isServed = now.isolation().isEmpty();

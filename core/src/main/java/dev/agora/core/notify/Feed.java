@@ -5,5 +5,8 @@ public enum Feed {
     /** This node's own replica applied the change. */
     LOG,
     /** The bus told of it. */
-    BUS
+    BUS,
+
+    /** This node accepted the write and has seen it commit. The bus brings it only to the others, and a front end has no log. */
+    OWN
 }

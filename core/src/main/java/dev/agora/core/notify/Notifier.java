@@ -6,8 +6,8 @@ import dev.agora.core.model.Position;
 import java.util.Set;
 
 /**
- * Positions of accounts as sessions are told of them: each only moves forward, the first feed to bring a position wins and the other one is
- * a no-op. Safe for all threads; never blocks.
+ * Positions of accounts as sessions are told of them: each only moves forward, the first feed to bring a position wins and the others are
+ * no-ops. Safe for all threads; never blocks.
  */
 public interface Notifier {
     /** An account's objects of these types moved to a position. */
@@ -23,12 +23,12 @@ public interface Notifier {
     Position heard(AccountId account);
 
     /**
-     * Events may have been lost: compares the last position brought for each account that somebody listens to with what this node serves, and
+     * Events may have been lost: compares the last position brought for each type of each account that somebody listens to with what this node serves, and
      * tells where that is further. Returns at once.
      */
     void reread();
 
-    /** Which feed came first, counted since start. */
+    /** Whether the log or the bus came first, counted since start. */
     FeedCounts counts();
 
     /** Takes moves of one account; must not block. */
