@@ -154,6 +154,19 @@ final class ImapTranscriptTest {
     }
 
     @Test
+    void refusesToBeginNotifyWithAnOldStatus() throws IOException {
+        startImpatient();
+        node.log.unapplied = 1;
+
+        String transcript = talk(
+                "a LOGIN anna secret\r\nb NOTIFY SET STATUS (personal (MessageNew MessageExpunge))\r\nc LOGOUT\r\n");
+
+        assertThat(transcript)
+                .contains("b NO [UNAVAILABLE] this node is behind")
+                .doesNotContain("* STATUS");
+    }
+
+    @Test
     void showsNoClientLessThanItHasWritten() throws IOException {
         startImpatient();
         try (RocksStore leader = RocksStore.open(folder.resolve("leader"), (_, _, _) -> {});

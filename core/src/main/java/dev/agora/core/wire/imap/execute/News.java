@@ -128,8 +128,11 @@ final class News {
         }
     }
 
-    /** NOTIFY; what there is to tell comes first (RFC 5465 §3.1). */
+    /** NOTIFY; what there is to tell comes first (RFC 5465 §3.1). With STATUS it asks the cluster, as that command does. */
     void notify(ImapCommand.Notify notify) {
+        if (notify.status() && !client.catchUp(notify.tag())) {
+            return;
+        }
         tellAll(false);
         listen();
         Notifications wanted = new Notifications(client, notify.groups());
