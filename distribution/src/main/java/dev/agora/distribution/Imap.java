@@ -13,6 +13,7 @@ import java.util.regex.Pattern;
 public final class Imap implements AutoCloseable {
     private static final Duration READ_LIMIT = Duration.ofSeconds(60);
     private static final Pattern EXISTS = Pattern.compile("\\* (\\d+) EXISTS");
+    private static final Pattern EXPUNGE = Pattern.compile("\\* \\d+ EXPUNGE");
     private static final Pattern LITERAL = Pattern.compile("\\{(\\d+)}$");
     private static final Pattern NUMBER = Pattern.compile("\\d+");
     private static final Pattern UID = Pattern.compile("\\bUID (\\d+)");
@@ -86,9 +87,11 @@ public final class Imap implements AutoCloseable {
         }
     }
 
-    /** Waits for the next word on how many messages there are; returns that. */
+    /** Waits until the node tells that messages came or one went; returns how many there are then. */
     public int nextExists() throws IOException {
-        while (!EXISTS.matcher(next()).matches()) {
+        for (String line = next();
+                !EXISTS.matcher(line).matches() && !EXPUNGE.matcher(line).matches();
+                line = next()) {
             // Something else was said.
         }
         return exists;
@@ -180,6 +183,8 @@ public final class Imap implements AutoCloseable {
         Matcher told = EXISTS.matcher(line);
         if (told.matches()) {
             exists = Integer.parseInt(told.group(1));
+        } else if (EXPUNGE.matcher(line).matches()) {
+            exists--;
         }
         if (line.startsWith("* OK What this node shows may be old")
                 || line.startsWith("* OK This node is up to date")) {

@@ -72,17 +72,26 @@ public final class ProcessCluster implements AutoCloseable {
 
     /** Waits until the nodes are one cluster, with their coordinator. */
     public void awaitFormed() {
-        awaitVoters();
+        awaitFormed(nodes.size());
+    }
+
+    /** The same where only so many of them vote. */
+    public void awaitFormed(int voters) {
+        awaitVoters(voters);
         awaitCoordinator();
     }
 
     /** Waits until all nodes know a leader, vote, and let clients in. */
     void awaitVoters() {
+        awaitVoters(nodes.size());
+    }
+
+    private void awaitVoters(int voters) {
         for (NodeProcess node : nodes) {
             await(
                     node,
-                    "knows a leader and " + nodes.size() + " voters, and lets clients in",
-                    status -> hasLeader(status) && status.path("voters").size() == nodes.size() && isOpen(status));
+                    "knows a leader and " + voters + " voters, and lets clients in",
+                    status -> hasLeader(status) && status.path("voters").size() == voters && isOpen(status));
         }
     }
 

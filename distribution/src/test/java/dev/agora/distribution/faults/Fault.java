@@ -18,6 +18,16 @@ interface Fault {
         return 3;
     }
 
+    /** The {@code cluster.replica} of the last nodes of its cluster; the nodes before them vote. */
+    default List<String> nonVoters() {
+        return List.of();
+    }
+
+    /** Number of accounts that get mail. */
+    default int accounts() {
+        return 2;
+    }
+
     /** Whether a run takes more than half a minute, or five nodes: then a full matrix has few runs of it. */
     default boolean isDear() {
         return false;

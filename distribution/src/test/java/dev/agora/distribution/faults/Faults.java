@@ -1,5 +1,6 @@
 package dev.agora.distribution.faults;
 
+import dev.agora.distribution.faults.EdgeFault.Harm;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -40,7 +41,14 @@ final class Faults {
             new BitFlipped(BitFlipped.Place.TABLE),
             new BitFlipped(BitFlipped.Place.IDENTITY),
             new ClockJump(),
-            new AddressesChanged());
+            new AddressesChanged(),
+            new EdgeFault("edge-leader-killed", Scene::leader, Harm.KILLED),
+            new EdgeFault("serving-killed", EdgeFault::serving, Harm.KILLED),
+            new EdgeFault("serving-frozen", EdgeFault::serving, Harm.FROZEN),
+            new EdgeFault("serving-cut", EdgeFault::serving, Harm.CUT_BUT_FROM_FRONT_END),
+            new EdgeFault("front-end-cut", EdgeFault::frontEnd, Harm.CUT),
+            new EdgeFault("read-only-killed", EdgeFault::readOnly, Harm.KILLED),
+            new EdgeFault("read-only-wiped", EdgeFault::readOnly, Harm.WIPED));
 
     private Faults() {}
 

@@ -5,14 +5,17 @@ import dev.agora.distribution.LedgerMail;
 import dev.agora.distribution.Lmtp;
 import dev.agora.distribution.LmtpRefusal;
 import dev.agora.distribution.NodeProcess;
+import dev.agora.distribution.Patience;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * A mail server that hands mail to the cluster as Postfix does. Each mail of its queue is tried on one node after another, again after a reply 4xx
@@ -34,7 +37,8 @@ final class Mta implements AutoCloseable {
     private final List<String> recipients;
     private final Ledger ledger;
     private final Ticker ticker = Ticker.system();
-    private final Semaphore places = new Semaphore(QUEUE);
+    private final Semaphore places = new Semaphore(QUEUE, true);
+    private final AtomicInteger numbers = new AtomicInteger();
     private final CountDownLatch written = new CountDownLatch(1);
     private final CountDownLatch givenUp = new CountDownLatch(1);
     private final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
@@ -51,16 +55,31 @@ final class Mta implements AutoCloseable {
     /** Puts one mail after another into the queue while it has room. */
     private void write() {
         try {
-            for (int number = 0; !written.await(PACE.toMillis(), TimeUnit.MILLISECONDS); number++) {
-                int filler = number % LARGE_EACH == LARGE_EACH - 1 ? LARGE_CHARACTERS : 0;
-                LedgerMail mail = new LedgerMail(name, number, recipients.get(number % recipients.size()), filler);
+            while (!written.await(PACE.toMillis(), TimeUnit.MILLISECONDS)) {
                 places.acquire();
-                ledger.offer(mail);
-                threads.execute(() -> deliver(mail));
+                var _ = sendNext().whenComplete((_, _) -> places.release());
             }
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Sends the next account a mail, and tries the next node first; also while the queue is held. Completes when the mail has left the queue. */
+    CompletableFuture<Void> sendNext() {
+        int number = numbers.getAndIncrement();
+        int filler = number % LARGE_EACH == LARGE_EACH - 1 ? LARGE_CHARACTERS : 0;
+        LedgerMail mail = new LedgerMail(name, number, recipients.get(number % recipients.size()), filler);
+        ledger.offer(mail);
+        return CompletableFuture.runAsync(() -> deliver(mail), threads);
+    }
+
+    /** Waits until the queue is empty, and keeps it so until {@link #resume}. */
+    void hold() throws InterruptedException {
+        Patience.await("the mail server's queue is empty", () -> places.tryAcquire(QUEUE, 1, TimeUnit.MINUTES));
+    }
+
+    void resume() {
+        places.release(QUEUE);
     }
 
     private void deliver(LedgerMail mail) {
@@ -74,8 +93,6 @@ final class Mta implements AutoCloseable {
             }
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
-        } finally {
-            places.release();
         }
     }
 

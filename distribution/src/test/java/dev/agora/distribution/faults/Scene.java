@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.awaitility.Awaitility;
 
@@ -21,20 +22,27 @@ final class Scene {
     private final ProcessCluster cluster;
     private final Network network;
     private final Ledger ledger;
+    private final Supplier<Users> users;
     private final Random random;
     private final List<String> problems = new ArrayList<>();
     private String told = "";
     private CompletableFuture<Duration> first = new CompletableFuture<>();
 
-    Scene(ProcessCluster cluster, Network network, Ledger ledger, Random random) {
+    Scene(ProcessCluster cluster, Network network, Ledger ledger, Supplier<Users> users, Random random) {
         this.cluster = cluster;
         this.network = network;
         this.ledger = ledger;
+        this.users = users;
         this.random = random;
     }
 
     Network network() {
         return network;
+    }
+
+    /** Throws while a fault strikes at the first start: there are none yet. */
+    Users users() {
+        return users.get();
     }
 
     Random random() {

@@ -9,16 +9,17 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** A cluster that is struck by faults, one after another, while an MTA and a reader work with it. Confined to the test's thread. */
 final class Trial implements AutoCloseable {
-    private static final String SECOND_ADDRESS = "archive@agora.example";
-    private static final List<String> ACCOUNTS = List.of(ProcessCluster.ADDRESS, SECOND_ADDRESS);
     private static final Duration RECOVERY_LIMIT = Duration.ofMinutes(4);
     private static final Duration BETWEEN_AUDITS = Duration.ofSeconds(1);
     private static final int FIRST_MAILS = 10;
@@ -31,15 +32,27 @@ final class Trial implements AutoCloseable {
     private final ProcessCluster cluster;
     private final Ledger ledger = new Ledger();
     private int runs;
-    private final List<Runnable> clients = new ArrayList<>();
+    private final List<String> nonVoters;
+    private final List<String> accounts;
+
+    /** Null until the cluster has formed. */
+    private @Nullable Users users;
 
     private Trial(List<Fault> faults, Path folder, Network network, int size) {
         this.faults = faults;
         this.network = network;
+        nonVoters = faults.getFirst().nonVoters();
+        accounts = IntStream.range(0, faults.getFirst().accounts())
+                .mapToObj(number -> number == 0 ? ProcessCluster.ADDRESS : "archive" + number + "@agora.example")
+                .toList();
+        int voters = size - nonVoters.size();
         List<NodeProcess> nodes = new ArrayList<>();
         for (int node = 1; node <= size; node++) {
-            nodes.add(
-                    new NodeProcess(node, network.site(node), folder, OPTIONS, Scene.seedInRing(network, node, size)));
+            List<String> settings = Scene.seedInRing(network, node, size);
+            if (node > voters) {
+                settings.add("--cluster.replica=" + nonVoters.get(node - voters - 1));
+            }
+            nodes.add(new NodeProcess(node, network.site(node), folder, OPTIONS, settings));
         }
         cluster = new ProcessCluster(nodes);
     }
@@ -64,15 +77,13 @@ final class Trial implements AutoCloseable {
     }
 
     private void takeUpService(long seed) throws Exception {
-        cluster.awaitFormed();
-        for (String account : ACCOUNTS) {
+        cluster.awaitFormed(cluster.nodes().size() - nonVoters.size());
+        for (String account : accounts) {
             cluster.addAccount(account);
         }
-        Mta mta = new Mta("mta", cluster.nodes(), ACCOUNTS, ledger);
-        clients.add(mta::close);
         MailReader reader = new MailReader(cluster.nodes(), ledger, new Random(seed));
         Thread.ofVirtual().name("mail-reader").start(reader);
-        clients.add(reader::end);
+        users = new Users(accounts, new Mta("mta", cluster.nodes(), accounts, ledger), reader);
         Patience.await("the first mails are acknowledged", () -> ledger.count() >= FIRST_MAILS);
     }
 
@@ -80,6 +91,8 @@ final class Trial implements AutoCloseable {
     boolean suits(Fault fault) {
         return faults.contains(fault)
                 || (fault.nodes() == cluster.nodes().size()
+                        && fault.nonVoters().equals(nonVoters)
+                        && fault.accounts() == accounts.size()
                         && !fault.needsOwnCluster()
                         && faults.stream().noneMatch(Fault::needsOwnCluster));
     }
@@ -92,7 +105,7 @@ final class Trial implements AutoCloseable {
     /** Strikes once, and compares the ledger with each replica until all is there or the time is up. */
     Outcome run(Fault fault, long seed) throws Exception {
         runs++;
-        Scene scene = new Scene(cluster, network, ledger, new Random(seed));
+        Scene scene = new Scene(cluster, network, ledger, () -> Objects.requireNonNull(users), new Random(seed));
         List<Long> printed = LogWords.sizes(cluster.nodes());
         int acknowledgedBefore = ledger.count();
         int deniedBefore = ledger.denials().size();
@@ -131,17 +144,19 @@ final class Trial implements AutoCloseable {
     }
 
     private Audit awaitCleanAudit(Scene scene, long sinceNanos) {
-        Audit last = Audit.of(ledger, cluster.nodes(), ACCOUNTS);
+        Audit last = Audit.of(ledger, cluster.nodes(), accounts);
         while (!last.isClean() && Ticker.system().nanos() - sinceNanos < RECOVERY_LIMIT.toNanos()) {
             scene.pause(BETWEEN_AUDITS);
-            last = Audit.of(ledger, cluster.nodes(), ACCOUNTS);
+            last = Audit.of(ledger, cluster.nodes(), accounts);
         }
         return last;
     }
 
     @Override
     public void close() throws IOException {
-        clients.forEach(Runnable::run);
+        if (users != null) {
+            users.end();
+        }
         cluster.close();
         for (Fault fault : faults) {
             fault.clean(cluster.nodes());
