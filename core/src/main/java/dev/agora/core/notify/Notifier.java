@@ -7,7 +7,7 @@ import java.util.Set;
 
 /**
  * Tells sessions of each account's new positions. A position only moves forward: the first feed to bring it wins, and
- * the second is ignored. Safe for all threads; never blocks.
+ * the others are ignored. Safe for all threads; never blocks.
  */
 public interface Notifier {
     /** An account's objects of these types moved to a position. */
@@ -23,12 +23,12 @@ public interface Notifier {
     Position heard(AccountId account);
 
     /**
-     * Events may have been lost: compares the last position brought for each account that somebody listens to with what this node serves, and
+     * Events may have been lost: compares the last position brought for each type of each account that somebody listens to with what this node serves, and
      * tells where that is further. Returns at once.
      */
     void reread();
 
-    /** Which feed came first, counted since start. */
+    /** Whether the log or the bus came first, counted since start. */
     FeedCounts counts();
 
     /** Takes moves of one account; must not block. */
