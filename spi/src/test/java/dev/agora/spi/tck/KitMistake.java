@@ -29,7 +29,7 @@ public record KitMistake(
         CREDENTIALS,
         /** A certificate that is not trusted, has ended, or names somebody else: CONFIG. */
         CERTIFICATE,
-        /** An account without rights on the topic: CONFIG. */
+        /** An account that signs in but lacks a right that the coordinator needs, on the topic or a database, say: CONFIG. */
         RIGHTS,
         /** Settings that contradict each other: CONFIG. */
         CONTRADICTION

@@ -13,7 +13,7 @@ public interface KitServer {
     /** Host and port as messages of the coordinator must name them. */
     String address();
 
-    /** Stops it in good order; returns when it is gone. */
+    /** Stops it, in good order or by a kill: the checks hold for both. Returns when it is gone. */
     void stop() throws Exception;
 
     /** Starts it, with what it had stored; returns when it answers. Nothing happens when it runs. */
@@ -24,7 +24,7 @@ public interface KitServer {
         stop();
     }
 
-    /** Freezes it with all its connections open, as SIGSTOP does. */
+    /** Freezes all its processes with their connections open, as SIGSTOP does. The kit fails when payloads still arrive. */
     void pause() throws Exception;
 
     /** Ends a pause. */

@@ -35,7 +35,7 @@ interface Outage {
         return "";
     }
 
-    /** Ends it in good order. */
+    /** Ends it, in good order where it can be. */
     void stop() throws Exception;
 
     /** Ends it as a crash does. */

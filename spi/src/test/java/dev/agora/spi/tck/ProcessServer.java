@@ -7,7 +7,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntFunction;
 
-/** The kit's hands on a server that is one process, reached at 127.0.0.1. Extended by those that have a foreign client for {@link #inject}. */
+/**
+ * The kit's hands on a server that is a program, reached at 127.0.0.1. Extend it to give {@link #inject} a foreign client, or to
+ * stop or pause the server in a way of its own.
+ */
 public class ProcessServer implements KitServer {
     private final ServerProcess process;
     private final int port;
@@ -30,18 +33,24 @@ public class ProcessServer implements KitServer {
         process.start();
     }
 
+    /** Kills it, because no signal ends every server in good order and soon: PostgreSQL waits for its clients after SIGTERM. */
     @Override
-    public final void stop() {
+    public void stop() {
+        kill();
+    }
+
+    @Override
+    public void kill() {
         process.kill();
     }
 
     @Override
-    public final void pause() {
+    public void pause() {
         process.pause();
     }
 
     @Override
-    public final void resume() {
+    public void resume() {
         process.resume();
     }
 

@@ -1,14 +1,24 @@
 package dev.agora.spi.tck;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.agora.spi.tck.fault.TcpFaultProxy;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** The outage of a server, which all nodes notice; its links go through a proxy when the backend lets itself be led there. */
 final class ServerOutage implements Outage {
+    /** How long a server may go on after its pause began: on a busy machine a signal takes a while to stop all threads. */
+    private static final Duration FREEZING = Duration.ofSeconds(3);
+
+    /** A server counts as frozen when a probe has not arrived after this time. */
+    private static final Duration SILENCE = Duration.ofMillis(300);
+
     private final KitServer server;
     private final @Nullable TcpFaultProxy proxy;
     private final List<TckNode> nodes;
@@ -79,8 +89,16 @@ final class ServerOutage implements Outage {
 
     @Override
     public void pause() throws Exception {
-        paused = true;
-        server.pause();
+        freeze();
+        long end = System.nanoTime() + FREEZING.toNanos();
+        while (carriesAProbe()) {
+            assertThat(System.nanoTime() - end)
+                    .withFailMessage(
+                            "payloads still arrive %d s after pause() of the kit's server() returned, so this check would test"
+                                    + " nothing: pause() must freeze every process and thread that serves a connection",
+                            FREEZING.toSeconds())
+                    .isNegative();
+        }
     }
 
     @Override
@@ -93,7 +111,7 @@ final class ServerOutage implements Outage {
     public void swallow() throws Exception {
         TcpFaultProxy between = proxy;
         if (between == null) {
-            pause();
+            freeze(); // Without a probe: the coordinator must notice the silence by itself.
         } else {
             between.swallow();
         }
@@ -120,5 +138,23 @@ final class ServerOutage implements Outage {
             between.close();
         }
         server.start();
+    }
+
+    private void freeze() throws Exception {
+        paused = true;
+        server.pause();
+    }
+
+    /** The call is timed, because a publish that blocks until its link is given up would hide from the check that follows. */
+    private boolean carriesAProbe() throws InterruptedException {
+        TckNode sender = nodes.getFirst();
+        receivers().forEach(TckNode::hearAnew);
+        long before = System.nanoTime();
+        sender.probe();
+        assertThat(Duration.ofNanos(System.nanoTime() - before))
+                .as("a call of publish while the server is frozen")
+                .isLessThan(PressureChecks.CALL_BOUND);
+        TimeUnit.NANOSECONDS.sleep(SILENCE.toNanos());
+        return receivers().stream().anyMatch(node -> node.heard().contains(sender.id()));
     }
 }

@@ -10,21 +10,26 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A process of this machine. Guarded by itself. */
+/** A process of this machine, with all the processes that it forks. Guarded by itself. */
 final class LocalServer implements ServerProcess {
     private static final Duration PATIENCE = Duration.ofMinutes(4);
     private static final int LOG_SHOWN = 4_000;
 
     /**
      * Tells the server's process id, and kills it, also a stopped one, when the pipe from this JVM closes: so it ends with the
-     * JVM, however that ends. An interrupt from the keyboard ends the waiting, not the shell.
+     * JVM, however that ends. An interrupt from the keyboard ends the waiting, not the shell. The server's descendants are
+     * killed too, where {@code pgrep} is installed; a process group would miss those that begin a session, as PostgreSQL's do.
      */
-    private static final String WATCHDOG = "trap : INT TERM HUP; \"$@\" >>\"$0\" 2>&1 & pid=$!; echo $pid;"
-            + " cat >/dev/null; kill -CONT $pid; kill -KILL $pid; wait $pid";
+    private static final String WATCHDOG =
+            "end() { kill -STOP $1; for child in $(pgrep -P $1); do end $child; done; kill -KILL $1; };"
+                    + " trap : INT TERM HUP; \"$@\" >>\"$0\" 2>&1 & pid=$!; echo $pid; cat >/dev/null; end $pid; wait $pid";
 
     private final ServerPlan plan;
     private final Path log;
@@ -64,6 +69,7 @@ final class LocalServer implements ServerProcess {
 
     @Override
     public synchronized void kill() {
+        List<ProcessHandle> forked = descendants().toList();
         Process running = watchdog;
         watchdog = null;
         if (running == null) {
@@ -79,15 +85,18 @@ final class LocalServer implements ServerProcess {
         } catch (InterruptedException e) {
             throw new IllegalStateException("interrupted", e);
         }
+        forked.forEach(LocalServer::end);
     }
 
     @Override
-    public void pause() {
+    public synchronized void pause() {
         signal("STOP");
+        freezeDescendants();
     }
 
     @Override
-    public void resume() {
+    public synchronized void resume() {
+        descendants().forEach(child -> send("CONT", child.pid()));
         signal("CONT");
     }
 
@@ -96,17 +105,9 @@ final class LocalServer implements ServerProcess {
         if (watchdog == null) {
             throw new IllegalStateException(plan.command() + " does not run, so it takes no signal " + name);
         }
-        try {
-            int code = new ProcessBuilder("sh", "-c", "kill -" + name + " " + pid)
-                    .start()
-                    .waitFor();
-            if (code != 0) {
-                throw new IllegalStateException("kill -" + name + " " + pid + " ended with " + code);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        } catch (InterruptedException e) {
-            throw new IllegalStateException("interrupted", e);
+        int code = send(name, pid);
+        if (code != 0) {
+            throw new IllegalStateException("kill -" + name + " " + pid + " ended with " + code);
         }
     }
 
@@ -121,6 +122,46 @@ final class LocalServer implements ServerProcess {
     @Override
     public void close() {
         kill();
+    }
+
+    /** Looks again until there is no new process, because one that still ran may have forked. */
+    private void freezeDescendants() {
+        Set<ProcessHandle> frozen = new HashSet<>();
+        List<ProcessHandle> running;
+        do {
+            running = descendants().filter(frozen::add).toList();
+            running.forEach(child -> send("STOP", child.pid()));
+        } while (!running.isEmpty());
+    }
+
+    /** An ended process has no command. It may count as alive for ever in a container whose first process reaps none. */
+    private static void end(ProcessHandle child) {
+        child.destroyForcibly();
+        await("process " + child.pid() + " ends")
+                .atMost(PATIENCE)
+                .pollDelay(Duration.ZERO)
+                .pollInterval(Duration.ofMillis(20))
+                .until(() -> child.info().command().isEmpty());
+    }
+
+    private Stream<ProcessHandle> descendants() {
+        return Stream.ofNullable(watchdog)
+                .flatMap(Process::children)
+                .filter(child -> child.pid() == pid)
+                .flatMap(ProcessHandle::descendants);
+    }
+
+    /** Returns the exit code of {@code kill}, which is not 0 for a process that has ended meanwhile. */
+    private static int send(String signal, long target) {
+        try {
+            return new ProcessBuilder("sh", "-c", "kill -" + signal + " " + target)
+                    .start()
+                    .waitFor();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            throw new IllegalStateException("interrupted", e);
+        }
     }
 
     private boolean listens() {

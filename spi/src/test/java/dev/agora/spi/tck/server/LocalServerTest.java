@@ -7,11 +7,18 @@ import static org.awaitility.Awaitility.await;
 import dev.agora.spi.tck.TestContext;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +36,13 @@ class LocalServerTest {
                 List.of(program, "-b", "127.0.0.1", "-p", Integer.toString(port), "-d", folder.toString()),
                 folder,
                 port);
+    }
+
+    /** The same server as the child of a shell. */
+    static ServerPlan forking(Path folder, int port) {
+        List<String> command = new ArrayList<>(List.of("sh", "-c", "\"$@\" & wait", "sh"));
+        command.addAll(plan(folder, port).command());
+        return ServerPlan.of(command, folder, port);
     }
 
     @Test
@@ -55,6 +69,26 @@ class LocalServerTest {
             server.pause();
         }
         assertThat(ServerPorts.takesConnections(port)).isFalse();
+    }
+
+    @Test
+    void pausesResumesAndKillsWhatTheServerForked() throws Exception {
+        int port = TestContext.freePort();
+        HttpRequest request =
+                HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port)).build();
+        try (HttpClient client = HttpClient.newHttpClient();
+                ServerProcess server = new LocalHome().server(forking(folder, port))) {
+            server.start();
+
+            server.pause();
+            var answer = client.sendAsync(request, BodyHandlers.discarding());
+            assertThatThrownBy(() -> answer.get(1, TimeUnit.SECONDS)).isInstanceOf(TimeoutException.class);
+            server.resume();
+            assertThat(answer).succeedsWithin(PATIENCE);
+            server.kill();
+
+            await().atMost(PATIENCE).until(() -> !ServerPorts.takesConnections(port));
+        }
     }
 
     @Test

@@ -11,7 +11,7 @@ final class ServerOwner {
         ServerHome home = new LocalHome();
         for (int i = 0; i < 2; i++) {
             int port = Integer.parseInt(arguments[2 * i + 1]);
-            ServerProcess server = home.server(LocalServerTest.plan(Path.of(arguments[2 * i]), port));
+            ServerProcess server = home.server(LocalServerTest.forking(Path.of(arguments[2 * i]), port));
             server.start();
             if (i == 1) {
                 server.pause();

@@ -7,16 +7,16 @@ public interface ServerProcess extends AutoCloseable {
     /** Starts it, or starts it again with what it had stored; returns when it listens. Nothing happens when it runs. */
     void start();
 
-    /** Ends it as a crash does, also when it is paused; returns when it is gone. Nothing happens when it does not run. */
+    /** Ends it and the processes that it forked as a crash does, also when it is paused; returns when it is gone. Nothing happens when it does not run. */
     void kill();
 
-    /** Freezes it with all its connections open. */
+    /** Freezes it and the processes that it forked, with all their connections open. */
     void pause();
 
     /** Ends a pause. */
     void resume();
 
-    /** Sends a signal such as {@code HUP}. */
+    /** Sends a signal such as {@code HUP} to its first process. */
     void signal(String name);
 
     /** Gives it the present content of a file of its plan. */
