@@ -74,10 +74,10 @@ record PeerDiagnosis(State state, String reason) {
             return differing;
         }
         return Optional.of(
-                "both coordinators say they are up, yet frames were lost on the way and fetched by node RPC");
+                "both coordinators say they are up, yet frames had to be fetched: they were late, lost, or too large for the coordinator");
     }
 
-    /** Whether frames of the peer were lost lately. */
+    /** Whether frames of the peer had to be fetched lately. The receiver cannot tell whether they are lost or still to come. */
     static boolean isLossy(PeerView view, Surroundings around) {
         return view.lastLossNanos().isPresent()
                 && around.nowNanos() - view.lastLossNanos().getAsLong() < LOSS_HEARTBEATS * around.heartbeatNanos();

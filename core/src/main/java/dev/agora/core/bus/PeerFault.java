@@ -15,7 +15,7 @@ enum PeerFault {
     NO_CALLS(15),
     /** This node's own settings choose a coordinator that does not reach the peer's. */
     OVERRIDE(15),
-    /** Frames are lost. A start or a switch may lose some, and each loss is remembered for ten heartbeats. */
+    /** Frames must be fetched. A start or a switch may cause that, and each time is remembered for ten heartbeats. */
     LOSS(30);
 
     /** A start takes its time, however short the heartbeat is. */
@@ -59,8 +59,8 @@ enum PeerFault {
                 "coordinator.override chooses another coordinator than other nodes use, so notifications are late:"
                         + " remove it and restart, or choose one for all with 'agora coordinator set'";
             case LOSS ->
-                "the coordinator is up but keeps losing notifications, so they are fetched late by node RPC:"
-                        + " check the broker, or the way to cluster.bus-port; 'agora cluster status' shows whose are lost";
+                "the coordinator is up but notifications keep coming late or not at all, so they are fetched by node RPC:"
+                        + " check the broker and its size limit, or the way to cluster.bus-port; 'agora cluster status' shows whose they are";
         };
     }
 }

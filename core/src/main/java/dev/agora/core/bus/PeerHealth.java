@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param lastSeen when its last frame or answer came
  * @param delivered its last frame passed on here, or the baseline from which it is followed
  * @param lag frames that it has published and that are not passed on here
- * @param repaired frames lost on the way and fetched
+ * @param repaired frames that were missing and came after all, mostly by a fetch
  * @param resyncs times that its events may have been lost for good
  * @param forged frames in its name that were refused although their seal fits: replayed, or of a start that does not run
  * @param roundTrip how long its last answer to a hello took
@@ -36,7 +36,7 @@ public record PeerHealth(
     public enum State {
         /** By the coordinator, nothing is missing, and it answers. */
         HEARD,
-        /** By node calls, since a coordinator is not up at one end or lost frames lately, or the two ends use different ones. */
+        /** By node calls, since a coordinator is not up at one end or frames had to be fetched lately, or the two ends use different ones. */
         HEARD_BY_CALLS,
         /** By the coordinator alone: it does not answer node calls, so a loss could not be mended. */
         HEARD_WITHOUT_CALLS,

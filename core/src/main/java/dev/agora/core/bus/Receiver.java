@@ -113,7 +113,11 @@ final class Receiver {
             case ReceiveEffect.Deliver deliver -> deliver(deliver.origin(), deliver.batch());
             case ReceiveEffect.Resync resync -> {
                 parts.tally().count(BusCounter.RESYNCS);
-                log.info("bus: resync with node {}: {}", resync.origin(), resync.reason());
+                if (resync.origin().equals(parts.settings().node())) {
+                    log.info("bus: this node reads its own state again: {}", resync.reason());
+                } else {
+                    log.info("bus: resync with node {}: {}", resync.origin(), resync.reason());
+                }
                 tell("a resync", resync.origin(), to -> to.resync(resync.origin(), resync.reason()));
             }
             case ReceiveEffect.Reread reread -> {

@@ -160,10 +160,7 @@ final class ChangeRelay implements ChangeListener, BusListener {
 
     @Override
     public void resync(NodeId origin, String reason) {
-        log.info(
-                "events of node {} may be lost ({}): verified logins are confirmed again, sessions are compared with this replica",
-                origin,
-                reason);
+        log.info("verified logins are confirmed again and sessions are compared with this replica: {}", reason);
         ReplicatedAccounts cached = accounts;
         if (cached != null) {
             cached.doubtVerified();

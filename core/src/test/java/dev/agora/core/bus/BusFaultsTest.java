@@ -51,7 +51,16 @@ class BusFaultsTest {
         eventually()
                 .untilAsserted(() -> assertThat(two.bus.peers())
                         .anySatisfy(peer -> assertThat(peer.words(two.id))
-                                .contains("both coordinators say they are up, yet frames were lost")));
+                                .contains("both coordinators say they are up, yet frames had to be fetched")));
+    }
+
+    @Test
+    void logsAResyncOfItsOwnWithoutNamingAPeer() {
+        try (LogLines log = new LogLines("dev.agora.core.bus")) {
+            one.bus.truthReplaced("a snapshot was installed");
+
+            eventually().until(() -> log.has("this node reads its own state again: a snapshot was installed"));
+        }
     }
 
     @Test

@@ -45,7 +45,7 @@ class LastingFaultsTest {
     void tellsOfLossesThatGoOn() {
         isLosing = true;
 
-        assertThat(during(40)).singleElement().asString().contains("keeps losing");
+        assertThat(during(40)).singleElement().asString().contains("keep coming late or not at all");
     }
 
     @Test

@@ -78,7 +78,8 @@ final class FetchPlan {
             return new Decision.Ask(candidate.get());
         }
         if (!candidates.isEmpty() && without.containsAll(candidates)) {
-            return new Decision.GiveUp("frame " + gapFrom + " is gone everywhere");
+            return new Decision.GiveUp("no node has frame " + gapFrom
+                    + ": its origin skipped the number to ask for a resync, or the frame is too old");
         }
         failed.clear();
         without.retainAll(Set.of(origin));

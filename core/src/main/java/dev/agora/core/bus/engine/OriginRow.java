@@ -179,6 +179,9 @@ final class OriginRow {
         for (Frame frame : answer.frames()) {
             if (frame.origin().equals(node) && starts.isFollowed(frame.boot())) {
                 found |= frame.sequence() == answer.fetch().from();
+                if (tracker.lacks(frame.sequence())) {
+                    counts.loss(nowNanos); // A gap alone blames nobody: the origin may have skipped the number.
+                }
                 arrived(frame, nowNanos);
             }
         }
@@ -329,10 +332,7 @@ final class OriginRow {
                     counts.duplicate();
                     parts.effects().count(Count.DUPLICATE, 1);
                 }
-                case Gap gap -> {
-                    counts.loss(nowNanos);
-                    parts.effects().add(new ReceiveEffect.Missing(node, gap.from(), gap.to()));
-                }
+                case Gap gap -> parts.effects().add(new ReceiveEffect.Missing(node, gap.from(), gap.to()));
                 case TrackerEffect.Repaired mended -> {
                     counts.repaired(mended.frames());
                     parts.effects().count(Count.REPAIRED, mended.frames());

@@ -53,10 +53,15 @@ final class OriginTracker {
         return highest >= next ? Optional.of(new Gap(next, highest)) : Optional.empty();
     }
 
+    /** Whether a frame is neither delivered nor held. */
+    boolean lacks(long sequence) {
+        return sequence >= next && !held.containsKey(sequence);
+    }
+
     /** A frame came, by the topic or by a fetch. */
     List<TrackerEffect> arrived(Frame frame) {
         long sequence = frame.sequence();
-        if (sequence < next || held.containsKey(sequence)) {
+        if (!lacks(sequence)) {
             return List.of(new Duplicate(sequence));
         }
         highest = Math.max(highest, sequence);

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastAnswerNanos when it last answered a hello
  * @param roundTripNanos how long that answer took
  * @param helloTrouble why hellos have been failing since the last answer; empty when they do not
- * @param lastLossNanos when frames were last found missing
+ * @param lastLossNanos when a fetch last brought a frame before the coordinator did
  */
 public record PeerView(
         NodeId node,

@@ -42,7 +42,7 @@ final class RowCounts {
         return lastFrameNanos;
     }
 
-    /** When frames were last found missing. */
+    /** When a fetch last brought a frame before the coordinator did. */
     OptionalLong lastLossNanos() {
         return lastLossNanos;
     }

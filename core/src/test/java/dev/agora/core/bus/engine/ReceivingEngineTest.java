@@ -179,7 +179,33 @@ class ReceivingEngineTest {
         Fetch fourth = only(Fetch.class, fetched(third));
         assertThat(fourth.asked()).isEqualTo(THREE);
 
-        assertThat(fetched(fourth)).contains(new Resync(ONE, "frame 2 is gone everywhere"));
+        assertThat(fetched(fourth))
+                .contains(
+                        new Resync(
+                                ONE,
+                                "no node has frame 2: its origin skipped the number to ask for a resync, or the frame is too old"));
+    }
+
+    @Test
+    void blamesNoCoordinatorForANumberThatTheOriginSkipped() {
+        follow();
+
+        fetched(only(Fetch.class, step(new ReceiveEvent.Told(ONE, BOOT, 1, true))));
+
+        assertThat(engine.views().getFirst().lastLossNanos()).isEmpty();
+    }
+
+    @Test
+    void blamesTheCoordinatorOnlyWhenTheFetchedFrameComesFirst() {
+        follow();
+        Fetch needless = only(Fetch.class, give(frame(BOOT, 2)));
+        give(frame(BOOT, 1));
+        fetched(needless, frame(BOOT, 1).frame());
+        assertThat(engine.views().getFirst().lastLossNanos()).isEmpty();
+
+        fetched(only(Fetch.class, give(frame(BOOT, 4))), frame(BOOT, 3).frame());
+
+        assertThat(engine.views().getFirst().lastLossNanos()).isPresent();
     }
 
     @Test
