@@ -263,7 +263,7 @@ public enum AdminMethod {
             Access.CHANGE,
             "Tries a coordinator from this node and changes nothing.",
             "{\"type\":\"Nats\",\"fields\":{\"addresses\":\"nats.example.org:4222\"}}",
-            "tried the coordinator {type}"),
+            "tried the coordinator {type|in use}"),
     /** The switch. */
     COORDINATOR_SET(
             "x:Coordinator/set",
@@ -319,7 +319,8 @@ public enum AdminMethod {
     BACKUP_RESTORE(
             "x:Backup/restore", Access.LOCAL, "Takes a backup from the command line.", "{}", "restored a backup");
 
-    private static final Pattern ARGUMENT = Pattern.compile("\\{(\\w+)}");
+    /** An argument in a deed: {@code {name}}, or {@code {name|words when it is not given}}. */
+    private static final Pattern ARGUMENT = Pattern.compile("\\{(\\w+)\\|?([^}]*)}");
 
     private final String wireName;
     private final Access access;
@@ -370,9 +371,10 @@ public enum AdminMethod {
     public Optional<String> deed(JsonNode arguments) {
         return deed.isEmpty()
                 ? Optional.empty()
-                : Optional.of(ARGUMENT.matcher(deed)
-                        .replaceAll(name -> Matcher.quoteReplacement(
-                                arguments.path(name.group(1)).asText())));
+                : Optional.of(ARGUMENT.matcher(deed).replaceAll(name -> {
+                    String given = arguments.path(name.group(1)).asText("");
+                    return Matcher.quoteReplacement(given.isEmpty() ? name.group(2) : given);
+                }));
     }
 
     /** The method with that name; empty when there is none. */

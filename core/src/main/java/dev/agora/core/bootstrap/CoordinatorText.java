@@ -1,6 +1,7 @@
 package dev.agora.core.bootstrap;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.agora.spi.Payload;
 import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 
@@ -99,7 +100,12 @@ final class CoordinatorText {
                 + result.path("@type").asText()
                 + (result.path("works").asBoolean()
                         ? " works: a probe was published and received\n"
-                        : " does not work\n");
+                        : " does not work\n")
+                + (result.has("smallLimitBytes")
+                        ? "It takes at most " + result.path("smallLimitBytes").asInt()
+                                + " bytes at once and frames have up to " + Payload.MAX_BYTES
+                                + ": larger ones travel by node calls, which is slower\n"
+                        : "");
     }
 
     static String list(JsonNode coordinators) {
@@ -131,14 +137,19 @@ final class CoordinatorText {
                                 ? "required"
                                 : property.path("default").asText(""),
                         range(property),
-                        property.path("doc").asText()
-                                + (property.path("secret").asBoolean() ? " Never shown." : "")
-                                + (property.path("localOnly").asBoolean() ? " Only in the node's own settings." : ""));
+                        purpose(property));
             }
             text.append(coordinator.path("properties").isEmpty() ? "" : table.text())
                     .append('\n');
         }
         return text.toString();
+    }
+
+    private static String purpose(JsonNode property) {
+        String doc = property.path("doc").asText();
+        String notes = (property.path("secret").asBoolean() ? " Never shown." : "")
+                + (property.path("localOnly").asBoolean() ? " Only in the node's own settings." : "");
+        return doc + (notes.isEmpty() || doc.endsWith(".") ? "" : ".") + notes;
     }
 
     private static String range(JsonNode property) {

@@ -103,15 +103,17 @@ final class CoordinatorAdmin {
         String given = arguments.path("type").asText("");
         String type = given.isEmpty() ? presentType() : given;
         Map<String, String> fields = given.isEmpty() ? presentFields() : fields(arguments);
-        List<CoordinatorProbe.Step> steps;
+        CoordinatorProbe probe;
         try {
-            steps = coordinator.probe().run(type, fields);
+            probe = coordinator.probe();
         } catch (IOException failed) {
             throw new AdminException("no free port for the test (" + failed + ")", failed);
         }
+        List<CoordinatorProbe.Step> steps = probe.run(type, fields);
         ObjectNode answer = JSON.objectNode().put("@type", type);
         answer.set("fields", texts(coordinator.shown(type, fields)));
         answer.put("works", steps.getLast().trouble().isEmpty());
+        probe.smallLimitBytes().ifPresent(bytes -> answer.put("smallLimitBytes", bytes));
         ArrayNode rows = answer.putArray("steps");
         steps.forEach(step -> rows.addObject()
                 .put("step", step.name())

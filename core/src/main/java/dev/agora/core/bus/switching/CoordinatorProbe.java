@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -40,6 +41,7 @@ public final class CoordinatorProbe {
     private final RandomSource random;
     private final Ticker ticker;
     private final List<Step> steps = new ArrayList<>();
+    private volatile int limitBytes = Payload.MAX_BYTES; // Published to the caller of run.
 
     /** One step of the test and its duration. {@code trouble} is empty when it worked. */
     public record Step(String name, long millis, String trouble) {}
@@ -70,6 +72,11 @@ public final class CoordinatorProbe {
         return List.copyOf(steps);
     }
 
+    /** After {@link #run}: the largest payload that the coordinator takes, when frames can be larger. */
+    public OptionalInt smallLimitBytes() {
+        return limitBytes < Payload.MAX_BYTES ? OptionalInt.of(limitBytes) : OptionalInt.empty();
+    }
+
     private void attempt(String type, Map<String, String> fields, List<Coordinator> made, ExecutorService worker) {
         boolean works = step("settings", worker, START_LIMIT, () -> {
             made.add(maker.make(type, fields, receiverLoan));
@@ -86,6 +93,7 @@ public final class CoordinatorProbe {
         var _ = step("connect", worker, START_LIMIT, () -> {
                     receiver.start();
                     sender.start();
+                    limitBytes = sender.capabilities().maxPayloadBytes();
                     return "";
                 })
                 && step("subscribe", worker, START_LIMIT, () -> {

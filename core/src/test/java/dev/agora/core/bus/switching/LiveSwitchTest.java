@@ -233,6 +233,10 @@ class LiveSwitchTest {
         assertThat(probe(one, loans).run("Second", Map.of()))
                 .extracting(CoordinatorProbe.Step::name)
                 .containsExactly("settings", "connect", "subscribe", "be up", "publish", "receive");
+        CoordinatorProbe limited = probe(one, loans);
+        assertThat(limited.run("Second", Map.of("maxPayload", "100")).getLast().trouble())
+                .isEmpty();
+        assertThat(limited.smallLimitBytes()).hasValue(100);
         cluster.second.broker().stop();
         assertThat(probe(one, loans).run("Second", Map.of()).getLast().trouble())
                 .isNotEmpty();

@@ -76,8 +76,9 @@ async function test(form, type, fields, draw) {
     const result = await call('x:Coordinator/test', given(form, type, fields));
     const last = result.steps.at(-1);
     const took = result.steps.reduce((sum, step) => sum + step.millis, 0);
+    const limit = result.smallLimitBytes ? ` It takes at most ${number(result.smallLimitBytes)} bytes at once; larger frames travel by node calls, which is slower.` : '';
     said = result.works
-      ? html`<b>Works.</b> ${capital(count(result.steps.length))} steps in ${number(took)} ms from this node: ${result.steps.map(step => step.step).join(', ')}.`
+      ? html`<b>Works.</b> ${capital(count(result.steps.length))} steps in ${number(took)} ms from this node: ${result.steps.map(step => step.step).join(', ')}.${limit}`
       : html`<b class="bad">Does not work.</b> ${capital(last.step)}: ${last.trouble}`;
   } catch (refused) {
     said = html`<b class="bad">Not tried.</b> ${refused.message}`;

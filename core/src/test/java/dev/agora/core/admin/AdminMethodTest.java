@@ -1,0 +1,19 @@
+package dev.agora.core.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import org.junit.jupiter.api.Test;
+
+/** The words that the audit trail keeps of a call. */
+class AdminMethodTest {
+    @Test
+    void namesTheCoordinatorInUseWhenNoTypeIsGiven() {
+        ObjectNode arguments = JsonNodeFactory.instance.objectNode();
+
+        assertThat(AdminMethod.COORDINATOR_TEST.deed(arguments)).contains("tried the coordinator in use");
+        assertThat(AdminMethod.COORDINATOR_TEST.deed(arguments.put("type", "Nats")))
+                .contains("tried the coordinator Nats");
+    }
+}
