@@ -1,6 +1,6 @@
 package dev.agora.distribution;
 
-import dev.agora.core.bootstrap.CommandFailure;
+import dev.agora.core.bootstrap.terminal.CommandFailure;
 import java.io.PrintWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,8 +2,8 @@ package dev.agora.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.agora.core.config.ConfigKey;
-import dev.agora.core.config.ConfigKeys;
+import dev.agora.core.config.keys.ConfigKey;
+import dev.agora.core.config.keys.ConfigKeys;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;

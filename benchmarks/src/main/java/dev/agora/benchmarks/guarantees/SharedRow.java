@@ -4,12 +4,12 @@ import dev.agora.core.bus.switching.CoordinatorRows;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.Position;
-import dev.agora.core.store.Applied;
-import dev.agora.core.store.CoordinatorStep;
-import dev.agora.core.store.OperationResult;
-import dev.agora.core.store.StoredCoordinator;
-import dev.agora.core.store.StoredCoordinator.Phase;
 import dev.agora.core.store.apply.CoordinatorSteps;
+import dev.agora.core.store.command.Applied;
+import dev.agora.core.store.command.CoordinatorStep;
+import dev.agora.core.store.command.OperationResult;
+import dev.agora.core.store.row.StoredCoordinator;
+import dev.agora.core.store.row.StoredCoordinator.Phase;
 import java.time.Instant;
 import java.util.Optional;
 

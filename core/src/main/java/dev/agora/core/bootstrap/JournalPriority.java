@@ -3,6 +3,7 @@ package dev.agora.core.bootstrap;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.pattern.ClassicConverter;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import dev.agora.core.bootstrap.terminal.Environment;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

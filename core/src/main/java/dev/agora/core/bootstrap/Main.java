@@ -1,5 +1,11 @@
 package dev.agora.core.bootstrap;
 
+import dev.agora.core.bootstrap.command.AgoraCommand;
+import dev.agora.core.bootstrap.command.CommandFactory;
+import dev.agora.core.bootstrap.terminal.CommandFailure;
+import dev.agora.core.bootstrap.terminal.Environment;
+import dev.agora.core.bootstrap.terminal.ExitCode;
+import dev.agora.core.bootstrap.terminal.OutputClosedException;
 import dev.agora.core.config.AgoraConfig;
 import dev.agora.core.node.NodeAssembly;
 import dev.agora.core.runtime.CarrierWatch;

@@ -1,8 +1,12 @@
 package dev.agora.core.bootstrap;
 
+import dev.agora.core.bootstrap.terminal.CommandFailure;
+import dev.agora.core.bootstrap.terminal.Environment;
+import dev.agora.core.bootstrap.terminal.ExitCode;
+import dev.agora.core.bootstrap.terminal.Settings;
 import dev.agora.core.config.AgoraConfig;
 import dev.agora.core.config.LogConfig;
-import dev.agora.core.node.CoordinatorCheck;
+import dev.agora.core.node.coordinator.CoordinatorCheck;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;

@@ -1,5 +1,6 @@
 package dev.agora.core.bootstrap;
 
+import dev.agora.core.bootstrap.terminal.Environment;
 import java.io.IOException;
 import java.util.List;
 

@@ -1,6 +1,6 @@
 package dev.agora.core.bus;
 
-import dev.agora.core.config.Nearest;
+import dev.agora.core.config.load.Nearest;
 import dev.agora.spi.Coordinator;
 import dev.agora.spi.CoordinatorException;
 import dev.agora.spi.CoordinatorException.Kind;

@@ -46,7 +46,8 @@ public record AcmeConfig(
             this.text = text;
         }
 
-        static Challenge of(String text) {
+        /** The challenge that a setting names. */
+        public static Challenge of(String text) {
             for (Challenge challenge : values()) {
                 if (challenge.text.equals(text)) {
                     return challenge;

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * The coordinator as the node's own settings have it; type and fields are judged by {@link CoordinatorRules}.
+ * The coordinator as the node's own settings have it; type and fields are judged by {@code CoordinatorRules}.
  *
  * @param type value of {@code @type}
  * @param typeWasSet whether somebody set it; then its provider must be there

@@ -20,7 +20,7 @@ public record Origin(Source source, String name, int line) {
         COMMAND_LINE
     }
 
-    static final Origin DEFAULT = new Origin(Source.DEFAULT, "", 0);
+    public static final Origin DEFAULT = new Origin(Source.DEFAULT, "", 0);
 
     @Override
     public String toString() {

@@ -10,9 +10,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Finds the value of a secret that is given by reference, and hides what must not be shown. */
-final class Secrets {
+public final class Secrets {
     /** What is printed in place of a secret. */
-    static final String HIDDEN = EffectiveSetting.HIDDEN;
+    public static final String HIDDEN = EffectiveSetting.HIDDEN;
 
     private static final Pattern MACRO = Pattern.compile("%\\{(env|file):(.+)}%");
     private static final Pattern USER_INFO = Pattern.compile("://[^/@\\s]*@");
@@ -21,13 +21,14 @@ final class Secrets {
     private final Map<String, String> environment;
     private final Path workingDirectory;
 
-    Secrets(Map<String, String> environment, Path workingDirectory) {
+    /** Resolves {@code env:} in {@code environment}, and relative files below {@code workingDirectory}. */
+    public Secrets(Map<String, String> environment, Path workingDirectory) {
         this.environment = Map.copyOf(environment);
         this.workingDirectory = workingDirectory;
     }
 
     /** Thrown inside the loader when a reference leads nowhere; the message is for the operator. */
-    static final class UnresolvedException extends Exception {
+    public static final class UnresolvedException extends Exception {
         private static final long serialVersionUID = 1L;
 
         private final String reason;
@@ -37,20 +38,21 @@ final class Secrets {
             this.reason = message;
         }
 
-        String reason() {
+        /** Why the reference could not be resolved; it never contains the secret. */
+        public String reason() {
             return reason;
         }
     }
 
     /** Whether the text refers to a value kept elsewhere. */
-    static boolean isReference(String text) {
+    public static boolean isReference(String text) {
         return text.startsWith("env:")
                 || text.startsWith("file:")
                 || MACRO.matcher(text).matches();
     }
 
     /** The value itself: {@code env:NAME}, {@code file:PATH} and <code>%{env:NAME}%</code> are followed. */
-    String resolve(String text) throws UnresolvedException {
+    public String resolve(String text) throws UnresolvedException {
         Matcher macro = MACRO.matcher(text);
         if (macro.matches()) {
             return follow(macro.group(1), macro.group(2));
@@ -90,14 +92,14 @@ final class Secrets {
     }
 
     /** Whether a name sounds like that of a secret; errs on the side of hiding. */
-    static boolean looksSecret(String name) {
+    public static boolean looksSecret(String name) {
         String lower = name.toLowerCase(Locale.ROOT);
         return Stream.of("secret", "password", "credential", "token", "encr").anyMatch(lower::contains)
                 || (lower.contains("key") && !lower.contains("path"));
     }
 
     /** The text without user names and passwords inside addresses. */
-    static String withoutUserInfo(String text) {
+    public static String withoutUserInfo(String text) {
         return USER_INFO.matcher(text).replaceAll("://" + HIDDEN + "@");
     }
 }

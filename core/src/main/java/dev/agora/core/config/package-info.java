@@ -1,8 +1,6 @@
 /**
- * Settings: one table of keys, and the loader that turns file, environment and command line into records.
- *
- * <p>Everybody may call in; nothing here owns a thread or remembers anything. Read {@link dev.agora.core.config.ConfigKeys} and
- * {@link dev.agora.core.config.ConfigLoader} first.
+ * The typed settings of a node. Everybody may read them; nothing here owns a thread. Read {@link dev.agora.core.config.AgoraConfig} first. {@code
+ * config.keys} lists the keys, and {@code config.load} fills the records.
  */
 @NullMarked
 package dev.agora.core.config;

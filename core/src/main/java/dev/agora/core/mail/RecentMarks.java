@@ -4,9 +4,9 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.MailboxId;
-import dev.agora.core.store.Command;
-import dev.agora.core.store.OperationWriter;
 import dev.agora.core.store.Store;
+import dev.agora.core.store.command.Command;
+import dev.agora.core.store.write.OperationWriter;
 
 /**
  * Keeps, for each mailbox, the UID from which on messages are {@code \Recent} (RFC 3501 §2.3.2). Sessions of one node agree on it at once. Other nodes hear of it by the log, and

@@ -3,7 +3,7 @@ package dev.agora.core.mail;
 import dev.agora.core.mime.Slice;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.Sha256;
-import dev.agora.core.store.Body;
+import dev.agora.core.store.command.Body;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;

@@ -1,8 +1,8 @@
 package dev.agora.core.mail;
 
 import dev.agora.core.model.CommitOutcome;
-import dev.agora.core.store.Applied;
-import dev.agora.core.store.OperationResult;
+import dev.agora.core.store.command.Applied;
+import dev.agora.core.store.command.OperationResult;
 import java.util.function.Function;
 
 /** Maps a commit outcome to a {@link WriteResult}. */

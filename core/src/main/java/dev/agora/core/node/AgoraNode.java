@@ -1,5 +1,6 @@
 package dev.agora.core.node;
 
+import dev.agora.core.runtime.Closing;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -7,8 +7,8 @@ import dev.agora.core.membership.NodeMetadata;
 import dev.agora.core.model.BootId;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.Release;
-import dev.agora.core.raft.Identity;
-import dev.agora.core.store.LogFormats;
+import dev.agora.core.raft.directory.Identity;
+import dev.agora.core.store.command.LogFormats;
 
 /** A node's part in gossip, from its settings. */
 final class GossipSetup {

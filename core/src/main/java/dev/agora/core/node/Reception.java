@@ -2,8 +2,9 @@ package dev.agora.core.node;
 
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.Release;
-import dev.agora.core.raft.Hindrance;
-import dev.agora.core.raft.Readiness;
+import dev.agora.core.node.clients.Listeners;
+import dev.agora.core.raft.readiness.Hindrance;
+import dev.agora.core.raft.readiness.Readiness;
 import dev.agora.core.wire.net.ListenException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;

@@ -4,6 +4,7 @@ import dev.agora.core.membership.Member;
 import dev.agora.core.membership.MembershipView;
 import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.HostPort;
+import dev.agora.core.raft.directory.DataDirectory;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,7 @@
 package dev.agora.core.raft;
 
 import dev.agora.core.model.ClusterId;
+import dev.agora.core.raft.log.LogApplier;
 import dev.agora.core.raft.recovery.Resolution;
 import dev.agora.core.raft.recovery.Resolver;
 import dev.agora.core.raft.recovery.Standing;

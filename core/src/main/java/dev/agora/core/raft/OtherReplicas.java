@@ -5,6 +5,7 @@ import dev.agora.core.membership.MembershipView;
 import dev.agora.core.model.BootId;
 import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.ReplicaKind;
+import dev.agora.core.raft.directory.DataDirectory;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;

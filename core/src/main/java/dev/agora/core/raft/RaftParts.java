@@ -1,5 +1,19 @@
 package dev.agora.core.raft;
 
+import dev.agora.core.raft.directory.DataDirectory;
+import dev.agora.core.raft.directory.Identity;
+import dev.agora.core.raft.directory.LogMark;
+import dev.agora.core.raft.log.Machines;
+import dev.agora.core.raft.log.RaftMeta;
+import dev.agora.core.raft.log.RatisGroup;
+import dev.agora.core.raft.log.RatisLog;
+import dev.agora.core.raft.peer.PeerNames;
+import dev.agora.core.raft.peer.PeerTls;
+import dev.agora.core.raft.peer.RpcPort;
+import dev.agora.core.raft.replication.IncomingSnapshots;
+import dev.agora.core.raft.replication.NextEntry;
+import dev.agora.core.raft.replication.RatisProperties;
+import dev.agora.core.raft.replication.SnapshotOffers;
 import dev.agora.core.rpc.GrpcNodeRpc;
 import dev.agora.core.rpc.RpcDispatcher;
 import dev.agora.core.runtime.Sources;

@@ -4,6 +4,8 @@ import dev.agora.core.membership.Member;
 import dev.agora.core.membership.MembershipEvent;
 import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.raft.log.RatisLog;
+import dev.agora.core.raft.peer.PeerNames;
 import dev.agora.core.rpc.GrpcNodeRpc;
 import dev.agora.core.runtime.Ticker;
 import java.io.IOException;

@@ -3,6 +3,7 @@ package dev.agora.core.raft;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.raft.directory.Records;
 import dev.agora.core.raft.formation.Founder;
 import dev.agora.core.raft.recovery.Standing;
 import dev.agora.core.rpc.NodeRpc;

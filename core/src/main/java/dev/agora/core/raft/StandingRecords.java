@@ -1,5 +1,6 @@
 package dev.agora.core.raft;
 
+import dev.agora.core.raft.directory.Records;
 import dev.agora.core.raft.recovery.History;
 import dev.agora.core.raft.recovery.Standing;
 import dev.agora.core.wireformat.raft.HistoryRecord;

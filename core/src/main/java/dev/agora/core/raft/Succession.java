@@ -1,6 +1,7 @@
 package dev.agora.core.raft;
 
 import dev.agora.core.model.NodeId;
+import dev.agora.core.raft.log.LogStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -1,10 +1,10 @@
 package dev.agora.core.role;
 
-import dev.agora.core.store.Command;
 import dev.agora.core.store.MailReads;
-import dev.agora.core.store.RowCodec;
 import dev.agora.core.store.Store;
-import dev.agora.core.store.StoredAccount;
+import dev.agora.core.store.command.Command;
+import dev.agora.core.store.row.RowCodec;
+import dev.agora.core.store.row.StoredAccount;
 import dev.agora.core.wireformat.store.TotalsRow;
 import java.io.IOException;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.agora.core.role;
 
 import dev.agora.core.model.Position;
-import dev.agora.core.store.RowCodec;
+import dev.agora.core.store.row.RowCodec;
 import dev.agora.core.wireformat.store.PurgeDayRow;
 import dev.agora.core.wireformat.store.PurgeRow;
 import java.time.Duration;

@@ -1,7 +1,7 @@
 package dev.agora.core.role;
 
 import dev.agora.core.model.BootId;
-import dev.agora.core.store.StoredTask;
+import dev.agora.core.store.row.StoredTask;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package dev.agora.core.role;
 
 import dev.agora.core.model.NodeId;
-import dev.agora.core.store.StoredTask;
+import dev.agora.core.store.row.StoredTask;
 import java.util.List;
 import java.util.Optional;
 

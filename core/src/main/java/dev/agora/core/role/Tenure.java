@@ -1,10 +1,10 @@
 package dev.agora.core.role;
 
 import dev.agora.core.model.CommitOutcome;
-import dev.agora.core.store.Applied;
-import dev.agora.core.store.Command;
-import dev.agora.core.store.OperationResult;
-import dev.agora.core.store.OperationWriter;
+import dev.agora.core.store.command.Applied;
+import dev.agora.core.store.command.Command;
+import dev.agora.core.store.command.OperationResult;
+import dev.agora.core.store.write.OperationWriter;
 import java.io.IOException;
 import java.util.function.UnaryOperator;
 

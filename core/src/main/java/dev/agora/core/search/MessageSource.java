@@ -1,7 +1,7 @@
 package dev.agora.core.search;
 
 import dev.agora.core.mime.MessageBytes;
-import dev.agora.core.store.StoredEmail;
+import dev.agora.core.store.row.StoredEmail;
 import java.util.Optional;
 
 /** Gives the bytes of messages. May wait while they are fetched from another node. */

@@ -5,7 +5,7 @@ import dev.agora.core.model.ObjectKind;
 import dev.agora.core.model.Sha256;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.store.MailReads;
-import dev.agora.core.store.StoredAppPassword;
+import dev.agora.core.store.row.StoredAppPassword;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.Locale;

@@ -1,6 +1,6 @@
 package dev.agora.core.security;
 
-import dev.agora.core.store.BlockChange;
+import dev.agora.core.store.row.BlockChange;
 
 /**
  * The outcome of a block or unblock, which is now in force on this node and sent to the others.

@@ -1,7 +1,7 @@
 package dev.agora.core.security;
 
 import dev.agora.core.runtime.WallClock;
-import dev.agora.core.store.BlockChange;
+import dev.agora.core.store.row.BlockChange;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.time.Instant;

@@ -2,11 +2,11 @@ package dev.agora.core.security;
 
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.runtime.Lane;
-import dev.agora.core.store.Applied;
-import dev.agora.core.store.BlockChange;
-import dev.agora.core.store.Command;
-import dev.agora.core.store.OperationResult;
-import dev.agora.core.store.OperationWriter;
+import dev.agora.core.store.command.Applied;
+import dev.agora.core.store.command.Command;
+import dev.agora.core.store.command.OperationResult;
+import dev.agora.core.store.row.BlockChange;
+import dev.agora.core.store.write.OperationWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -2,8 +2,8 @@ package dev.agora.core.security;
 
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.WallClock;
-import dev.agora.core.store.BlockChange;
-import dev.agora.core.store.OperationWriter;
+import dev.agora.core.store.row.BlockChange;
+import dev.agora.core.store.write.OperationWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -10,7 +10,7 @@ import dev.agora.core.membership.Membership;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.Lane;
-import dev.agora.core.store.BlockChange;
+import dev.agora.core.store.row.BlockChange;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;

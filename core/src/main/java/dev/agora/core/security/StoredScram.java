@@ -3,7 +3,7 @@ package dev.agora.core.security;
 import dev.agora.core.crypto.ClusterKey;
 import dev.agora.core.model.Freshness;
 import dev.agora.core.security.Authenticator.LoginOutcome;
-import dev.agora.core.store.StoredAccount;
+import dev.agora.core.store.row.StoredAccount;
 import java.net.InetAddress;
 import java.util.Arrays;
 import java.util.Locale;

@@ -5,7 +5,7 @@ import dev.agora.core.event.ClusterEvent.AddressBlocked;
 import dev.agora.core.event.ClusterEvent.AddressUnblocked;
 import dev.agora.core.event.ClusterEvent.AuthenticationFailures;
 import dev.agora.core.event.EventCodec;
-import dev.agora.core.store.BlockChange;
+import dev.agora.core.store.row.BlockChange;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;

@@ -3,6 +3,8 @@ package dev.agora.core.store;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
 import dev.agora.core.model.Sha256;
+import dev.agora.core.store.command.Command;
+import dev.agora.core.store.row.StoredAccount;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 

@@ -1,5 +1,7 @@
 package dev.agora.core.store;
 
+import dev.agora.core.store.row.LargeBlob;
+
 /**
  * Is told which large blobs this replica's rows refer to, so that missing files can be fetched. Called by the applying
  * thread: must not block.

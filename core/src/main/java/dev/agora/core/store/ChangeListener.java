@@ -3,6 +3,7 @@ package dev.agora.core.store;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.Position;
+import dev.agora.core.store.row.BlockChange;
 import java.util.Set;
 
 /**

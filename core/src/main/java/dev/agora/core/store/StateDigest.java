@@ -1,6 +1,8 @@
 package dev.agora.core.store;
 
 import dev.agora.core.model.Sha256;
+import dev.agora.core.store.row.Keys;
+import dev.agora.core.store.row.Table;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.util.Arrays;

@@ -1,5 +1,7 @@
 package dev.agora.core.store;
 
+import dev.agora.core.store.row.Keys;
+import dev.agora.core.store.row.Table;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

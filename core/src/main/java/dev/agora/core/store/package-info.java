@@ -1,7 +1,7 @@
 /**
- * The replicated mail state: commands that change it, results, rows, and the writer that brings commands into the log. Called by {@code mail}
- * and {@code security}; {@code store.apply} computes, {@code store.rocks} keeps. Read {@link dev.agora.core.store.Command} and
- * {@link dev.agora.core.store.OperationWriter} first.
+ * Reads of the replicated mail state. Called by {@code mail} and {@code security} from any thread. Read {@link dev.agora.core.store.Store} and
+ * {@link dev.agora.core.store.MailReads} first. A change is a {@code store.command}: {@code store.write} brings it into the log, {@code store.apply}
+ * computes its {@code store.row}s, and {@code store.rocks} keeps them.
  */
 @NullMarked
 package dev.agora.core.store;

@@ -42,9 +42,9 @@ final class HouseRules {
         return classes().that().resideInAPackage(base + "..").should(new LayerOrder(base));
     }
 
-    /** R1, second half: no cycles between the packages of core. */
+    /** R1, second half: no cycles between the packages of core, those inside another included. */
     static ArchRule r1NoCycles(String base) {
-        return SlicesRuleDefinition.slices().matching(base + ".(*)..").should().beFreeOfCycles();
+        return SlicesRuleDefinition.slices().matching(base + ".(**)").should().beFreeOfCycles();
     }
 
     /** R2: the SPI depends on the JDK and JSpecify only. */

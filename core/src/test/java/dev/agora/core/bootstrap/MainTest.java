@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.agora.core.admin.AdminHandler;
 import dev.agora.core.admin.AdminServer;
 import dev.agora.core.admin.AdminStream;
+import dev.agora.core.bootstrap.terminal.Environment;
+import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.config.AgoraConfig;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -2,6 +2,7 @@ package dev.agora.core.config;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agora.core.config.keys.SampleFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,6 +6,8 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import dev.agora.core.config.keys.ConfigKey;
+import dev.agora.core.config.keys.ConfigKeys;
 import dev.agora.core.role.TaskName;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;

@@ -11,7 +11,7 @@ import dev.agora.core.model.UidSet;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.security.Authenticator.LoginOutcome;
 import dev.agora.core.security.ReplicatedAccounts;
-import dev.agora.core.store.Command;
+import dev.agora.core.store.command.Command;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.model.BlobId;
 import dev.agora.core.runtime.RandomSource;
-import dev.agora.core.store.Body;
+import dev.agora.core.store.command.Body;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;

@@ -1,7 +1,7 @@
 package dev.agora.core.node;
 
-import dev.agora.core.bootstrap.Environment;
 import dev.agora.core.bootstrap.Main;
+import dev.agora.core.bootstrap.terminal.Environment;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
@@ -10,12 +10,12 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /** {@code bin/agora} as tests type it, in this process; starts no node. */
-final class CommandLine {
+public final class CommandLine {
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
     /** Runs a command in a directory; returns its exit code. */
-    int run(Path directory, String... arguments) {
+    public int run(Path directory, String... arguments) {
         out.reset();
         err.reset();
         Environment environment = new Environment(
@@ -31,12 +31,12 @@ final class CommandLine {
     }
 
     /** What the last command printed. */
-    String out() {
+    public String out() {
         return out.toString(StandardCharsets.UTF_8);
     }
 
     /** What it said on standard error. */
-    String err() {
+    public String err() {
         return err.toString(StandardCharsets.UTF_8);
     }
 }

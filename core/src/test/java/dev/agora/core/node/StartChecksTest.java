@@ -2,10 +2,10 @@ package dev.agora.core.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.agora.core.bootstrap.ExitCode;
+import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.crypto.SelfSigned;
 import dev.agora.core.model.NodeId;
-import dev.agora.core.raft.DataDirectory;
+import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.spi.TlsMaterial;

@@ -4,8 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.model.DataId;
+import dev.agora.core.node.replica.StoredRemovals;
 import dev.agora.core.runtime.RandomSource;
-import dev.agora.core.store.LogFormats;
+import dev.agora.core.store.command.LogFormats;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;

@@ -5,6 +5,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.raft.directory.Records;
+import dev.agora.core.raft.log.LogStatus;
+import dev.agora.core.raft.peer.PeerNames;
+import dev.agora.core.raft.readiness.Hindrance;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.wireformat.raft.JoinRequest;

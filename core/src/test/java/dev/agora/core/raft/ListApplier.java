@@ -2,6 +2,7 @@ package dev.agora.core.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agora.core.raft.log.LogApplier;
 import dev.agora.core.raft.recovery.History;
 import dev.agora.core.raft.recovery.Standing;
 import java.io.IOException;

@@ -9,6 +9,8 @@ import dev.agora.core.crypto.KeyRing;
 import dev.agora.core.crypto.TestKeys;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.raft.directory.DataDirectory;
+import dev.agora.core.raft.peer.PeerTls;
 import dev.agora.core.rpc.GrpcNodeRpc;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.rpc.RpcDispatcher;

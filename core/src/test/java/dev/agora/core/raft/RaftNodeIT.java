@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.raft.log.LogStatus;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

@@ -5,7 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.raft.formation.Founder;
+import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.raft.recovery.Standing;
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.runtime.Lane;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

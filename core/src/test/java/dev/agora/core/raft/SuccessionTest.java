@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.model.NodeId;
+import dev.agora.core.raft.log.LogStatus;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

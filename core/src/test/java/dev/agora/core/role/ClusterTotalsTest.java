@@ -2,7 +2,7 @@ package dev.agora.core.role;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.agora.core.store.Command;
+import dev.agora.core.store.command.Command;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

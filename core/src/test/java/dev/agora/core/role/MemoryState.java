@@ -1,8 +1,8 @@
 package dev.agora.core.role;
 
 import dev.agora.core.store.StateReader;
-import dev.agora.core.store.Table;
 import dev.agora.core.store.apply.WriteSet;
+import dev.agora.core.store.row.Table;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;

@@ -6,7 +6,7 @@ import dev.agora.core.model.BootId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.role.TaskPlan.Effect;
 import dev.agora.core.role.TaskPlan.Event;
-import dev.agora.core.store.StoredTask;
+import dev.agora.core.store.row.StoredTask;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package dev.agora.core.security;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.runtime.WallClock;
-import dev.agora.core.store.BlockChange;
+import dev.agora.core.store.row.BlockChange;
 import java.net.InetAddress;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -7,7 +7,7 @@ import dev.agora.core.event.ClusterEvent.AuthenticationFailures;
 import dev.agora.core.event.EventBatch;
 import dev.agora.core.event.EventCodec;
 import dev.agora.core.model.NodeId;
-import dev.agora.core.store.BlockChange;
+import dev.agora.core.store.row.BlockChange;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

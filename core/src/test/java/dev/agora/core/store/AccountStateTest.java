@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.security.AdminRole;
+import dev.agora.core.store.command.Command;
+import dev.agora.core.store.command.LogFormats;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

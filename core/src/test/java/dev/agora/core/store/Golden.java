@@ -10,10 +10,11 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Golden files: a name and its bytes in hexadecimal on each line. */
-final class Golden {
+public final class Golden {
     private Golden() {}
 
-    static Map<String, String> read(String name) throws IOException {
+    /** The hexadecimal text of each name in a file beside this class. */
+    public static Map<String, String> read(String name) throws IOException {
         try (InputStream file = Golden.class.getResourceAsStream(name)) {
             assertThat(file).isNotNull();
             return new String(file.readAllBytes(), StandardCharsets.US_ASCII)

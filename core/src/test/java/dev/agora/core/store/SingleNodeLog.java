@@ -2,9 +2,9 @@ package dev.agora.core.store;
 
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.NodeId;
-import dev.agora.core.raft.LogApplier;
-import dev.agora.core.raft.LogStatus;
-import dev.agora.core.raft.ReplicatedLog;
+import dev.agora.core.raft.log.LogApplier;
+import dev.agora.core.raft.log.LogStatus;
+import dev.agora.core.raft.log.ReplicatedLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -6,6 +6,8 @@ import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.ObjectKind;
 import dev.agora.core.raft.recovery.Standing;
 import dev.agora.core.security.AdminRole;
+import dev.agora.core.store.command.OperationResult;
+import dev.agora.core.store.row.UidBlock;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;

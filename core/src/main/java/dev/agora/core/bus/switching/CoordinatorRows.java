@@ -1,9 +1,9 @@
 package dev.agora.core.bus.switching;
 
 import dev.agora.core.model.CommitOutcome;
-import dev.agora.core.store.Applied;
-import dev.agora.core.store.CoordinatorStep;
-import dev.agora.core.store.StoredCoordinator;
+import dev.agora.core.store.command.Applied;
+import dev.agora.core.store.command.CoordinatorStep;
+import dev.agora.core.store.row.StoredCoordinator;
 import java.util.Optional;
 
 /** Reads and writes the replicated row of the {@code Coordinator} singleton. Safe for all threads. */

@@ -2,7 +2,7 @@ package dev.agora.core.bus.switching;
 
 import dev.agora.core.bus.ClusterBus;
 import dev.agora.core.bus.CoordinatorLoader;
-import dev.agora.core.store.CoordinatorValue;
+import dev.agora.core.store.row.CoordinatorValue;
 import dev.agora.spi.Coordinator;
 import dev.agora.spi.CoordinatorException;
 import dev.agora.spi.CoordinatorHealth;

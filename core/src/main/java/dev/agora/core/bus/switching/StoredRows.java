@@ -1,16 +1,16 @@
 package dev.agora.core.bus.switching;
 
 import dev.agora.core.model.CommitOutcome;
-import dev.agora.core.raft.LogStatus;
-import dev.agora.core.raft.ReadinessBoard;
-import dev.agora.core.raft.ReplicatedLog;
-import dev.agora.core.store.Applied;
-import dev.agora.core.store.Command;
-import dev.agora.core.store.CoordinatorStep;
+import dev.agora.core.raft.log.LogStatus;
+import dev.agora.core.raft.log.ReplicatedLog;
+import dev.agora.core.raft.readiness.ReadinessBoard;
 import dev.agora.core.store.MailReads;
-import dev.agora.core.store.OperationWriter;
 import dev.agora.core.store.Store;
-import dev.agora.core.store.StoredCoordinator;
+import dev.agora.core.store.command.Applied;
+import dev.agora.core.store.command.Command;
+import dev.agora.core.store.command.CoordinatorStep;
+import dev.agora.core.store.row.StoredCoordinator;
+import dev.agora.core.store.write.OperationWriter;
 import java.util.Optional;
 
 /** Reads the {@code Coordinator} singleton from this node's store, and writes it through the log. */

@@ -1,8 +1,8 @@
 package dev.agora.core.bus.switching;
 
 import dev.agora.core.membership.CoordinatorReport;
-import dev.agora.core.store.CoordinatorStep;
-import dev.agora.core.store.CoordinatorValue;
+import dev.agora.core.store.command.CoordinatorStep;
+import dev.agora.core.store.row.CoordinatorValue;
 
 /** An action that the {@link SwitchPlan} asks for. Actions are carried out one at a time, in order. */
 sealed interface SwitchEffect {

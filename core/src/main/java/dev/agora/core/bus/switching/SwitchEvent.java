@@ -2,7 +2,7 @@ package dev.agora.core.bus.switching;
 
 import dev.agora.core.membership.CoordinatorReport;
 import dev.agora.core.model.NodeId;
-import dev.agora.core.store.StoredCoordinator;
+import dev.agora.core.store.row.StoredCoordinator;
 import java.util.Map;
 import java.util.Optional;
 

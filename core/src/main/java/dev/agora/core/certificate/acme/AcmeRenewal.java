@@ -12,7 +12,7 @@ import dev.agora.core.role.Task;
 import dev.agora.core.role.TaskName;
 import dev.agora.core.role.Tenure;
 import dev.agora.core.runtime.Sources;
-import dev.agora.core.store.Command;
+import dev.agora.core.store.command.Command;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;

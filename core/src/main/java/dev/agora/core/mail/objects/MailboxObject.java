@@ -2,7 +2,7 @@ package dev.agora.core.mail.objects;
 
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
-import dev.agora.core.store.MailboxName;
+import dev.agora.core.store.row.MailboxName;
 import java.util.Optional;
 
 /**

@@ -6,7 +6,7 @@ import dev.agora.core.bus.PeerHealth;
 import dev.agora.core.disk.DiskGauge;
 import dev.agora.core.gossip.GossipCounters;
 import dev.agora.core.membership.MembershipView;
-import dev.agora.core.raft.LogStatus;
+import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.role.ClusterTotals;
 import java.time.Instant;
 import java.util.List;

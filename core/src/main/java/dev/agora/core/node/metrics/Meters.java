@@ -7,7 +7,7 @@ import dev.agora.core.membership.Member;
 import dev.agora.core.membership.MembershipView;
 import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
-import dev.agora.core.raft.LogStatus;
+import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.role.ClusterTotals;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;

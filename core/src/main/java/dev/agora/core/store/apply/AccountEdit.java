@@ -3,12 +3,12 @@ package dev.agora.core.store.apply;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.EmailId;
 import dev.agora.core.model.Position;
-import dev.agora.core.store.Keys;
 import dev.agora.core.store.MailReads;
-import dev.agora.core.store.OperationResult.Reason;
-import dev.agora.core.store.RowCodec;
-import dev.agora.core.store.StoredAccount;
-import dev.agora.core.store.Table;
+import dev.agora.core.store.command.OperationResult.Reason;
+import dev.agora.core.store.row.Keys;
+import dev.agora.core.store.row.RowCodec;
+import dev.agora.core.store.row.StoredAccount;
+import dev.agora.core.store.row.Table;
 import java.util.Optional;
 
 /** One operation's changes to one account. {@link #finish} writes what its parts hold in memory. Confined to the applying thread. */

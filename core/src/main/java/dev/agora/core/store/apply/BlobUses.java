@@ -2,10 +2,10 @@ package dev.agora.core.store.apply;
 
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BlobId;
-import dev.agora.core.store.Body;
-import dev.agora.core.store.Keys;
-import dev.agora.core.store.LargeBlob;
-import dev.agora.core.store.Table;
+import dev.agora.core.store.command.Body;
+import dev.agora.core.store.row.Keys;
+import dev.agora.core.store.row.LargeBlob;
+import dev.agora.core.store.row.Table;
 
 /** Stores each content once and records which messages refer to it. The bytes go with the last reference. */
 final class BlobUses {

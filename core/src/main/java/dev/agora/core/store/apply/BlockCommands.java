@@ -1,11 +1,11 @@
 package dev.agora.core.store.apply;
 
-import dev.agora.core.store.BlockChange;
-import dev.agora.core.store.BlockCodec;
-import dev.agora.core.store.Keys;
-import dev.agora.core.store.OperationResult;
-import dev.agora.core.store.OperationResult.Reason;
-import dev.agora.core.store.Table;
+import dev.agora.core.store.command.OperationResult;
+import dev.agora.core.store.command.OperationResult.Reason;
+import dev.agora.core.store.row.BlockChange;
+import dev.agora.core.store.row.BlockCodec;
+import dev.agora.core.store.row.Keys;
+import dev.agora.core.store.row.Table;
 import java.util.ArrayList;
 import java.util.List;
 

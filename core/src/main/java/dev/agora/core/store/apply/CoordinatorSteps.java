@@ -1,17 +1,17 @@
 package dev.agora.core.store.apply;
 
 import dev.agora.core.model.NodeId;
-import dev.agora.core.store.CoordinatorCodec;
-import dev.agora.core.store.CoordinatorStep;
-import dev.agora.core.store.CoordinatorValue;
-import dev.agora.core.store.Keys;
 import dev.agora.core.store.MailReads;
-import dev.agora.core.store.OperationResult;
-import dev.agora.core.store.OperationResult.Reason;
-import dev.agora.core.store.StoredCoordinator;
-import dev.agora.core.store.StoredCoordinator.Outcome;
-import dev.agora.core.store.StoredCoordinator.Phase;
-import dev.agora.core.store.Table;
+import dev.agora.core.store.command.CoordinatorCodec;
+import dev.agora.core.store.command.CoordinatorStep;
+import dev.agora.core.store.command.OperationResult;
+import dev.agora.core.store.command.OperationResult.Reason;
+import dev.agora.core.store.row.CoordinatorValue;
+import dev.agora.core.store.row.Keys;
+import dev.agora.core.store.row.StoredCoordinator;
+import dev.agora.core.store.row.StoredCoordinator.Outcome;
+import dev.agora.core.store.row.StoredCoordinator.Phase;
+import dev.agora.core.store.row.Table;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.SortedMap;

@@ -1,12 +1,12 @@
 package dev.agora.core.store.apply;
 
 import dev.agora.core.model.Uid;
-import dev.agora.core.store.Keys;
 import dev.agora.core.store.MailReads;
-import dev.agora.core.store.RowCodec;
-import dev.agora.core.store.StoredAccount;
-import dev.agora.core.store.StoredMailbox;
-import dev.agora.core.store.Table;
+import dev.agora.core.store.row.Keys;
+import dev.agora.core.store.row.RowCodec;
+import dev.agora.core.store.row.StoredAccount;
+import dev.agora.core.store.row.StoredMailbox;
+import dev.agora.core.store.row.Table;
 import java.time.Duration;
 import java.time.Instant;
 

@@ -3,12 +3,12 @@ package dev.agora.core.store.apply;
 import dev.agora.core.model.MailboxFields;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.OperationId;
-import dev.agora.core.store.Command;
-import dev.agora.core.store.MailboxName;
-import dev.agora.core.store.OperationResult;
-import dev.agora.core.store.OperationResult.MailboxChanged;
-import dev.agora.core.store.OperationResult.Reason;
-import dev.agora.core.store.StoredMailbox;
+import dev.agora.core.store.command.Command;
+import dev.agora.core.store.command.OperationResult;
+import dev.agora.core.store.command.OperationResult.MailboxChanged;
+import dev.agora.core.store.command.OperationResult.Reason;
+import dev.agora.core.store.row.MailboxName;
+import dev.agora.core.store.row.StoredMailbox;
 import java.util.Optional;
 
 /** Changes of mailboxes by their ids (RFC 8621 §2.5). */

@@ -2,13 +2,13 @@ package dev.agora.core.store.apply;
 
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.Position;
-import dev.agora.core.store.Command;
-import dev.agora.core.store.Keys;
-import dev.agora.core.store.MetadataCodec;
-import dev.agora.core.store.OperationResult;
-import dev.agora.core.store.OperationResult.Reason;
-import dev.agora.core.store.StoredMetadata;
-import dev.agora.core.store.Table;
+import dev.agora.core.store.command.Command;
+import dev.agora.core.store.command.MetadataCodec;
+import dev.agora.core.store.command.OperationResult;
+import dev.agora.core.store.command.OperationResult.Reason;
+import dev.agora.core.store.row.Keys;
+import dev.agora.core.store.row.StoredMetadata;
+import dev.agora.core.store.row.Table;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,6 +1,6 @@
 package dev.agora.core.store.apply;
 
-import dev.agora.core.store.OperationResult;
+import dev.agora.core.store.command.OperationResult;
 
 /** Ends an operation by a rule: its writes are dropped and the refusal is its result. Carries no stack trace. */
 final class Refusal extends RuntimeException {

@@ -1,8 +1,8 @@
 package dev.agora.core.store.apply;
 
-import dev.agora.core.store.Keys;
 import dev.agora.core.store.StateReader;
-import dev.agora.core.store.Table;
+import dev.agora.core.store.row.Keys;
+import dev.agora.core.store.row.Table;
 import java.util.ArrayList;
 import java.util.List;
 

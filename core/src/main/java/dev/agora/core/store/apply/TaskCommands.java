@@ -1,13 +1,13 @@
 package dev.agora.core.store.apply;
 
-import dev.agora.core.store.Command;
-import dev.agora.core.store.Keys;
 import dev.agora.core.store.MailReads;
-import dev.agora.core.store.OperationResult;
-import dev.agora.core.store.OperationResult.Reason;
-import dev.agora.core.store.StoredTask;
-import dev.agora.core.store.Table;
-import dev.agora.core.store.TaskCodec;
+import dev.agora.core.store.command.Command;
+import dev.agora.core.store.command.OperationResult;
+import dev.agora.core.store.command.OperationResult.Reason;
+import dev.agora.core.store.command.TaskCodec;
+import dev.agora.core.store.row.Keys;
+import dev.agora.core.store.row.StoredTask;
+import dev.agora.core.store.row.Table;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -2,11 +2,11 @@ package dev.agora.core.store.apply;
 
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Position;
-import dev.agora.core.store.Command;
-import dev.agora.core.store.Keys;
-import dev.agora.core.store.OperationResult;
-import dev.agora.core.store.Table;
-import dev.agora.core.store.Tombstone;
+import dev.agora.core.store.command.Command;
+import dev.agora.core.store.command.OperationResult;
+import dev.agora.core.store.row.Keys;
+import dev.agora.core.store.row.Table;
+import dev.agora.core.store.row.Tombstone;
 
 /**
  * Removes tombstones and records the position up to which they are gone. A client with an older state must synchronise

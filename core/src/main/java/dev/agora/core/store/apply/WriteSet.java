@@ -1,7 +1,7 @@
 package dev.agora.core.store.apply;
 
 import dev.agora.core.store.StateReader;
-import dev.agora.core.store.Table;
+import dev.agora.core.store.row.Table;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;

@@ -1,8 +1,8 @@
 package dev.agora.core.store.blob;
 
 import dev.agora.core.runtime.Lane;
-import dev.agora.core.store.LargeBlob;
 import dev.agora.core.store.Store;
+import dev.agora.core.store.row.LargeBlob;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;

@@ -2,7 +2,7 @@ package dev.agora.core.store.blob;
 
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.NodeId;
-import dev.agora.core.raft.ReplicatedLog;
+import dev.agora.core.raft.log.ReplicatedLog;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.store.blob.BlobCodec.Chunk;

@@ -2,14 +2,14 @@ package dev.agora.core.store.blob;
 
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.NodeId;
-import dev.agora.core.raft.ReplicatedLog;
+import dev.agora.core.raft.log.ReplicatedLog;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.store.BlobListener;
-import dev.agora.core.store.LargeBlob;
-import dev.agora.core.store.OperationWriter;
 import dev.agora.core.store.Store;
+import dev.agora.core.store.row.LargeBlob;
+import dev.agora.core.store.write.OperationWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

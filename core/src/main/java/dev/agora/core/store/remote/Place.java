@@ -1,8 +1,8 @@
 package dev.agora.core.store.remote;
 
-import dev.agora.core.store.Keys;
 import dev.agora.core.store.StateReader;
-import dev.agora.core.store.Table;
+import dev.agora.core.store.row.Keys;
+import dev.agora.core.store.row.Table;
 import dev.agora.core.wireformat.read.PlaceRecord;
 import java.nio.ByteBuffer;
 import java.util.Comparator;

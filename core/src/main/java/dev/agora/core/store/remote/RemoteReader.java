@@ -2,7 +2,7 @@ package dev.agora.core.store.remote;
 
 import com.google.protobuf.UnsafeByteOperations;
 import dev.agora.core.store.StateReader;
-import dev.agora.core.store.Table;
+import dev.agora.core.store.row.Table;
 import dev.agora.core.wireformat.read.RangeRecord;
 import dev.agora.core.wireformat.read.ReadAnswer;
 import dev.agora.core.wireformat.read.ReadRequest;

@@ -9,7 +9,7 @@ import dev.agora.core.runtime.Ticker;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.StoreClosedException;
-import dev.agora.core.store.StoredAccount;
+import dev.agora.core.store.row.StoredAccount;
 import dev.agora.core.wireformat.read.AwaitAnswer;
 import dev.agora.core.wireformat.read.AwaitRequest;
 import dev.agora.core.wireformat.read.ReadAnswer;

@@ -2,7 +2,7 @@ package dev.agora.core.store.remote;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import dev.agora.core.store.Table;
+import dev.agora.core.store.row.Table;
 import java.nio.ByteBuffer;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,7 @@
 package dev.agora.core.store.rocks;
 
 import dev.agora.core.store.StateReader;
-import dev.agora.core.store.Table;
+import dev.agora.core.store.row.Table;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;

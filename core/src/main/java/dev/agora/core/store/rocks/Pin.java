@@ -1,10 +1,10 @@
 package dev.agora.core.store.rocks;
 
 import dev.agora.core.model.OperationId;
-import dev.agora.core.store.Keys;
 import dev.agora.core.store.StateReader;
-import dev.agora.core.store.Table;
 import dev.agora.core.store.apply.WriteSet;
+import dev.agora.core.store.row.Keys;
+import dev.agora.core.store.row.Table;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;

@@ -2,8 +2,8 @@ package dev.agora.core.store.rocks;
 
 import dev.agora.core.runtime.OpenFiles;
 import dev.agora.core.store.StateReader;
-import dev.agora.core.store.Table;
 import dev.agora.core.store.apply.WriteSet;
+import dev.agora.core.store.row.Table;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;

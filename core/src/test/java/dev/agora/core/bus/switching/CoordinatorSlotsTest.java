@@ -8,7 +8,7 @@ import dev.agora.core.bus.BusCounter;
 import dev.agora.core.crypto.SecretSealer;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.runtime.RandomSource;
-import dev.agora.core.store.CoordinatorValue;
+import dev.agora.core.store.row.CoordinatorValue;
 import dev.agora.spi.CoordinatorHealth;
 import java.time.Duration;
 import java.util.List;

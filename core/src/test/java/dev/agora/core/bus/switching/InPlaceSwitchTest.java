@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 import dev.agora.core.bus.switching.CoordinatorChange.Result;
 import dev.agora.core.membership.CoordinatorReport.Stage;
 import dev.agora.core.model.NodeId;
-import dev.agora.core.store.StoredCoordinator.Phase;
+import dev.agora.core.store.row.StoredCoordinator.Phase;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;

@@ -3,8 +3,8 @@ package dev.agora.core.bus.switching;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.model.NodeId;
-import dev.agora.core.store.CoordinatorStep;
-import dev.agora.core.store.StoredCoordinator;
+import dev.agora.core.store.command.CoordinatorStep;
+import dev.agora.core.store.row.StoredCoordinator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

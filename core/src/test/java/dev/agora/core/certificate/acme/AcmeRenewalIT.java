@@ -19,7 +19,7 @@ import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.security.ProtocolWatch;
-import dev.agora.core.store.Command;
+import dev.agora.core.store.command.Command;
 import dev.agora.core.wire.acme.ChallengeService;
 import dev.agora.core.wire.http.HttpServer;
 import dev.agora.core.wire.net.ListenerConfig;

@@ -18,7 +18,7 @@ import dev.agora.core.model.HostPort;
 import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.ReplicaKind;
-import dev.agora.core.raft.LogStatus;
+import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.role.ClusterTotals;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Sources;

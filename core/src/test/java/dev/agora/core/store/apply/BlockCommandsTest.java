@@ -3,11 +3,11 @@ package dev.agora.core.store.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.agora.core.store.BlockChange;
 import dev.agora.core.store.MailReads;
-import dev.agora.core.store.OperationResult;
 import dev.agora.core.store.StateReader;
-import dev.agora.core.store.Table;
+import dev.agora.core.store.command.OperationResult;
+import dev.agora.core.store.row.BlockChange;
+import dev.agora.core.store.row.Table;
 import java.time.Duration;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;

@@ -3,13 +3,13 @@ package dev.agora.core.store.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.model.OperationId;
-import dev.agora.core.store.Command;
-import dev.agora.core.store.Entry;
-import dev.agora.core.store.Keys;
 import dev.agora.core.store.MailReads;
-import dev.agora.core.store.Operation;
 import dev.agora.core.store.StateReader;
-import dev.agora.core.store.Table;
+import dev.agora.core.store.command.Command;
+import dev.agora.core.store.command.Entry;
+import dev.agora.core.store.command.Operation;
+import dev.agora.core.store.row.Keys;
+import dev.agora.core.store.row.Table;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import dev.agora.core.model.NodeId;
-import dev.agora.core.store.CoordinatorStep;
-import dev.agora.core.store.CoordinatorValue;
-import dev.agora.core.store.StoredCoordinator;
-import dev.agora.core.store.StoredCoordinator.Phase;
+import dev.agora.core.store.command.CoordinatorStep;
+import dev.agora.core.store.row.CoordinatorValue;
+import dev.agora.core.store.row.StoredCoordinator;
+import dev.agora.core.store.row.StoredCoordinator.Phase;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;

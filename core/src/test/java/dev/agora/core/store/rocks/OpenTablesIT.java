@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.runtime.OpenFiles;
 import dev.agora.core.runtime.RandomSource;
-import dev.agora.core.store.Keys;
-import dev.agora.core.store.Table;
+import dev.agora.core.store.row.Keys;
+import dev.agora.core.store.row.Table;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

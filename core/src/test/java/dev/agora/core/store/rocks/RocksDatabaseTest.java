@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.runtime.RandomSource;
-import dev.agora.core.store.Keys;
-import dev.agora.core.store.Table;
+import dev.agora.core.store.row.Keys;
+import dev.agora.core.store.row.Table;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

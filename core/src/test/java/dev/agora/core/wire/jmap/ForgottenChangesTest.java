@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agora.core.model.Position;
-import dev.agora.core.store.Command;
-import dev.agora.core.store.Tombstone;
+import dev.agora.core.store.command.Command;
+import dev.agora.core.store.row.Tombstone;
 import dev.agora.core.wire.jmap.call.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

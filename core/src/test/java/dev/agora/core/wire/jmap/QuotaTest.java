@@ -3,7 +3,7 @@ package dev.agora.core.wire.jmap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.agora.core.store.Command;
+import dev.agora.core.store.command.Command;
 import dev.agora.core.wire.jmap.call.Json;
 import java.io.IOException;
 import java.net.http.HttpResponse.BodyHandlers;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agora.core.security.AccountService.Sharing;
-import dev.agora.core.store.Command;
+import dev.agora.core.store.command.Command;
 import dev.agora.core.wire.jmap.call.Json;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;

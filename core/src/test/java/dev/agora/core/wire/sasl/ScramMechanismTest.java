@@ -9,7 +9,7 @@ import dev.agora.core.security.Authenticator.LoginOutcome;
 import dev.agora.core.security.ReplicatedAccounts;
 import dev.agora.core.security.ScramLogins;
 import dev.agora.core.security.StoredScram;
-import dev.agora.core.store.Command;
+import dev.agora.core.store.command.Command;
 import dev.agora.core.wire.sasl.Mechanism.Step;
 import java.nio.file.Path;
 import java.util.Optional;

@@ -1,0 +1,165 @@
+package dev.agora.core.bootstrap.command;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.admin.AdminClient;
+import dev.agora.core.admin.AdminException;
+import dev.agora.core.admin.PartChannel;
+import dev.agora.core.bootstrap.backup.BackupDirectory;
+import dev.agora.core.bootstrap.backup.BackupWriter;
+import dev.agora.core.bootstrap.terminal.CommandFailure;
+import dev.agora.core.bootstrap.terminal.Environment;
+import dev.agora.core.bootstrap.terminal.ExitCode;
+import dev.agora.core.bootstrap.terminal.Meter;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code agora backup} and {@code agora backup verify}. */
+@Command(
+        name = "backup",
+        mixinStandardHelpOptions = true,
+        description =
+                "Writes a backup of the running cluster, as of one moment: accounts, passwords, mail, blocked addresses and the"
+                        + " certificate. Into a directory with a backup only what is new is copied; the former one stays whole until the new"
+                        + " one is.",
+        subcommands = BackupCommand.Verify.class)
+final class BackupCommand extends NodeCommand implements Runnable {
+    private static final int CHUNK_BYTES = 64 * 1024;
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "DIR",
+            description = "Where the backup is, or will be; guard it like the mail itself.")
+    private String directory = "";
+
+    BackupCommand(Environment environment) {
+        super(environment);
+    }
+
+    @Override
+    public void run() {
+        if (directory.isEmpty()) {
+            throw new CommandFailure("name a directory: 'agora backup DIR', 'agora backup verify DIR'", ExitCode.USAGE);
+        }
+        Path path = environment.workingDirectory().resolve(directory).normalize();
+        ObjectNode outcome;
+        try (PartChannel parts = node.transfer(environment, "x:Backup/create", NodeOptions.noArguments())) {
+            outcome = write(parts, new BackupDirectory(path));
+        } catch (IOException | AdminException failed) {
+            throw new CommandFailure(
+                    NodeOptions.reason(failed) + "; no new backup was made, a former one in " + path + " is as it was");
+        }
+        NodeOptions.print(
+                environment,
+                node.isJson()
+                        ? outcome + "\n"
+                        : path + ": cluster " + outcome.path("cluster").asText() + " at entry "
+                                + outcome.path("entry").asText() + ", "
+                                + outcome.path("files").asText() + " files, "
+                                + outcome.path("copied").asText() + " of them copied\n");
+        if (outcome.path("lacking").asLong() > 0) {
+            throw new CommandFailure(outcome.path("lacking").asText()
+                    + " large messages have lost their bytes on all nodes and are not in the backup");
+        }
+    }
+
+    private ObjectNode write(PartChannel parts, BackupDirectory directory) throws IOException, AdminException {
+        JsonNode label = valid(parts.require());
+        Map<String, String> words = new TreeMap<>();
+        label.properties()
+                .forEach(entry -> words.put(entry.getKey(), entry.getValue().asText()));
+        long files = 0;
+        long copied = 0;
+        Meter meter = Meter.of(environment, "files", 0);
+        try (BackupWriter writer = new BackupWriter(directory, words)) {
+            for (JsonNode offer = valid(parts.require()); !offer.has("result"); offer = valid(parts.require())) {
+                BackupWriter.Offer file = new BackupWriter.Offer(
+                        offer.path("file").asText(),
+                        offer.path("octets").asLong(),
+                        offer.path("modified").asLong());
+                boolean isWanted = !writer.has(file);
+                parts.send(NodeOptions.noArguments().put("want", isWanted));
+                if (isWanted) {
+                    JsonNode unusedHead = valid(parts.require());
+                    writer.write(file, output -> copy(parts, output, meter));
+                    copied++;
+                }
+                meter.count(++files);
+            }
+            writer.commit();
+        }
+        meter.end();
+        return ((ObjectNode) label).put("files", files).put("copied", copied);
+    }
+
+    private static void copy(PartChannel parts, OutputStream output, Meter meter) throws IOException {
+        byte[] chunk = new byte[CHUNK_BYTES];
+        for (int count = parts.read(chunk); count >= 0; count = parts.read(chunk)) {
+            output.write(chunk, 0, count);
+            meter.octets(count);
+        }
+    }
+
+    private static JsonNode valid(JsonNode part) throws AdminException {
+        if (part.has("error")) {
+            JsonNode unusedResult = AdminClient.result(part);
+        }
+        return part;
+    }
+
+    /** {@code agora backup verify}. */
+    @Command(
+            name = "verify",
+            mixinStandardHelpOptions = true,
+            description =
+                    "Reads all files of a backup and compares their checksums. Needs no node; 'sha256sum -c SHA256SUMS' does the same.")
+    static final class Verify implements Runnable {
+        private final Environment environment;
+
+        @Parameters(paramLabel = "DIR", description = "The directory of the backup.")
+        private String directory = "";
+
+        Verify(Environment environment) {
+            this.environment = environment;
+        }
+
+        @Override
+        public void run() {
+            Path path = environment.workingDirectory().resolve(directory).normalize();
+            BackupDirectory backup = new BackupDirectory(path);
+            List<String> problems = new ArrayList<>();
+            long[] files = {0};
+            Meter meter = Meter.of(environment, "files", 0);
+            try {
+                Map<String, String> label = backup.label();
+                backup.each((name, digest) -> {
+                    try {
+                        backup.read(name, digest, (bytes, count) -> meter.octets(count));
+                    } catch (IOException damaged) {
+                        problems.add(NodeOptions.reason(damaged));
+                    }
+                    meter.count(++files[0]);
+                });
+                meter.end();
+                NodeOptions.print(
+                        environment,
+                        path + ": cluster " + label.get("cluster") + " at entry " + label.get("entry") + ", " + files[0]
+                                + " files, " + (problems.isEmpty() ? "all whole" : problems.size() + " not whole")
+                                + "\n");
+            } catch (IOException unreadable) {
+                throw new CommandFailure(NodeOptions.reason(unreadable));
+            }
+            if (!problems.isEmpty()) {
+                problems.forEach(environment.err()::println);
+                throw new CommandFailure("the backup is damaged: make a new one into an empty directory");
+            }
+        }
+    }
+}

@@ -1,0 +1,209 @@
+package dev.agora.core.bootstrap.command;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.bootstrap.terminal.Colours;
+import dev.agora.core.bootstrap.terminal.CommandFailure;
+import dev.agora.core.bootstrap.terminal.Environment;
+import dev.agora.core.bootstrap.terminal.ExitCode;
+import dev.agora.core.bootstrap.terminal.TextTable;
+import dev.agora.core.config.EditedFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code agora certificate add|list|remove|renew}. */
+@Command(
+        name = "certificate",
+        mixinStandardHelpOptions = true,
+        description = "Stores, lists and renews the certificates of the mail listeners.",
+        subcommands = {
+            CertificateCommand.Add.class,
+            CertificateCommand.ListAll.class,
+            CertificateCommand.Remove.class,
+            CertificateCommand.Renew.class
+        })
+final class CertificateCommand implements Runnable {
+    @Override
+    public void run() {
+        throw new CommandFailure(
+                "name one of add, list, remove, renew; 'agora certificate --help' shows how", ExitCode.USAGE);
+    }
+
+    private static String names(JsonNode certificate) {
+        List<String> names = new ArrayList<>();
+        certificate.path("names").forEach(name -> names.add(name.asText()));
+        return String.join(", ", names);
+    }
+
+    /** {@code certificate add}. */
+    @Command(
+            name = "add",
+            mixinStandardHelpOptions = true,
+            description =
+                    "Stores a certificate for all nodes, in place of those whose names it has too; they show it at once."
+                            + " A node with tls.cert-path goes on to show its own files while they are newer.")
+    static final class Add extends NodeCommand implements Runnable {
+        private static final long MOST_BYTES = 32 * 1024;
+
+        @Option(
+                names = "--cert",
+                required = true,
+                paramLabel = "FILE",
+                description = "Chain in PEM, the server's own first.")
+        private String chain = "";
+
+        @Option(
+                names = "--key",
+                required = true,
+                paramLabel = "FILE",
+                description = "Its private key in PEM, not encrypted.")
+        private String key = "";
+
+        Add(Environment environment) {
+            super(environment);
+        }
+
+        @Override
+        public void run() {
+            ObjectNode arguments = NodeOptions.noArguments()
+                    .put("chain", read("--cert", chain))
+                    .put("key", read("--key", key));
+            node.call(environment, "x:Certificate/add", arguments, Add::words);
+        }
+
+        private String read(String option, String name) {
+            Path file = environment.workingDirectory().resolve(name);
+            try {
+                if (Files.size(file) > MOST_BYTES) {
+                    throw new CommandFailure(
+                            option + " " + file + " has " + Files.size(file) + " bytes, at most " + MOST_BYTES
+                                    + " are taken",
+                            ExitCode.USAGE);
+                }
+                return EditedFile.read(file);
+            } catch (IOException unreadable) {
+                throw new CommandFailure(
+                        option + " " + file + " cannot be read as text: " + NodeOptions.reason(unreadable),
+                        ExitCode.USAGE);
+            }
+        }
+
+        private static String words(JsonNode result) {
+            return "stored the certificate for " + names(result) + ", valid until "
+                    + result.path("ends").asText() + "\n"
+                    + (result.path("shownHere").asBoolean()
+                            ? ""
+                            : "note: this node shows the files of tls.cert-path and tls.key-path instead\n");
+        }
+    }
+
+    /** {@code certificate list}. */
+    @Command(
+            name = "list",
+            mixinStandardHelpOptions = true,
+            description = "Lists what is stored, and which live node shows which certificate.")
+    static final class ListAll extends NodeCommand implements Runnable {
+        private static final int FINGERPRINT_LETTERS = 16;
+
+        ListAll(Environment environment) {
+            super(environment);
+        }
+
+        @Override
+        public void run() {
+            node.call(
+                    environment, "x:Certificate/get", NodeOptions.noArguments().put("fresh", true), this::words);
+        }
+
+        private String words(JsonNode result) {
+            TextTable table =
+                    new TextTable("NAMES", "EXPIRES", "RENEWED", "FINGERPRINT", "FROM", "SHOWN HERE", "NODES");
+            StringBuilder problems = new StringBuilder();
+            for (JsonNode certificate : result) {
+                if (certificate.has("problem")) {
+                    problems.append(Colours.of(environment)
+                                    .bad(certificate.path("problem").asText()))
+                            .append('\n');
+                    continue;
+                }
+                table.row(
+                        names(certificate),
+                        certificate.path("ends").asText(),
+                        certificate.path("renews").asText("-"),
+                        certificate.path("fingerprint").asText().substring(0, FINGERPRINT_LETTERS),
+                        certificate.path("source").asText(),
+                        shown(certificate),
+                        nodes(certificate.path("nodes")));
+            }
+            return table.text() + problems;
+        }
+
+        private static String nodes(JsonNode ids) {
+            return ids.isEmpty()
+                    ? "none"
+                    : ids.valueStream().map(JsonNode::asText).collect(Collectors.joining(", "));
+        }
+
+        private static String shown(JsonNode certificate) {
+            if (!certificate.path("shownHere").asBoolean()) {
+                return "no";
+            }
+            return certificate.path("isDefault").asBoolean() ? "yes, by default" : "yes";
+        }
+    }
+
+    /** {@code certificate remove}. */
+    @Command(
+            name = "remove",
+            mixinStandardHelpOptions = true,
+            description = "Removes a stored certificate from all nodes.")
+    static final class Remove extends NodeCommand implements Runnable {
+        @Parameters(
+                paramLabel = "CERTIFICATE",
+                description = "One of its host names, or the beginning of its fingerprint.")
+        private String certificate = "";
+
+        Remove(Environment environment) {
+            super(environment);
+        }
+
+        @Override
+        public void run() {
+            ObjectNode arguments = NodeOptions.noArguments().put("certificate", certificate);
+            node.call(
+                    environment,
+                    "x:Certificate/remove",
+                    arguments,
+                    removed ->
+                            "removed the certificate" + (removed.has("names") ? " for " + names(removed) : "") + "\n");
+        }
+    }
+
+    /** {@code certificate renew}. */
+    @Command(
+            name = "renew",
+            mixinStandardHelpOptions = true,
+            description = "Has the certificate of acme.names ordered now, whether or not it is time.")
+    static final class Renew extends NodeCommand implements Runnable {
+        Renew(Environment environment) {
+            super(environment);
+        }
+
+        @Override
+        public void run() {
+            node.call(
+                    environment,
+                    "x:Certificate/renew",
+                    NodeOptions.noArguments(),
+                    asked -> "a certificate for " + names(asked)
+                            + " is being ordered; 'agora certificate list' shows it in a minute, or why there is none\n");
+        }
+    }
+}

@@ -1,0 +1,118 @@
+package dev.agora.core.bootstrap.command;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.agora.core.bootstrap.terminal.Colours;
+import dev.agora.core.bootstrap.terminal.CommandFailure;
+import dev.agora.core.bootstrap.terminal.Environment;
+import dev.agora.core.bootstrap.terminal.ExitCode;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code agora cluster status|explain|leave|remove|recover|verify|key}. */
+@Command(
+        name = "cluster",
+        mixinStandardHelpOptions = true,
+        description = "Shows and changes the cluster and its key.",
+        subcommands = {
+            ClusterCommand.Status.class,
+            ExplainCommand.class,
+            ClusterCommand.Leave.class,
+            ClusterCommand.Remove.class,
+            RecoverCommand.class,
+            VerifyCommand.class,
+            KeyCommand.class
+        })
+final class ClusterCommand implements Runnable {
+    @Override
+    public void run() {
+        throw new CommandFailure(
+                "name one of status, explain, leave, remove, recover, verify, key; 'agora cluster --help' shows how",
+                ExitCode.USAGE);
+    }
+
+    /** {@code cluster status}. */
+    @Command(
+            name = "status",
+            mixinStandardHelpOptions = true,
+            description = {
+                "Says first whether the node takes mail, and if not, since when and why; then who leads, how many voters may"
+                        + " fail, members, coordinator and ports.",
+                "With --json: mail.taken, mail.since, mail.causes (kind, reason, since), reads (up to date, may be old,"
+                        + " refused), quorum (live, needed, spare), and the rest by their names."
+            },
+            exitCodeListHeading = "Exit codes:%n",
+            exitCodeList = {
+                ExitCode.OK + ":the node takes mail",
+                ExitCode.FAILURE + ":no node answers",
+                ExitCode.USAGE + ":the arguments are wrong",
+                ExitCode.NO_MAIL + ":the node answers, and does not take mail now"
+            })
+    static final class Status extends NodeCommand implements Callable<Integer> {
+        private static final Duration LIMIT = Duration.ofSeconds(30);
+
+        Status(Environment environment) {
+            super(environment);
+        }
+
+        @Override
+        public Integer call() {
+            var request = new NodeOptions.Request(
+                    "x:Cluster/get", NodeOptions.noArguments().put("fresh", true), LIMIT);
+            JsonNode status = node.call(
+                    environment,
+                    request,
+                    answer -> StatusText.of(answer, ZoneId.systemDefault(), Colours.of(environment)));
+            return StatusSummary.takesMail(status) ? ExitCode.OK : ExitCode.NO_MAIL;
+        }
+    }
+
+    /** {@code cluster leave}. */
+    @Command(
+            name = "leave",
+            mixinStandardHelpOptions = true,
+            description =
+                    "Takes the running node out of the cluster for good and stops it; its data stays where it is.")
+    static final class Leave extends NodeCommand implements Runnable {
+        Leave(Environment environment) {
+            super(environment);
+        }
+
+        @Override
+        public void run() {
+            node.call(
+                    environment,
+                    "x:Cluster/leave",
+                    NodeOptions.noArguments(),
+                    left -> "node " + left.path("node").asText()
+                            + " has left the cluster and stops; to join again start it with an empty data.path\n");
+        }
+    }
+
+    /** {@code cluster remove}. */
+    @Command(
+            name = "remove",
+            mixinStandardHelpOptions = true,
+            description = "Takes another node, dead or alive, out of the cluster for good.")
+    static final class Remove extends NodeCommand implements Runnable {
+        @Parameters(paramLabel = "NODE", description = "Id of the node, as 'agora cluster status' shows it.")
+        private String gone = "";
+
+        Remove(Environment environment) {
+            super(environment);
+        }
+
+        @Override
+        public void run() {
+            node.call(
+                    environment,
+                    "x:Cluster/remove",
+                    NodeOptions.noArguments().put("node", gone),
+                    removed -> "node " + removed.path("node").asText()
+                            + " is removed. It still has the cluster's key: to keep it out for good, change that on the other nodes by"
+                            + " 'agora cluster key'\n");
+        }
+    }
+}

@@ -1,0 +1,102 @@
+package dev.agora.core.bootstrap.command;
+
+import dev.agora.core.bootstrap.terminal.Environment;
+import dev.agora.core.bootstrap.terminal.ExitCode;
+import java.util.Comparator;
+import java.util.Locale;
+import java.util.concurrent.Callable;
+import picocli.AutoComplete;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** {@code agora completion}: has a shell complete the names of commands and options. */
+@Command(
+        name = "completion",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Prints what has a shell complete commands and options. To be put where the shell reads it at its start:",
+            "  bash, zsh   source <(agora completion bash)",
+            "  fish        agora completion fish | source"
+        })
+final class CompletionCommand implements Callable<Integer> {
+    private static final String NAME = "agora";
+
+    private final Environment environment;
+
+    @Spec
+    private CommandSpec spec = CommandSpec.create();
+
+    @Parameters(paramLabel = "SHELL", description = "One of ${COMPLETION-CANDIDATES}.")
+    private Shell shell = Shell.bash;
+
+    /** The supported shells, named as users type them. */
+    private enum Shell {
+        bash,
+        zsh,
+        fish
+    }
+
+    CompletionCommand(Environment environment) {
+        this.environment = environment;
+    }
+
+    @Override
+    public Integer call() {
+        CommandLine root = spec.root().commandLine();
+        NodeOptions.print(
+                environment,
+                switch (shell) {
+                    case bash, zsh -> AutoComplete.bash(NAME, root);
+                    case fish -> fish(root);
+                });
+        return ExitCode.OK;
+    }
+
+    private static String fish(CommandLine root) {
+        StringBuilder script = new StringBuilder("""
+                # Whether these commands, and no others, are typed so far.
+                function __agora_at
+                    set -l words (commandline -opc)
+                    test "$(string match -v -- '-*' $words[2..])" = "$argv"
+                end
+                complete -c agora -f
+                """);
+        fish(script, root, "");
+        return script.toString();
+    }
+
+    private static void fish(StringBuilder script, CommandLine command, String path) {
+        String here = "complete -c agora -n '__agora_at" + path + "' ";
+        command.getCommandSpec().options().stream()
+                .filter(option -> !option.hidden())
+                .sorted(Comparator.comparing(OptionSpec::longestName))
+                .forEach(option -> script.append(here)
+                        .append("-l ")
+                        .append(option.longestName().substring(2))
+                        .append(option.arity().max() > 0 ? " -r" : "")
+                        .append(said(option.description()))
+                        .append('\n'));
+        command.getSubcommands().forEach((name, below) -> {
+            script.append(here)
+                    .append("-a ")
+                    .append(name)
+                    .append(said(below.getCommandSpec().usageMessage().description()))
+                    .append('\n');
+            fish(script, below, path + " " + name);
+        });
+    }
+
+    /** The first sentence, as fish shows it beside a word. */
+    private static String said(String[] description) {
+        if (description.length == 0) {
+            return "";
+        }
+        String first =
+                String.format(Locale.ROOT, description[0]).lines().findFirst().orElse("");
+        return " -d '" + first.replaceFirst("\\. .*", "").replace("\\", "\\\\").replace("'", "\\'") + "'";
+    }
+}

@@ -1,0 +1,79 @@
+package dev.agora.core.bootstrap.command;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.agora.core.bootstrap.terminal.Colours;
+import dev.agora.core.bootstrap.terminal.CommandFailure;
+import dev.agora.core.bootstrap.terminal.Environment;
+import dev.agora.core.bootstrap.terminal.ExitCode;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code agora cluster explain [NODE]}. */
+@Command(
+        name = "explain",
+        mixinStandardHelpOptions = true,
+        description = "Says what is wrong, on which node, and how to mend it: one line for each cause.",
+        exitCodeListHeading = "Exit codes:%n",
+        exitCodeList = {
+            ExitCode.OK + ":nothing is wrong",
+            ExitCode.FAILURE + ":no node answers",
+            ExitCode.USAGE + ":the arguments are wrong",
+            ExitCode.TROUBLE + ":something is wrong"
+        })
+final class ExplainCommand extends NodeCommand implements Callable<Integer> {
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "NODE",
+            description = "Id of a node, as 'agora cluster status' shows it; all when absent.")
+    private String only = "";
+
+    ExplainCommand(Environment environment) {
+        super(environment);
+    }
+
+    @Override
+    public Integer call() {
+        var request = new NodeOptions.Request(
+                "x:Cluster/get", NodeOptions.noArguments().put("fresh", true), LIMIT);
+        JsonNode status = node.call(environment, request, answer -> words(answer, only, Colours.of(environment)));
+        return troubles(status, only).isEmpty() ? ExitCode.OK : ExitCode.TROUBLE;
+    }
+
+    /** One line for each cause, with all nodes that have it. */
+    static String words(JsonNode status, String only, Colours colours) {
+        Map<String, String> nodes = new LinkedHashMap<>();
+        for (JsonNode trouble : troubles(status, only)) {
+            String node = "node " + trouble.path("node").asText();
+            nodes.merge(trouble.path("reason").asText(), node, (before, one) -> before + ", " + one);
+        }
+        if (nodes.isEmpty()) {
+            return colours.good("Nothing is wrong") + (only.isEmpty() ? "" : " on node " + only) + ".\n";
+        }
+        return nodes.entrySet().stream()
+                .map(cause -> colours.bad(cause.getValue()) + ": " + cause.getKey() + "\n")
+                .collect(Collectors.joining());
+    }
+
+    private static List<JsonNode> troubles(JsonNode status, String only) {
+        List<String> known = status.path("members")
+                .valueStream()
+                .map(member -> member.path("id").asText())
+                .toList();
+        if (!only.isEmpty() && !known.contains(only)) {
+            throw new CommandFailure("there is no node " + only + "; there are " + String.join(", ", known));
+        }
+        return status.path("troubles")
+                .valueStream()
+                .filter(trouble ->
+                        only.isEmpty() || trouble.path("node").asText().equals(only))
+                .toList();
+    }
+}

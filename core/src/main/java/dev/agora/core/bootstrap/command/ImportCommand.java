@@ -1,0 +1,113 @@
+package dev.agora.core.bootstrap.command;
+
+import dev.agora.core.admin.PartChannel;
+import dev.agora.core.bootstrap.command.NodeOptions.Request;
+import dev.agora.core.bootstrap.files.MailSource;
+import dev.agora.core.bootstrap.terminal.CommandFailure;
+import dev.agora.core.bootstrap.terminal.Environment;
+import dev.agora.core.bootstrap.terminal.ExitCode;
+import dev.agora.core.bootstrap.terminal.Meter;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code agora import}. */
+@Command(
+        name = "import",
+        mixinStandardHelpOptions = true,
+        customSynopsis = {"agora import ADDRESS --maildir=DIR | --mbox=FILE [--into=MAILBOX]", "agora import DIRECTORY"
+        },
+        description = {
+            "With an address: stores the mail of a Maildir or an mbox file in that account, with mailboxes, flags and dates. The files are read"
+                    + " by this command, as you.",
+            "With a directory: imports accounts, mailboxes, mail with flags and dates, and blocked addresses from a data directory that no"
+                    + " node uses: one that was set aside, another cluster's, or a copy. The node reads it.",
+            "Run either again when it was interrupted: nothing is stored twice."
+        })
+final class ImportCommand extends NodeCommand implements Runnable {
+    private static final Duration LIMIT = Duration.ofDays(1);
+
+    @Parameters(
+            paramLabel = "ADDRESS | DIRECTORY",
+            description = "The account that gets the mail; or a data directory on the machine of the node.")
+    private String subject = "";
+
+    @Option(names = "--maildir", paramLabel = "DIR", description = "A Maildir with its folders.")
+    private String maildir = "";
+
+    @Option(
+            names = "--mbox",
+            paramLabel = "FILE",
+            description = "An mbox file, also Google Takeout's; or a directory of files NAME.mbox, one a mailbox.")
+    private String mbox = "";
+
+    @Option(names = "--into", paramLabel = "MAILBOX", description = "Takes the place of INBOX; folders go below it.")
+    private String into = "";
+
+    ImportCommand(Environment environment) {
+        super(environment);
+    }
+
+    @Override
+    public void run() {
+        if (maildir.isEmpty() && mbox.isEmpty()) {
+            importDirectory();
+            return;
+        }
+        if (!maildir.isEmpty() && !mbox.isEmpty()) {
+            throw new CommandFailure(
+                    "give --maildir or --mbox, not both; run the command once for each", ExitCode.USAGE);
+        }
+        requireAddress(subject, "--maildir and --mbox");
+        MailSource source = source();
+        MailUpload.Outcome outcome;
+        try (PartChannel parts = node.transfer(
+                environment, "x:Mail/import", NodeOptions.noArguments().put("address", subject))) {
+            outcome = new MailUpload(environment, parts, into, Meter.of(environment, "messages", source.units()))
+                    .run(source);
+        } catch (IOException failed) {
+            throw new CommandFailure(NodeOptions.reason(failed));
+        }
+        NodeOptions.print(environment, node.isJson() ? outcome.json() + "\n" : subject + ": " + outcome.words() + "\n");
+        if (outcome.leftOut() > 0) {
+            throw new CommandFailure(outcome.leftOut() + " left out, see above; all others are stored");
+        }
+    }
+
+    /** Refuses what is no address, in words that say what the options are for. */
+    static void requireAddress(String subject, String options) {
+        if (subject.indexOf('@') < 1 || subject.indexOf('/') >= 0) {
+            throw new CommandFailure(
+                    "'" + subject + "' is no address: " + options + " go with the account, user@domain",
+                    ExitCode.USAGE);
+        }
+    }
+
+    private MailSource source() {
+        Path home = environment.workingDirectory();
+        try {
+            return mbox.isEmpty() ? MailSource.maildir(home.resolve(maildir)) : MailSource.mbox(home.resolve(mbox));
+        } catch (IOException unreadable) {
+            throw new CommandFailure(NodeOptions.reason(unreadable));
+        }
+    }
+
+    private void importDirectory() {
+        Path path =
+                environment.workingDirectory().resolve(subject).toAbsolutePath().normalize();
+        if (!into.isEmpty()
+                || (subject.indexOf('@') > 0
+                        && subject.indexOf('/') < 0
+                        && !path.toFile().exists())) {
+            throw new CommandFailure(
+                    "say where the mail of '" + subject + "' is: --maildir=DIR or --mbox=FILE", ExitCode.USAGE);
+        }
+        var _ = node.call(
+                environment,
+                new Request("x:Replica/import", NodeOptions.noArguments().put("directory", path.toString()), LIMIT),
+                done -> path + ": " + done.path("summary").asText() + "\n");
+    }
+}

@@ -1,0 +1,244 @@
+package dev.agora.core.bootstrap.command;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.bootstrap.terminal.CommandFailure;
+import dev.agora.core.bootstrap.terminal.Environment;
+import dev.agora.core.bootstrap.terminal.ExitCode;
+import dev.agora.core.bootstrap.terminal.TextTable;
+import dev.agora.core.crypto.ClusterKey;
+import dev.agora.core.crypto.KeyFingerprint;
+import dev.agora.core.runtime.RandomSource;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code agora cluster key generate|list|add|use|remove}. */
+@Command(
+        name = "key",
+        mixinStandardHelpOptions = true,
+        description = {
+            "Makes cluster keys, and changes the key of the running cluster:",
+            "  agora cluster key generate > new.key   makes one",
+            "  agora cluster key add new.key          on each node; it never travels between them",
+            "  agora cluster key use FINGERPRINT      all nodes seal with it",
+            "  agora cluster key remove FINGERPRINT   of the old one: who has only that is shut out"
+        },
+        subcommands = {
+            KeyCommand.Generate.class,
+            KeyCommand.ListAll.class,
+            KeyCommand.Add.class,
+            KeyCommand.Use.class,
+            KeyCommand.Remove.class
+        })
+final class KeyCommand implements Runnable {
+    @Override
+    public void run() {
+        throw new CommandFailure(
+                "name one of generate, list, add, use, remove; 'agora cluster key --help' shows how", ExitCode.USAGE);
+    }
+
+    private static String nodes(JsonNode nodes) {
+        List<String> ids = new ArrayList<>();
+        nodes.forEach(node -> ids.add(node.asText()));
+        return ids.isEmpty() ? "-" : String.join(", ", ids);
+    }
+
+    /** {@code cluster key generate}. */
+    @Command(
+            name = "generate",
+            mixinStandardHelpOptions = true,
+            description = "Prints a new cluster key of 256 random bits.")
+    static final class Generate implements Runnable {
+        private final Environment environment;
+
+        Generate(Environment environment) {
+            this.environment = environment;
+        }
+
+        @Override
+        public void run() {
+            environment.out().println(ClusterKey.generate(RandomSource.secure().bytes(ClusterKey.BYTES)));
+        }
+    }
+
+    /** {@code cluster key list}. */
+    @Command(
+            name = "list",
+            mixinStandardHelpOptions = true,
+            description = "Lists the keys by their fingerprints, and which nodes seal with them, have or lack them.")
+    static final class ListAll extends NodeCommand implements Runnable {
+        ListAll(Environment environment) {
+            super(environment);
+        }
+
+        @Override
+        public void run() {
+            node.call(environment, "x:ClusterKey/get", NodeOptions.noArguments(), ListAll::words);
+        }
+
+        private static String words(JsonNode keys) {
+            TextTable table = new TextTable("KEY", "STATE", "NODES SEAL WITH IT", "HAVE IT", "LACK IT");
+            String note = "";
+            for (JsonNode key : keys) {
+                String state = key.path("state").asText();
+                table.row(
+                        key.path("fingerprint").asText(),
+                        state,
+                        nodes(key.path("sealing")),
+                        nodes(key.path("having")),
+                        nodes(key.path("lacking")));
+                if (state.equals("in use") && !key.path("configured").asBoolean()) {
+                    note =
+                            "note: cluster.key in this node's settings is another key. Put this one there: without its data"
+                                    + " directory the node could not join again\n";
+                }
+            }
+            return table.text() + note;
+        }
+    }
+
+    /** {@code cluster key add}. */
+    @Command(
+            name = "add",
+            mixinStandardHelpOptions = true,
+            description =
+                    "Gives this node a new key, beside the one in use. To be run on each node: a key that nodes told each other could be read by"
+                            + " whoever has the present one.")
+    static final class Add extends NodeCommand implements Runnable {
+        private static final int MOST_BYTES = 1024;
+
+        @Parameters(
+                paramLabel = "FILE",
+                description =
+                        "File with the key, - for standard input. The key itself is no argument: every user of the machine could read it.")
+        private String file = "";
+
+        Add(Environment environment) {
+            super(environment);
+        }
+
+        @Override
+        public void run() {
+            ObjectNode arguments = NodeOptions.noArguments().put("key", read());
+            node.call(environment, "x:ClusterKey/add", arguments, Add::words);
+        }
+
+        private String read() {
+            try (InputStream input = file.equals("-")
+                    ? environment.in()
+                    : Files.newInputStream(environment.workingDirectory().resolve(file))) {
+                byte[] key = input.readNBytes(MOST_BYTES + 1);
+                if (key.length > MOST_BYTES) {
+                    throw new CommandFailure("a key has at most " + MOST_BYTES + " bytes", ExitCode.USAGE);
+                }
+                return new String(key, StandardCharsets.UTF_8).strip();
+            } catch (IOException | InvalidPathException unreadable) {
+                // Without its name: it may be the key itself.
+                throw new CommandFailure(
+                        "the file of the key cannot be read ("
+                                + unreadable.getClass().getSimpleName()
+                                + "); 'agora cluster key generate > new.key' makes one",
+                        ExitCode.USAGE);
+            }
+        }
+
+        private static String words(JsonNode key) {
+            String fingerprint = key.path("fingerprint").asText();
+            return key.path("lacking").isEmpty()
+                    ? "all nodes have key " + fingerprint + " now; 'agora cluster key use " + fingerprint
+                            + "' has them seal with it\n"
+                    : "this node has key " + fingerprint + " now; add it on these too: " + nodes(key.path("lacking"))
+                            + "\n";
+        }
+    }
+
+    /** A command on one key, which some nodes may be left out of. */
+    abstract static class OnKey extends NodeCommand implements Runnable {
+        @Parameters(paramLabel = "FINGERPRINT", description = "The key, as 'agora cluster key list' shows it.")
+        private String fingerprint = "";
+
+        @Option(
+                names = "--except",
+                paramLabel = "NODE",
+                split = ",",
+                description = "A node that may lack the key and so be cut off, such as a stolen one.")
+        private List<String> except = new ArrayList<>();
+
+        OnKey(Environment environment) {
+            super(environment);
+        }
+
+        ObjectNode arguments() {
+            ObjectNode arguments = NodeOptions.noArguments().put("fingerprint", parsed().toString());
+            ArrayNode nodes = arguments.putArray("except");
+            except.forEach(nodes::add);
+            return arguments;
+        }
+
+        /** Before it is sent: a node records what it is asked, and somebody may have pasted the key itself. */
+        private KeyFingerprint parsed() {
+            try {
+                return KeyFingerprint.parse(fingerprint);
+            } catch (IllegalArgumentException malformed) {
+                throw new CommandFailure(String.valueOf(malformed.getMessage()), ExitCode.USAGE);
+            }
+        }
+    }
+
+    /** {@code cluster key use}. */
+    @Command(
+            name = "use",
+            mixinStandardHelpOptions = true,
+            description = "Has all nodes seal with a key. Refused while a node lacks it.")
+    static final class Use extends OnKey {
+        Use(Environment environment) {
+            super(environment);
+        }
+
+        @Override
+        public void run() {
+            node.call(
+                    environment,
+                    "x:ClusterKey/use",
+                    arguments(),
+                    key -> "key " + key.path("fingerprint").asText() + " is in use on "
+                            + nodes(key.path("sealing"))
+                            + ". Put it into the settings of all nodes as cluster.key, then remove the old one\n");
+        }
+    }
+
+    /** {@code cluster key remove}. */
+    @Command(
+            name = "remove",
+            mixinStandardHelpOptions = true,
+            description =
+                    "Removes a key that is not in use: nodes that have no other one are shut out, and tokens of that time end. Refused while a live node"
+                            + " seals with it.")
+    static final class Remove extends OnKey {
+        Remove(Environment environment) {
+            super(environment);
+        }
+
+        @Override
+        public void run() {
+            node.call(environment, "x:ClusterKey/remove", arguments(), Remove::words);
+        }
+
+        private static String words(JsonNode key) {
+            String fingerprint = key.path("fingerprint").asText();
+            return key.path("having").isEmpty()
+                    ? "key " + fingerprint + " is removed: whoever has only that one is shut out\n"
+                    : "key " + fingerprint + " is removed here; these still have it: " + nodes(key.path("having"))
+                            + "\n";
+        }
+    }
+}

@@ -1,0 +1,178 @@
+package dev.agora.core.bootstrap.command;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.admin.AdminClient;
+import dev.agora.core.admin.AdminException;
+import dev.agora.core.admin.PartChannel;
+import dev.agora.core.bootstrap.files.MailSource;
+import dev.agora.core.bootstrap.terminal.CommandFailure;
+import dev.agora.core.bootstrap.terminal.Environment;
+import dev.agora.core.bootstrap.terminal.Meter;
+import java.io.IOException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Sends the mail of files to the node. Confined to the command, but for the thread that hears what became of the messages. */
+final class MailUpload implements MailSource.Reader {
+    private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
+    private static final String INBOX = "INBOX";
+
+    private final Environment environment;
+    private final PartChannel parts;
+    private final String into;
+    private final Meter meter;
+    private final AtomicLong stored = new AtomicLong();
+    private final AtomicLong present = new AtomicLong();
+    private final AtomicLong leftOut = new AtomicLong();
+
+    /**
+     * Sends to {@code parts}.
+     *
+     * @param into takes the place of the inbox, other mailboxes go below it; empty to leave them where they are
+     */
+    MailUpload(Environment environment, PartChannel parts, String into, Meter meter) {
+        this.environment = environment;
+        this.parts = parts;
+        this.into = into;
+        this.meter = meter;
+    }
+
+    /** The counts of messages that were stored, already present, or left out. */
+    record Outcome(long stored, long present, long leftOut) {
+        ObjectNode json() {
+            return JSON.objectNode()
+                    .put("stored", stored)
+                    .put("present", present)
+                    .put("leftOut", leftOut);
+        }
+
+        String words() {
+            return stored + " messages stored, " + present + " were there already"
+                    + (leftOut == 0 ? "" : ", " + leftOut + " left out");
+        }
+    }
+
+    /** Sends all and waits until it is stored. @throws CommandFailure when the node or the files give up */
+    Outcome run(MailSource source) {
+        CompletableFuture<JsonNode> end = CompletableFuture.supplyAsync(
+                this::listen, task -> Thread.ofVirtual().start(task));
+        try {
+            source.read(this);
+            send(JSON.objectNode().put("end", true));
+        } catch (NodeGoneException ended) {
+            // Why, the other thread hears.
+        } catch (IOException unreadable) {
+            throw failure(unreadable);
+        }
+        try {
+            JsonNode unusedEnd = end.join();
+            return new Outcome(stored.get(), present.get(), leftOut.get());
+        } catch (CompletionException ended) {
+            throw failure(ended.getCause() == null ? ended : ended.getCause());
+        } finally {
+            meter.end();
+        }
+    }
+
+    private CommandFailure failure(Throwable cause) {
+        String done = new Outcome(stored.get(), present.get(), leftOut.get()).words();
+        return new CommandFailure(
+                NodeOptions.reason(cause) + "; so far " + done + "; run the command again, it goes on from there");
+    }
+
+    private JsonNode listen() {
+        try {
+            JsonNode part = parts.require();
+            while (!part.has("result") && !part.has("error")) {
+                if (part.has("reason")) {
+                    leftOut(part.path("source").asText(), part.path("reason").asText());
+                }
+                stored.addAndGet(part.path("stored").asLong());
+                present.addAndGet(part.path("present").asLong());
+                meter.count(stored.get() + present.get());
+                part = parts.require();
+            }
+            return AdminClient.result(part);
+        } catch (AdminException | IOException ended) {
+            throw new CompletionException(ended);
+        }
+    }
+
+    /** The node takes nothing more. */
+    private static final class NodeGoneException extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        NodeGoneException(IOException cause) {
+            super("the node takes nothing more", cause);
+        }
+    }
+
+    private void send(ObjectNode part) throws NodeGoneException {
+        try {
+            parts.send(part);
+        } catch (IOException gone) {
+            throw new NodeGoneException(gone);
+        }
+    }
+
+    private String place(String mailbox) {
+        if (into.isEmpty()) {
+            return mailbox;
+        }
+        return mailbox.equals(INBOX) ? into : into + "/" + mailbox;
+    }
+
+    @Override
+    public void mailbox(String name) throws IOException {
+        ObjectNode part = JSON.objectNode();
+        part.putArray("mailboxes").add(place(name));
+        send(part);
+    }
+
+    @Override
+    public void begin(MailSource.Found message) throws IOException {
+        ObjectNode part = JSON.objectNode().put("source", message.source());
+        message.received().ifPresent(received -> part.put("received", received.toEpochMilli()));
+        message.mailboxes().forEach(mailbox -> part.withArray("mailboxes").add(place(mailbox)));
+        message.flags().forEach(part.putArray("flags")::add);
+        try {
+            parts.begin(part);
+        } catch (IOException gone) {
+            throw new NodeGoneException(gone);
+        }
+    }
+
+    @Override
+    public void write(byte[] bytes, int offset, int count) throws IOException {
+        try {
+            parts.write(bytes, offset, count);
+        } catch (IOException gone) {
+            throw new NodeGoneException(gone);
+        }
+        meter.octets(count);
+    }
+
+    @Override
+    public void end() throws IOException {
+        try {
+            parts.end();
+        } catch (IOException gone) {
+            throw new NodeGoneException(gone);
+        }
+    }
+
+    @Override
+    public void leftOut(String source, String reason) {
+        leftOut.incrementAndGet();
+        meter.interrupt();
+        environment.err().println("left out: " + source + ": " + reason);
+    }
+
+    @Override
+    public void reached(long units) {
+        meter.reached(units);
+    }
+}

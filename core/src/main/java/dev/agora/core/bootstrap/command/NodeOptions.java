@@ -1,0 +1,147 @@
+package dev.agora.core.bootstrap.command;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.admin.AdminClient;
+import dev.agora.core.admin.AdminException;
+import dev.agora.core.admin.PartChannel;
+import dev.agora.core.bootstrap.terminal.CommandFailure;
+import dev.agora.core.bootstrap.terminal.Environment;
+import dev.agora.core.bootstrap.terminal.OutputClosedException;
+import dev.agora.core.bootstrap.terminal.Settings;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.Function;
+import picocli.CommandLine.Option;
+
+/** The options that locate a running node, and the calls to that node. Confined to the command. */
+final class NodeOptions {
+    private static final Duration LIMIT = Duration.ofSeconds(30);
+
+    @Option(
+            names = {"--data.path", "--db-path"},
+            paramLabel = "DIR",
+            description =
+                    "Data directory of the node. When absent: that of --config or AGORA_DATA_PATH, else the one that runs below ./data or in /var/lib/agora.")
+    private String dataPath = "";
+
+    @Option(
+            names = "--config",
+            paramLabel = "FILE",
+            description = "Settings of the node, which name its data directory.")
+    private String config = "";
+
+    @Option(names = "--json", description = "Print JSON.")
+    private boolean json;
+
+    /** Sends a command and prints its result, as JSON or in words. */
+    void call(Environment environment, String command, ObjectNode arguments, Function<JsonNode, String> words) {
+        var _ = call(environment, new Request(command, arguments, LIMIT), words);
+    }
+
+    /** The same with a limit of its own; returns the result. */
+    JsonNode call(Environment environment, Request request, Function<JsonNode, String> words) {
+        try {
+            JsonNode result = ask(environment, request);
+            print(environment, json ? result.toPrettyString() + "\n" : words.apply(result));
+            return result;
+        } catch (AdminException refused) {
+            throw new CommandFailure(refused.reason());
+        }
+    }
+
+    /** The node's result; prints nothing. @throws AdminException with the node's reason, or when no node answers */
+    JsonNode ask(Environment environment, String command, ObjectNode arguments) throws AdminException {
+        return ask(environment, new Request(command, arguments, LIMIT));
+    }
+
+    private JsonNode ask(Environment environment, Request request) throws AdminException {
+        return new AdminClient(path(environment), request.limit()).call(request.command(), request.arguments());
+    }
+
+    /** Sends a streaming command: each item is printed as it comes, then the result; words may be empty. Returns the result. */
+    JsonNode stream(
+            Environment environment,
+            Request request,
+            Function<JsonNode, String> item,
+            Function<JsonNode, String> words) {
+        try {
+            JsonNode result = new AdminClient(path(environment), request.limit())
+                    .stream(
+                            request.command(),
+                            request.arguments(),
+                            received -> print(environment, item.apply(received)));
+            print(environment, words.apply(result));
+            return result;
+        } catch (AdminException refused) {
+            throw new CommandFailure(refused.reason());
+        }
+    }
+
+    /** Begins a command that carries bytes; the caller closes what it gets. */
+    PartChannel transfer(Environment environment, String command, ObjectNode arguments) {
+        try {
+            return new AdminClient(path(environment), LIMIT).transfer(command, arguments);
+        } catch (AdminException nobody) {
+            throw new CommandFailure(nobody.reason());
+        }
+    }
+
+    /** Why something failed, in one line; of a file that cannot be used also how that shows. */
+    static String reason(Throwable failure) {
+        String message = String.valueOf(failure.getMessage());
+        return switch (failure) {
+            case NoSuchFileException _ -> "there is no file or directory " + message;
+            case AccessDeniedException _ -> "this user may not use " + message;
+            case FileSystemException _ -> failure.getClass().getSimpleName() + ": " + message;
+            case CharacterCodingException _ -> "it is not in UTF-8";
+            default -> message;
+        };
+    }
+
+    /** Whether the operator wants JSON. */
+    boolean isJson() {
+        return json;
+    }
+
+    /** Whether a node was named, or one runs below {@code ./data}. */
+    boolean hasNode(Environment environment) {
+        if (!dataPath.isEmpty() || !config.isEmpty()) {
+            return true;
+        }
+        try {
+            return AdminClient.isRunning(path(environment));
+        } catch (CommandFailure none) {
+            return false;
+        }
+    }
+
+    private Path path(Environment environment) {
+        if (dataPath.isEmpty() && !config.isEmpty()) {
+            return Settings.load(List.of("--config=" + config), environment).dataPath();
+        }
+        String named = dataPath.isEmpty() ? environment.variables().getOrDefault("AGORA_DATA_PATH", "") : dataPath;
+        return NodeFinder.find(named, environment.workingDirectory());
+    }
+
+    /** Prints at once. @throws OutputClosedException when what reads the output has gone */
+    static void print(Environment environment, String text) {
+        environment.out().print(text);
+        if (environment.out().checkError()) {
+            throw new OutputClosedException();
+        }
+    }
+
+    /** A command, its arguments, and how long the node may be silent. */
+    record Request(String command, ObjectNode arguments, Duration limit) {}
+
+    static ObjectNode noArguments() {
+        return JsonNodeFactory.instance.objectNode();
+    }
+}

@@ -1,0 +1,57 @@
+package dev.agora.core.bootstrap.command;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.agora.core.bootstrap.command.NodeOptions.Request;
+import dev.agora.core.bootstrap.terminal.Environment;
+import dev.agora.core.bootstrap.terminal.TextTable;
+import java.time.Duration;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code agora cluster recover}. */
+@Command(
+        name = "recover",
+        mixinStandardHelpOptions = true,
+        description =
+                "For a cluster whose majority of voters cannot come back, or two clusters that met. Lists what each node in sight holds; with"
+                        + " --use the cluster goes on from the data of that node. The other nodes keep theirs aside, join, and import what only they"
+                        + " have.")
+final class RecoverCommand extends NodeCommand implements Runnable {
+    private static final Duration LIMIT = Duration.ofMinutes(5);
+
+    @Option(names = "--use", paramLabel = "NODE", description = "Id of the node whose data is kept.")
+    private String chosen = "";
+
+    RecoverCommand(Environment environment) {
+        super(environment);
+    }
+
+    @Override
+    public void run() {
+        if (chosen.isEmpty()) {
+            node.call(environment, "x:Recovery/get", NodeOptions.noArguments(), RecoverCommand::table);
+            return;
+        }
+        var _ = node.call(
+                environment,
+                new Request("x:Recovery/choose", NodeOptions.noArguments().put("node", chosen), LIMIT),
+                done -> "the cluster goes on from the data of node "
+                        + done.path("node").asText() + "\n");
+    }
+
+    private static String table(JsonNode nodes) {
+        TextTable table = new TextTable("NODE", "STATE", "TERM", "INDEX", "ACCOUNTS", "LAST CHANGE", "CLUSTER");
+        for (JsonNode node : nodes) {
+            table.row(
+                    node.path("node").asText(),
+                    node.path("state").asText(),
+                    node.path("term").asText(),
+                    node.path("index").asText(),
+                    node.path("accounts").asText(),
+                    node.path("lastChange").asText(),
+                    node.path("cluster").asText("none"));
+        }
+        return table.text()
+                + "\nThe highest INDEX of the highest TERM holds most. Choose by 'agora cluster recover --use NODE'.\n";
+    }
+}

@@ -1,0 +1,98 @@
+package dev.agora.core.bootstrap.command;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.admin.AdminClient;
+import dev.agora.core.admin.AdminException;
+import dev.agora.core.admin.PartChannel;
+import dev.agora.core.bootstrap.backup.BackupDirectory;
+import dev.agora.core.bootstrap.terminal.CommandFailure;
+import dev.agora.core.bootstrap.terminal.Environment;
+import dev.agora.core.bootstrap.terminal.Meter;
+import java.io.IOException;
+import java.nio.file.Path;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code agora restore}. */
+@Command(
+        name = "restore",
+        mixinStandardHelpOptions = true,
+        description =
+                "Gives a running cluster what a backup holds. An empty cluster gets everything. Run it again when it was interrupted:"
+                        + " nothing is stored twice.")
+final class RestoreCommand extends NodeCommand implements Runnable {
+    @Parameters(paramLabel = "DIR", description = "The directory of the backup.")
+    private String directory = "";
+
+    @Option(
+            names = "--merge",
+            description =
+                    "Import accounts and mail of another cluster's backup beside those that are here, whose passwords and"
+                            + " certificate stay.")
+    private boolean isMerged;
+
+    RestoreCommand(Environment environment) {
+        super(environment);
+    }
+
+    @Override
+    public void run() {
+        Path path = environment.workingDirectory().resolve(directory).normalize();
+        BackupDirectory backup = new BackupDirectory(path);
+        try {
+            ObjectNode arguments = NodeOptions.noArguments().put("merge", isMerged);
+            backup.label().forEach(arguments::put);
+            try (PartChannel parts = node.transfer(environment, "x:Backup/restore", arguments)) {
+                JsonNode done = send(backup, parts);
+                NodeOptions.print(
+                        environment,
+                        node.isJson()
+                                ? done + "\n"
+                                : path + ": " + done.path("summary").asText() + "\n");
+            }
+        } catch (IOException | AdminException failed) {
+            throw new CommandFailure(NodeOptions.reason(failed));
+        }
+    }
+
+    private JsonNode send(BackupDirectory backup, PartChannel parts) throws IOException, AdminException {
+        JsonNode ready = parts.require();
+        if (!ready.has("ready")) {
+            return AdminClient.result(ready);
+        }
+        Meter meter = Meter.of(environment, "files", 0);
+        long[] files = {0};
+        backup.each((name, digest) -> {
+            parts.begin(NodeOptions.noArguments().put("file", nameInside(name)));
+            backup.read(name, digest, (bytes, count) -> {
+                parts.write(bytes, 0, count);
+                meter.octets(count);
+            });
+            parts.end();
+            meter.count(++files[0]);
+        });
+        parts.send(NodeOptions.noArguments().put("end", true));
+        meter.end();
+        Meter messages = Meter.of(environment, "messages", 0);
+        JsonNode part = parts.require();
+        long stored = 0;
+        while (part.has("stored") || part.has("reason")) {
+            stored += part.path("stored").asLong();
+            messages.count(stored);
+            part = parts.require();
+        }
+        messages.end();
+        return AdminClient.result(part);
+    }
+
+    /** The name that the node gave the file when the backup was made. */
+    private static String nameInside(String name) {
+        String last = name.substring(name.lastIndexOf('/') + 1);
+        if (name.startsWith("blobs/")) {
+            return name;
+        }
+        return last.equals("secrets.key") ? last : "store/" + last;
+    }
+}

@@ -1,0 +1,36 @@
+package dev.agora.core.bootstrap.command;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.agora.core.bootstrap.terminal.Environment;
+import java.net.URI;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code agora ui}: signs an administrator in to the web interface, by a link that works once. */
+@Command(
+        name = "ui",
+        mixinStandardHelpOptions = true,
+        description =
+                "Prints a link that opens the web interface of this node and signs in; it works once, within a minute.")
+final class UiCommand extends NodeCommand implements Runnable {
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "ADDRESS",
+            description = "The account to sign in; the first administrator when absent.")
+    private String address = "";
+
+    UiCommand(Environment environment) {
+        super(environment);
+    }
+
+    @Override
+    public void run() {
+        node.call(environment, "x:Account/signIn", NodeOptions.noArguments().put("address", address), UiCommand::words);
+    }
+
+    private static String words(JsonNode link) {
+        String url = link.path("url").asText();
+        int port = URI.create(url).getPort();
+        return url + "\n\nFrom another machine, first:  ssh -L " + port + ":127.0.0.1:" + port + " THIS-MACHINE\n";
+    }
+}

@@ -1,0 +1,69 @@
+package dev.agora.core.bootstrap.command;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.agora.core.admin.AdminException;
+import dev.agora.core.bootstrap.terminal.Colours;
+import dev.agora.core.bootstrap.terminal.CommandFailure;
+import dev.agora.core.bootstrap.terminal.Environment;
+import dev.agora.core.bootstrap.terminal.ExitCode;
+import dev.agora.core.runtime.Ticker;
+import java.time.Duration;
+import java.time.ZoneId;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code agora wait}: for scripts that start a node and go on when it can be used. */
+@Command(
+        name = "wait",
+        mixinStandardHelpOptions = true,
+        description =
+                "Waits until the node runs, or with --ready until it takes mail. When the time is over it says what is in the way (exit code 3).")
+final class WaitCommand extends NodeCommand implements Callable<Integer> {
+    private static final Duration PAUSE = Duration.ofMillis(200);
+
+    @Option(names = "--ready", description = "Wait until it takes mail.")
+    private boolean isForMail;
+
+    @Option(
+            names = "--for",
+            paramLabel = "SECONDS",
+            description = "How long at most (default: ${DEFAULT-VALUE}).",
+            defaultValue = "120")
+    private long seconds = 120;
+
+    WaitCommand(Environment environment) {
+        super(environment);
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        Ticker ticker = Ticker.system();
+        long begun = ticker.nanos();
+        String reason = look();
+        while (!reason.isEmpty()) {
+            if (ticker.nanos() - begun >= Duration.ofSeconds(seconds).toNanos()) {
+                throw new CommandFailure("after " + seconds + " s: " + reason, ExitCode.NO_MAIL);
+            }
+            Thread.sleep(PAUSE);
+            reason = look();
+        }
+        NodeOptions.print(environment, isForMail ? "the node takes mail\n" : "the node runs\n");
+        return ExitCode.OK;
+    }
+
+    /** Why to wait on; empty when there is no reason. */
+    private String look() {
+        try {
+            JsonNode status = node.ask(environment, "x:Cluster/get", NodeOptions.noArguments());
+            return !isForMail || StatusSummary.takesMail(status)
+                    ? ""
+                    : StatusSummary.of(status, ZoneId.systemDefault(), Colours.NONE)
+                            .lines()
+                            .findFirst()
+                            .orElse("");
+        } catch (AdminException | CommandFailure notYet) {
+            return String.valueOf(notYet.getMessage());
+        }
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * The subcommands of {@code agora}, one class for each. Run by picocli on the main thread. Read {@link dev.agora.core.bootstrap.command.AgoraCommand}
+ * and {@link dev.agora.core.bootstrap.command.NodeCommand} first.
+ */
+@NullMarked
+package dev.agora.core.bootstrap.command;
+
+import org.jspecify.annotations.NullMarked;

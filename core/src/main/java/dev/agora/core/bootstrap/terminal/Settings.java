@@ -1,0 +1,65 @@
+package dev.agora.core.bootstrap.terminal;
+
+import dev.agora.core.config.AgoraConfig;
+import dev.agora.core.config.load.ConfigLoader;
+import dev.agora.core.config.load.ConfigProblem;
+import dev.agora.core.config.load.CoordinatorRules;
+import dev.agora.core.config.load.LoadResult;
+import dev.agora.core.node.StartChecks;
+import dev.agora.core.node.coordinator.CoordinatorCheck;
+import java.util.List;
+
+/** Loads the settings for a command and tells the operator what is wrong with them. */
+public final class Settings {
+    private Settings() {}
+
+    /** Loads; prints warnings. @throws CommandFailure with all problems */
+    public static AgoraConfig load(List<String> arguments, Environment environment) {
+        return load(arguments, environment, CoordinatorCheck.ofPlugins());
+    }
+
+    /** The same with other rules for the coordinator. @throws CommandFailure with all problems */
+    public static AgoraConfig load(List<String> arguments, Environment environment, CoordinatorRules coordinatorRules) {
+        return require(read(arguments, environment, coordinatorRules), environment);
+    }
+
+    /** The settings of a result; prints warnings. @throws CommandFailure with all problems */
+    public static AgoraConfig require(LoadResult result, Environment environment) {
+        return switch (result) {
+            case LoadResult.Loaded loaded -> {
+                loaded.warnings().forEach(warning -> environment.err().println("agora: warning: " + warning));
+                yield loaded.config();
+            }
+            case LoadResult.Problems wrong -> {
+                wrong.warnings().forEach(warning -> environment.err().println("agora: warning: " + warning));
+                String lines = String.join(
+                        "\n  ", wrong.problems().stream().map(Object::toString).toList());
+                throw new CommandFailure(
+                        "the settings have " + wrong.problems().size()
+                                + (wrong.problems().size() == 1 ? " problem" : " problems") + ":\n  " + lines,
+                        ExitCode.USAGE);
+            }
+        };
+    }
+
+    /** What a node would find in these arguments; prints nothing. */
+    static LoadResult read(List<String> arguments, Environment environment) {
+        return read(arguments, environment, CoordinatorCheck.ofPlugins());
+    }
+
+    /** The same, and what a start would find in the files and directories that valid settings name. */
+    public static LoadResult check(List<String> arguments, Environment environment) {
+        LoadResult result = read(arguments, environment);
+        if (!(result instanceof LoadResult.Loaded(AgoraConfig config, List<ConfigProblem> warnings))) {
+            return result;
+        }
+        List<ConfigProblem> problems = StartChecks.problems(config).stream()
+                .map(ConfigProblem::general)
+                .toList();
+        return problems.isEmpty() ? result : new LoadResult.Problems(problems, warnings);
+    }
+
+    private static LoadResult read(List<String> arguments, Environment environment, CoordinatorRules coordinatorRules) {
+        return ConfigLoader.load(arguments, environment.variables(), environment.workingDirectory(), coordinatorRules);
+    }
+}

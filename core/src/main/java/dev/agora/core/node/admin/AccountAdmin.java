@@ -1,0 +1,93 @@
+package dev.agora.core.node.admin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.agora.core.admin.AdminException;
+import dev.agora.core.admin.AdminHandler;
+import dev.agora.core.admin.StateCheck;
+import dev.agora.core.mail.WriteResult;
+import dev.agora.core.model.AccountId;
+import dev.agora.core.security.AccountEditor;
+import dev.agora.core.security.AccountService;
+import dev.agora.core.security.AdminRole;
+import java.util.Arrays;
+import java.util.Map;
+
+/** The administration's methods that make, change and delete accounts. Safe for all threads; may block on a commit. */
+record AccountAdmin(AccountService accounts) {
+    private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
+    private static final int SHORTEST_PASSWORD = 8;
+
+    Map<String, AdminHandler> handlers() {
+        return Map.of(
+                "x:Account/add", this::add,
+                "x:Account/setPassword", arguments -> account(edit(arguments).setPassword(password(arguments))),
+                "x:Account/disable", arguments -> account(edit(arguments).setEnabled(false)),
+                "x:Account/enable", arguments -> account(edit(arguments).setEnabled(true)),
+                "x:Account/setQuota", this::quota,
+                "x:Account/setAlias", this::alias,
+                "x:Account/share", this::share,
+                "x:Account/setRole", this::role,
+                "x:Account/delete", arguments -> account(edit(arguments).delete()));
+    }
+
+    /** The new password of an account. @throws AdminException when it is short and {@code force} is not true */
+    static String password(JsonNode arguments) throws AdminException {
+        String password = AdminHandler.required(arguments, "password");
+        if (password.codePointCount(0, password.length()) < SHORTEST_PASSWORD
+                && !arguments.path("force").asBoolean()) {
+            throw new AdminException("the password has fewer than " + SHORTEST_PASSWORD
+                    + " characters: give a longer one, or insist with --force on the command line");
+        }
+        return password;
+    }
+
+    private JsonNode add(JsonNode arguments) throws AdminException {
+        return account(accounts.add(AdminHandler.required(arguments, "address"), password(arguments)));
+    }
+
+    private JsonNode quota(JsonNode arguments) throws AdminException {
+        long octets = AdminHandler.number(arguments, "octets", 0, Long.MAX_VALUE)
+                .orElseThrow(
+                        () -> new AdminException("octets must be a whole number below 2^63; 0 stands for no bound"));
+        return account(edit(arguments).setQuota(octets));
+    }
+
+    private JsonNode alias(JsonNode arguments) throws AdminException {
+        JsonNode present = arguments.path("present");
+        if (!present.isBoolean()) {
+            throw new AdminException("present must be true to add the alias, or false to take it away");
+        }
+        return account(edit(arguments).setAlias(AdminHandler.required(arguments, "alias"), present.asBoolean()));
+    }
+
+    private JsonNode share(JsonNode arguments) throws AdminException {
+        String word = AdminHandler.required(arguments, "sharing");
+        AccountService.Sharing sharing = Arrays.stream(AccountService.Sharing.values())
+                .filter(known -> known.name().equals(word))
+                .findFirst()
+                .orElseThrow(() -> new AdminException("'" + word + "' is no way of sharing: give READ, WRITE or NONE"));
+        return account(accounts.share(
+                AdminHandler.required(arguments, "address"), AdminHandler.required(arguments, "with"), sharing));
+    }
+
+    private JsonNode role(JsonNode arguments) throws AdminException {
+        String word = AdminHandler.required(arguments, "role");
+        AdminRole role = AdminRole.of(word)
+                .orElseThrow(() -> new AdminException("'" + word + "' is no role: give admin, viewer or none"));
+        return account(edit(arguments).setRole(role));
+    }
+
+    private AccountEditor edit(JsonNode arguments) throws AdminException {
+        AccountEditor editor = accounts.edit(AdminHandler.required(arguments, "address"));
+        return StateCheck.expected(arguments).map(editor::ifInState).orElse(editor);
+    }
+
+    private static JsonNode account(WriteResult<AccountId> result) throws AdminException {
+        WriteResult.Done<AccountId> done =
+                AdminWrites.done(result, "look with 'agora account list' before trying again");
+        return JSON.objectNode()
+                .put("id", done.value().value())
+                .put("position", done.position().value());
+    }
+}

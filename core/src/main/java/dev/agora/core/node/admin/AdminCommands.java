@@ -1,0 +1,161 @@
+package dev.agora.core.node.admin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.admin.AdminException;
+import dev.agora.core.admin.AdminHandler;
+import dev.agora.core.admin.AdminServer;
+import dev.agora.core.admin.AdminStream;
+import dev.agora.core.admin.AdminTransfer;
+import dev.agora.core.admin.web.SignIn;
+import dev.agora.core.security.AccessTokens;
+import dev.agora.core.security.AccountService;
+import dev.agora.core.security.AdminRole;
+import dev.agora.core.security.Authenticator.LoginOutcome;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * The handlers of the commands that an administrator may send to a running node. Safe for all threads; may block on a
+ * commit.
+ */
+public final class AdminCommands {
+    private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
+
+    private static final Duration LONGEST_TOKEN = Duration.ofDays(3650);
+
+    private final AccountService accounts;
+    private final AccessTokens tokens;
+    private final SignIn signIn;
+    private final CoordinatorAdmin coordinator;
+    private final EventsTail tail;
+    private final Departure departure;
+    /** Where the web interface is, once it listens. */
+    private final Supplier<Optional<String>> webUrl;
+
+    AdminCommands(
+            AccountService accounts,
+            AccessTokens tokens,
+            SignIn signIn,
+            CoordinatorAdmin coordinator,
+            EventsTail tail,
+            Departure departure,
+            Supplier<Optional<String>> webUrl) {
+        this.accounts = accounts;
+        this.tokens = tokens;
+        this.signIn = signIn;
+        this.coordinator = coordinator;
+        this.tail = tail;
+        this.departure = departure;
+        this.webUrl = webUrl;
+    }
+
+    private Map<String, AdminHandler> handlers() {
+        return Map.of(
+                "x:Account/get",
+                arguments -> list(),
+                "x:Cluster/leave",
+                departure::leave,
+                "x:Cluster/remove",
+                departure::remove,
+                "x:Coordinator/list",
+                arguments -> coordinator.list(),
+                "x:Coordinator/get",
+                arguments -> coordinator.get(),
+                "x:Coordinator/test",
+                coordinator::test);
+    }
+
+    /** All handlers, these of other parts included. */
+    Map<String, AdminHandler> with(Map<String, AdminHandler> others) {
+        Map<String, AdminHandler> all = new HashMap<>(handlers());
+        all.putAll(others);
+        all.putAll(new AccountAdmin(accounts).handlers());
+        all.put("x:Account/issueToken", this::token);
+        all.put("x:Account/signIn", this::signIn);
+        return all;
+    }
+
+    /** All that may be asked: these handlers, the streams of this part, the verification, and commands that carry bytes. */
+    AdminServer.Commands all(Map<String, AdminHandler> all, AdminStream verify, Map<String, AdminTransfer> transfers) {
+        Map<String, AdminStream> streams =
+                Map.of("x:Coordinator/set", coordinator::set, "x:Event/tail", tail::stream, "x:Cluster/verify", verify);
+        return new AdminServer.Commands(all, streams, transfers);
+    }
+
+    /** How long a token is good. */
+    public static Duration validity(JsonNode arguments) throws AdminException {
+        return Duration.ofDays(AdminHandler.number(arguments, "days", 1, LONGEST_TOKEN.toDays())
+                .orElseThrow(() ->
+                        new AdminException("a token is good for 1 to " + LONGEST_TOKEN.toDays() + " whole days")));
+    }
+
+    private JsonNode token(JsonNode arguments) throws AdminException {
+        Duration validity = validity(arguments);
+        LoginOutcome.Accepted user = vouch(AdminHandler.required(arguments, "address"));
+        return JSON.textNode(tokens.issue(user.account(), user.credential(), AccessTokens.Use.PROGRAM, validity));
+    }
+
+    /** A link that signs in to the web interface once: the account that is named, else the first administrator. */
+    private JsonNode signIn(JsonNode arguments) throws AdminException {
+        String url = webUrl.get()
+                .orElseThrow(
+                        () -> new AdminException("this node has no web interface: the port of admin.port was taken when"
+                                + " it started; set admin.port to a free one, or ask another node"));
+        String named = arguments.path("address").asText("");
+        String address = named.isEmpty()
+                ? all().stream()
+                        .filter(account -> account.role() == AdminRole.ADMIN && !account.isDisabled())
+                        .map(AccountService.Account::address)
+                        .findFirst()
+                        .orElseThrow(() -> new AdminException("no account is an administrator yet:"
+                                + " make one with 'agora account role ADDRESS admin'"))
+                : named;
+        LoginOutcome.Accepted user = vouch(address);
+        if (accounts.role(user.account()) == AdminRole.NONE) {
+            throw new AdminException(address + " is a mail account without a role: 'agora account role " + address
+                    + " admin' gives it one");
+        }
+        String token = signIn.link(user.account(), user.credential());
+        return JSON.objectNode().put("address", address).put("url", url + "#sign-in=" + token);
+    }
+
+    private LoginOutcome.Accepted vouch(String address) throws AdminException {
+        return switch (accounts.vouch(address)) {
+            case LoginOutcome.Accepted accepted -> accepted;
+            case LoginOutcome.Denied _ ->
+                throw new AdminException("there is no account " + address
+                        + " that may log in; 'agora account list' shows all, and which are disabled");
+            case LoginOutcome.Unavailable(String reason) -> throw new AdminException(reason);
+        };
+    }
+
+    private List<AccountService.Account> all() throws AdminException {
+        return accounts.list()
+                .orElseThrow(
+                        () -> new AdminException("this node cannot confirm with the others that it knows all accounts;"
+                                + " 'agora cluster status' says why"));
+    }
+
+    private JsonNode list() throws AdminException {
+        ArrayNode list = JSON.arrayNode();
+        all().forEach(account -> {
+            ObjectNode row = list.addObject()
+                    .put("id", account.id().value())
+                    .put("address", account.address())
+                    .put("disabled", account.isDisabled())
+                    .put("octets", account.octets())
+                    .put("quota", account.quota())
+                    .put("role", account.role().word())
+                    .put("state", account.state());
+            account.aliases().forEach(row.putArray("aliases")::add);
+        });
+        return list;
+    }
+}

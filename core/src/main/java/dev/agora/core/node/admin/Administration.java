@@ -1,0 +1,220 @@
+package dev.agora.core.node.admin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.admin.AdminException;
+import dev.agora.core.admin.AdminHandler;
+import dev.agora.core.admin.AdminServer;
+import dev.agora.core.admin.AdminTransfer;
+import dev.agora.core.admin.StateCheck;
+import dev.agora.core.admin.web.AdminApi;
+import dev.agora.core.admin.web.AdminSite;
+import dev.agora.core.admin.web.HealthService;
+import dev.agora.core.admin.web.SignIn;
+import dev.agora.core.config.AgoraConfig;
+import dev.agora.core.config.EffectiveSetting;
+import dev.agora.core.config.keys.ConfigKey;
+import dev.agora.core.config.keys.ConfigKeys;
+import dev.agora.core.mail.Bodies;
+import dev.agora.core.mail.importing.MessageImport;
+import dev.agora.core.model.ReplicaKind;
+import dev.agora.core.node.clients.MailServices;
+import dev.agora.core.node.metrics.History;
+import dev.agora.core.node.metrics.MetricsService;
+import dev.agora.core.node.replica.Replication;
+import dev.agora.core.node.security.NodeSecurity;
+import dev.agora.core.node.status.Health;
+import dev.agora.core.node.status.NodeStatus;
+import dev.agora.core.node.verify.DigestServer;
+import dev.agora.core.node.verify.Verification;
+import dev.agora.core.role.Roles;
+import dev.agora.core.rpc.NodeRpc;
+import dev.agora.core.runtime.Closing;
+import dev.agora.core.runtime.Sources;
+import dev.agora.core.runtime.Ticker;
+import dev.agora.core.security.AccountService;
+import dev.agora.core.security.AppPasswords;
+import dev.agora.core.store.write.OperationWriter;
+import dev.agora.core.wire.http.HttpService;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/** Opens a node's admin socket and its HTTP port for administration. Runs on the thread that starts the node. */
+public final class Administration {
+    private static final int COOKIE_DIGITS = 8;
+
+    private final AgoraConfig config;
+    private final Closing closing;
+    private final Parts parts;
+    /** Published to whoever asks for the status; empty until it listens. */
+    private volatile Optional<AdminListener> web = Optional.empty();
+
+    private Administration(AgoraConfig config, Closing closing, Parts parts) {
+        this.config = config;
+        this.closing = closing;
+        this.parts = parts;
+    }
+
+    /** The parts of the node that the commands work on. */
+    public record Parts(
+            Replication replication,
+            OperationWriter writer,
+            Bodies bodies,
+            MailServices services,
+            AccountService accounts,
+            NodeSecurity security,
+            CoordinatorAdmin coordinator,
+            EventsTail tail,
+            History history,
+            NodeStatus status,
+            Roles roles,
+            Runnable stop) {}
+
+    /** Listens, before the node has found its cluster. @throws AdminException when another node runs on the same data */
+    public static void start(AgoraConfig config, Closing closing, Parts parts, Sources sources)
+            throws AdminException, IOException {
+        new Administration(config, closing, parts).start(sources);
+    }
+
+    private void start(Sources sources) throws AdminException, IOException {
+        AuditTrail trail = closing.add(
+                "audit trail",
+                new AuditTrail(
+                        parts.replication.served(), parts.writer, parts.replication.node(), parts.replication.clock()));
+        SignIn signIn = new SignIn(
+                parts.security.authenticator(), parts.security.tokens(), parts.accounts::role, this::cluster);
+        AdminServer.Commands commands = commands(trail, signIn, sources);
+        Health health = parts.status.vitals().health();
+        HttpService open = new MetricsService(
+                MetricsSetup.start(config, closing, parts, health),
+                config.metrics().readers(),
+                new HealthService(health));
+        AdminSite site = new AdminSite(
+                open, signIn, new AdminApi(parts.services.objects(), commands, trail), parts.tail::stream);
+        web = Optional.of(AdminListener.start(config.admin(), closing, parts.security, site, sources));
+        closing.add("admin socket", AdminServer.start(config.dataPath(), commands, trail));
+    }
+
+    private AdminServer.Commands commands(AuditTrail trail, SignIn signIn, Sources sources) throws IOException {
+        Replication replication = parts.replication;
+        AdminCommands commands = new AdminCommands(
+                parts.accounts,
+                parts.security.tokens(),
+                signIn,
+                parts.coordinator,
+                parts.tail,
+                new Departure(replication.membership(), replication.raft(), parts.stop),
+                this::url);
+        Imports imports = imports();
+        RecoveryAdmin recovery = new RecoveryAdmin(replication.raft().recovery());
+        Map<String, AdminHandler> handlers = commands.with(parts.security.handlers());
+        handlers.put("x:Cluster/get", this::status);
+        handlers.put("x:Happening/get", _ -> parts.status.happenings().json());
+        handlers.put("x:Setting/get", _ -> settings());
+        handlers.put("x:Audit/get", trail::get);
+        handlers.put("x:Replica/import", imports::byHand);
+        handlers.put("x:Recovery/get", recovery::list);
+        handlers.put("x:Recovery/choose", recovery::choose);
+        handlers.put("x:Task/get", new TaskAdmin(parts.roles::status)::get);
+        handlers.put("x:History/get", parts.history::get);
+        handlers.putAll(new AppPasswordAdmin(new AppPasswords(replication.served(), parts.writer, sources)).handlers());
+        handlers.putAll(new ClusterKeyAdmin(
+                        replication.secret(),
+                        replication.served(),
+                        parts.writer::write,
+                        replication.membership(),
+                        Ticker.system())
+                .handlers());
+        Map<String, AdminTransfer> transfers = transfers(imports);
+        replication.rows().refuse(handlers, transfers);
+        return StateCheck.guard(commands.all(handlers, verification(sources), transfers));
+    }
+
+    /** Lets other nodes verify this node's replica; returns the command that verifies all replicas. */
+    private Verification verification(Sources sources) {
+        NodeRpc rpc = parts.replication.raft().rpc();
+        closing.add("digests", new DigestServer(parts.replication.store(), parts.bodies::check, rpc, sources.ticker()));
+        return new Verification(parts.replication.raft().log()::status, parts.writer::write, rpc, sources.random());
+    }
+
+    /** The name of the cluster in the cookies of its administrators. */
+    private String cluster() {
+        return parts.replication
+                .raft()
+                .status()
+                .cluster()
+                .map(cluster -> cluster.toString().substring(0, COOKIE_DIGITS))
+                .orElse("unknown");
+    }
+
+    /** Where the web interface is. */
+    private Optional<String> url() {
+        return web.flatMap(AdminListener::url);
+    }
+
+    private ObjectNode status(JsonNode arguments) {
+        if (arguments.path("fresh").asBoolean()) {
+            parts.status.vitals().refresh();
+        }
+        ObjectNode status = parts.status.json(parts.roles.warnings());
+        url().ifPresent(url -> status.put("webUrl", url));
+        return status;
+    }
+
+    private JsonNode settings() {
+        ArrayNode list = JsonNodeFactory.instance.arrayNode();
+        for (EffectiveSetting setting : config.effective()) {
+            list.addObject()
+                    .put("key", setting.name())
+                    .put("value", setting.value())
+                    .put("from", setting.origin().toString())
+                    .put(
+                            "about",
+                            ConfigKeys.find(setting.name()).map(ConfigKey::doc).orElse(""));
+        }
+        return list;
+    }
+
+    private Imports imports() {
+        Replication replication = parts.replication;
+        Imports imports = closing.add(
+                "imports",
+                new Imports(
+                        config.dataPath(),
+                        replication.store(),
+                        parts.writer,
+                        replication.raft().log(),
+                        parts.bodies));
+        if (config.cluster().replica() != ReplicaKind.NONE) {
+            imports.start();
+        }
+        return imports;
+    }
+
+    /** Commands that carry mail and backups. */
+    private Map<String, AdminTransfer> transfers(Imports imports) throws IOException {
+        Replication replication = parts.replication;
+        MailTransfer transfer = new MailTransfer(
+                new MessageImport.Target(replication.served(), parts.writer, parts.bodies), parts.services.mail());
+        Backups backups = new Backups(
+                config.dataPath(),
+                new Backups.Parts(
+                        replication.store(),
+                        parts.writer,
+                        parts.bodies,
+                        replication.secret()::secrets,
+                        config.cluster().key().isPresent(),
+                        replication.clock(),
+                        () -> replication.raft().status().cluster(),
+                        imports));
+        return new HashMap<>(Map.of(
+                "x:Mail/import", transfer::take,
+                "x:Mail/export", transfer::give,
+                "x:Backup/create", backups::give,
+                "x:Backup/restore", backups::take));
+    }
+}

@@ -1,0 +1,120 @@
+package dev.agora.core.node.admin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.admin.AdminMethod;
+import dev.agora.core.admin.AdminTrail;
+import dev.agora.core.model.CommitOutcome;
+import dev.agora.core.model.NodeId;
+import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.WallClock;
+import dev.agora.core.store.Store;
+import dev.agora.core.store.command.Command;
+import dev.agora.core.store.row.RowCodec;
+import dev.agora.core.store.write.OperationWriter;
+import dev.agora.core.wireformat.store.AuditRow;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Records who changed what: in the node's log at once, and in the replicated store as soon as there is a leader. The
+ * last thousand are kept. Safe for all threads; only its lane blocks.
+ */
+final class AuditTrail implements AdminTrail, AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(AuditTrail.class);
+    private static final String PREFIX = "Audit/";
+    private static final int MOST_KEPT = 1000;
+    private static final int LONGEST_WORDS = 500;
+    private static final Duration PAUSE = Duration.ofSeconds(5);
+
+    private final Store store;
+    private final OperationWriter writer;
+    private final NodeId self;
+    private final WallClock clock;
+    private final Lane lane = new Lane("audit-trail");
+    /** Confined to the lane. */
+    private long lastMillis;
+
+    AuditTrail(Store store, OperationWriter writer, NodeId self, WallClock clock) {
+        this.store = store;
+        this.writer = writer;
+        this.self = self;
+        this.clock = clock;
+    }
+
+    @Override
+    public void called(String who, String method, JsonNode arguments, Optional<String> refusal) {
+        AdminMethod.of(method).flatMap(known -> known.deed(arguments)).ifPresent(deed -> {
+            log.info(
+                    "{} {}{}",
+                    who,
+                    deed,
+                    refusal.map(reason -> "; refused: " + reason).orElse(""));
+            AuditRow row = AuditRow.newBuilder()
+                    .setAtMillis(clock.instant().toEpochMilli())
+                    .setNode(self.value())
+                    .setWho(who)
+                    .setDeed(cut(deed))
+                    .setRefusal(cut(refusal.orElse("")))
+                    .build();
+            lane.execute(() -> store(row));
+        });
+    }
+
+    private static String cut(String words) {
+        return words.length() <= LONGEST_WORDS ? words : words.substring(0, LONGEST_WORDS) + "\u2026";
+    }
+
+    private void store(AuditRow row) {
+        lastMillis =
+                Math.max(row.getAtMillis(), lastMillis + 1); // Keys sort by time, and no two of a node are the same.
+        put("%s%013d-%d".formatted(PREFIX, lastMillis, self.value()), RowCodec.seal(row));
+    }
+
+    private void put(String key, byte[] value) {
+        switch (writer.write(new Command.PutSetting(key, value))) {
+            case CommitOutcome.Committed<?> _ -> forgetOldest();
+            case CommitOutcome.Rejected<?>(String reason) -> log.warn("the record of a change was refused: {}", reason);
+            case CommitOutcome.NotLeader<?> _, CommitOutcome.Unknown<?> _ -> {
+                var _ = lane.after(PAUSE, () -> put(key, value));
+            }
+        }
+    }
+
+    private void forgetOldest() {
+        List<String> keys =
+                store.read(reads -> reads.settings(PREFIX)).keySet().stream().toList();
+        for (String oldest : keys.subList(0, Math.max(0, keys.size() - MOST_KEPT))) {
+            writer.write(new Command.PutSetting(oldest, new byte[0]));
+        }
+    }
+
+    /** {@code x:Audit/get}. */
+    JsonNode get(JsonNode arguments) {
+        ArrayNode list = JsonNodeFactory.instance.arrayNode();
+        for (byte[] bytes :
+                store.read(reads -> reads.settings(PREFIX)).sequencedValues().reversed()) {
+            AuditRow row = RowCodec.open(AuditRow.parser(), bytes);
+            ObjectNode entry = list.addObject()
+                    .put("at", Instant.ofEpochMilli(row.getAtMillis()).toString())
+                    .put("node", row.getNode())
+                    .put("who", row.getWho())
+                    .put("deed", row.getDeed());
+            if (!row.getRefusal().isEmpty()) {
+                entry.put("refusal", row.getRefusal());
+            }
+        }
+        return list;
+    }
+
+    @Override
+    public void close() {
+        lane.close();
+    }
+}

@@ -1,0 +1,309 @@
+package dev.agora.core.node.admin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.admin.AdminException;
+import dev.agora.core.admin.PartChannel;
+import dev.agora.core.certificate.StoredCertificate;
+import dev.agora.core.certificate.StoredCertificates;
+import dev.agora.core.crypto.SecretSealer;
+import dev.agora.core.mail.Bodies;
+import dev.agora.core.model.ClusterId;
+import dev.agora.core.model.CommitOutcome;
+import dev.agora.core.node.keys.StoreSecret;
+import dev.agora.core.raft.directory.DataDirectory;
+import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.runtime.WallClock;
+import dev.agora.core.store.MailReads;
+import dev.agora.core.store.Store;
+import dev.agora.core.store.blob.BlobFiles;
+import dev.agora.core.store.command.Applied;
+import dev.agora.core.store.command.Command;
+import dev.agora.core.store.rocks.RocksStore;
+import dev.agora.core.store.row.LargeBlob;
+import dev.agora.core.store.write.OperationWriter;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+
+/**
+ * Sends a backup of the cluster's data through the admin socket, and restores one. The copy is of one moment: links to
+ * the store's and the blobs' files in a directory of its own, offered one after another; the client says which it
+ * lacks. One at a time; safe for all threads.
+ */
+final class Backups {
+    private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
+    private static final int CHUNK_BYTES = 64 * 1024;
+    private static final int PORTION = 1000;
+    private static final String PURPOSE = "backup";
+    /** What a backup consists of. */
+    private static final Pattern NAME =
+            Pattern.compile("store/[A-Za-z0-9_-][A-Za-z0-9._-]*|blobs/[0-9a-f]{2}/[0-9a-f]{62}|" + StoreSecret.FILE);
+
+    private final Path scratch;
+    private final Parts parts;
+    private final AtomicBoolean isBusy = new AtomicBoolean();
+
+    /** Removes what a killed node left of a backup. */
+    Backups(Path data, Parts parts) throws IOException {
+        this.scratch = data.resolve("backup.tmp");
+        this.parts = parts;
+        delete(scratch);
+    }
+
+    /**
+     * The parts of the node that backup and restore depend on.
+     *
+     * @param secrets what seals and opens the secrets of a store
+     * @param hasClusterKey whether there is one; else the key is a file of this node
+     */
+    record Parts(
+            RocksStore store,
+            OperationWriter writer,
+            Bodies bodies,
+            Function<Store, SecretSealer> secrets,
+            boolean hasClusterKey,
+            WallClock clock,
+            Supplier<Optional<ClusterId>> cluster,
+            Imports imports) {}
+
+    /** {@code backup}: a part that says what it is a backup of, then each file. */
+    JsonNode give(JsonNode arguments, PartChannel client) throws AdminException, IOException {
+        ClusterId cluster = own();
+        begin();
+        try {
+            Files.createDirectories(scratch);
+            // What is named at the moment of the copy was named before it, or is named behind it.
+            var _ = link();
+            long entry = parts.store.copyTo(scratch.resolve(DataDirectory.STORE));
+            long lacking = link();
+            ObjectNode label =
+                    JSON.objectNode().put("cluster", cluster.toString()).put("entry", entry);
+            label.put("accounts", parts.store.read(MailReads::accounts).size()).put("lacking", lacking);
+            if (parts.hasClusterKey) {
+                byte[] check = sealer().seal(cluster.toString().getBytes(StandardCharsets.US_ASCII), PURPOSE);
+                label.put("key", HexFormat.of().formatHex(check));
+            } else {
+                Files.copy(scratch.resolveSibling(StoreSecret.FILE), scratch.resolve(StoreSecret.FILE));
+            }
+            client.send(label);
+            offerAll(client);
+            return JSON.nullNode();
+        } finally {
+            end();
+        }
+    }
+
+    private ClusterId own() throws AdminException {
+        Optional<ClusterId> cluster = parts.cluster.get();
+        if (cluster.isEmpty() || !parts.writer.catchUp()) {
+            throw new AdminException("this node cannot confirm with the others that it has everything;"
+                    + " 'agora cluster status' says why");
+        }
+        return cluster.get();
+    }
+
+    private void begin() throws AdminException {
+        if (!isBusy.compareAndSet(false, true)) {
+            throw new AdminException("a backup or a restore is under way on this node: wait for its end");
+        }
+    }
+
+    private void end() throws IOException {
+        try {
+            delete(scratch);
+        } finally {
+            isBusy.set(false);
+        }
+    }
+
+    /** Gives each large blob that is named now a second name; returns how many no node has. */
+    private long link() throws IOException {
+        long lacking = 0;
+        byte[] after = new byte[0];
+        while (true) {
+            byte[] from = after;
+            List<LargeBlob> portion = parts.store.read(reads -> reads.largeBlobsAfter(from, PORTION));
+            if (portion.isEmpty()) {
+                return lacking;
+            }
+            for (LargeBlob blob : portion) {
+                Path link = scratch.resolve(BlobFiles.relativePath(blob.blob()));
+                if (!Files.exists(link)) {
+                    Files.createDirectories(link.getParent());
+                    lacking += parts.bodies.link(blob, link) ? 0 : 1;
+                }
+            }
+            after = portion.getLast().blob().toByteArray();
+        }
+    }
+
+    private void offerAll(PartChannel client) throws IOException {
+        for (Path file : sorted(scratch)) {
+            if (!Files.isDirectory(file)) {
+                offer(file, client);
+            }
+        }
+        for (String part : List.of(DataDirectory.STORE, BlobFiles.FOLDER)) {
+            Path folder = scratch.resolve(part);
+            for (Path entry : Files.exists(folder) ? sorted(folder) : List.<Path>of()) {
+                for (Path file : Files.isDirectory(entry) ? sorted(entry) : List.of(entry)) {
+                    offer(file, client);
+                }
+            }
+        }
+    }
+
+    private static List<Path> sorted(Path folder) throws IOException {
+        List<Path> entries = new ArrayList<>();
+        try (DirectoryStream<Path> found = Files.newDirectoryStream(folder)) {
+            found.forEach(entries::add);
+        }
+        entries.sort(Comparator.naturalOrder());
+        return entries;
+    }
+
+    private void offer(Path file, PartChannel client) throws IOException {
+        ObjectNode offer = JSON.objectNode()
+                .put("file", scratch.relativize(file).toString())
+                .put("octets", Files.size(file))
+                .put("modified", Files.getLastModifiedTime(file).to(TimeUnit.MICROSECONDS));
+        client.send(offer);
+        if (!client.require().path("want").asBoolean()) {
+            return;
+        }
+        client.begin(offer);
+        byte[] chunk = new byte[CHUNK_BYTES];
+        try (InputStream input = Files.newInputStream(file)) {
+            for (int count = input.read(chunk); count >= 0; count = input.read(chunk)) {
+                client.write(chunk, 0, count);
+            }
+        }
+        client.end();
+        client.flush();
+    }
+
+    /** {@code restore}: takes the files of a backup, and then stores what they hold. */
+    JsonNode take(JsonNode arguments, PartChannel client) throws AdminException, IOException {
+        ClusterId cluster = own();
+        ClusterId theirs = cluster(arguments);
+        requireSameKey(arguments, theirs, cluster);
+        begin();
+        try {
+            boolean isWhole = parts.imports.mayRestore(theirs);
+            if (!isWhole && !theirs.equals(cluster) && !arguments.path("merge").asBoolean()) {
+                throw new AdminException("the backup is of cluster " + theirs + ", and this is cluster " + cluster
+                        + ", which has accounts of its own; restore into an empty cluster, or add --merge to import accounts and"
+                        + " mail beside those that are here");
+            }
+            client.send(JSON.objectNode().put("ready", true));
+            Files.createDirectories(scratch);
+            for (JsonNode head = client.require(); !head.has("end"); head = client.require()) {
+                receive(head.path("file").asText(), client);
+            }
+            String summary;
+            if (isWhole) {
+                summary = parts.imports.restore(scratch, theirs, new Told(client));
+                restoreSecrets();
+            } else {
+                summary = parts.imports.merge(scratch, theirs);
+            }
+            return JSON.objectNode().put("summary", summary);
+        } finally {
+            end();
+        }
+    }
+
+    private SecretSealer sealer() {
+        return parts.secrets.apply(parts.store);
+    }
+
+    /**
+     * Keys of certificates are sealed: they are opened with the key of the backup and sealed with the cluster's own. The keys that the backup's cluster had before go
+     * with it, for push services know the cluster by the first.
+     */
+    private void restoreSecrets() throws IOException {
+        try (RocksStore source =
+                RocksStore.open(scratch.resolve(DataDirectory.STORE), (account, types, position) -> {})) {
+            SecretSealer theirs = Files.exists(scratch.resolve(StoreSecret.FILE))
+                    ? StoreSecret.kept(scratch, RandomSource.secure())
+                    : parts.secrets.apply(source);
+            StoredCertificates own = new StoredCertificates(parts.store, parts.writer, sealer(), parts.clock);
+            for (StoredCertificate stored : new StoredCertificates(source, parts.writer, theirs, parts.clock).all()) {
+                own.put(stored.chain().orElseThrow(() -> new IOException(stored.problem())));
+            }
+            Optional<byte[]> former = source.read(reads -> reads.setting(StoreSecret.FORMER));
+            if (former.isPresent()
+                    && parts.store
+                            .read(reads -> reads.setting(StoreSecret.FORMER))
+                            .isEmpty()
+                    && !(parts.writer.write(new Command.PutSetting(StoreSecret.FORMER, former.get()))
+                            instanceof CommitOutcome.Committed<Applied>)) {
+                throw new IOException("the cluster takes no changes now: run the restore again");
+            }
+        }
+    }
+
+    private static ClusterId cluster(JsonNode arguments) throws AdminException {
+        try {
+            return ClusterId.parse(arguments.path("cluster").asText());
+        } catch (IllegalArgumentException malformed) {
+            throw new AdminException(
+                    "the backup does not say of which cluster it is: " + malformed.getMessage(), malformed);
+        }
+    }
+
+    private void requireSameKey(JsonNode arguments, ClusterId theirs, ClusterId cluster) throws AdminException {
+        String check = arguments.path("key").asText("");
+        if (check.isEmpty()) {
+            return; // Of a node without a cluster key, whose own key is in the backup.
+        }
+        Optional<byte[]> opened = sealer().open(HexFormat.of().parseHex(check), PURPOSE);
+        if (opened.isEmpty()) {
+            throw new AdminException(
+                    "the backup of cluster " + theirs + " was made with another cluster key than this cluster, "
+                            + cluster
+                            + ", has; start the nodes with the key that was set when the backup was made (cluster.key),"
+                            + " and restore again");
+        }
+    }
+
+    private void receive(String name, PartChannel client) throws IOException {
+        if (!NAME.matcher(name).matches()) {
+            throw new IOException("'" + name + "' is no file of a backup");
+        }
+        Path file = scratch.resolve(name.replaceFirst("^store/", "store/db-1/"));
+        Files.createDirectories(file.getParent());
+        byte[] chunk = new byte[CHUNK_BYTES];
+        try (OutputStream output = Files.newOutputStream(file)) {
+            for (int count = client.read(chunk); count >= 0; count = client.read(chunk)) {
+                output.write(chunk, 0, count);
+            }
+        }
+    }
+
+    /** Removes a directory, one folder's names in memory at a time. */
+    private static void delete(Path tree) throws IOException {
+        if (Files.isDirectory(tree)) {
+            for (Path entry : sorted(tree)) {
+                delete(entry);
+            }
+        }
+        Files.deleteIfExists(tree);
+    }
+}

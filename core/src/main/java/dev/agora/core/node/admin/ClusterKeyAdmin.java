@@ -1,0 +1,228 @@
+package dev.agora.core.node.admin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.admin.AdminException;
+import dev.agora.core.admin.AdminHandler;
+import dev.agora.core.config.load.KeyStrength;
+import dev.agora.core.crypto.ClusterKey;
+import dev.agora.core.crypto.KeyFingerprint;
+import dev.agora.core.crypto.KeyRing;
+import dev.agora.core.crypto.Keychain;
+import dev.agora.core.membership.KeyReport;
+import dev.agora.core.membership.Member;
+import dev.agora.core.membership.Membership;
+import dev.agora.core.model.CommitOutcome;
+import dev.agora.core.model.MemberState;
+import dev.agora.core.model.NodeId;
+import dev.agora.core.node.keys.StoreSecret;
+import dev.agora.core.runtime.Ticker;
+import dev.agora.core.store.Store;
+import dev.agora.core.store.command.Applied;
+import dev.agora.core.store.command.Command;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * {@code agora cluster key}: leads the cluster from one key to the next. A new key never travels between nodes, for whoever has the present one could read it; the
+ * operator gives it to each node. Safe for all threads; waits some seconds for the other nodes.
+ *
+ * @param secret what seals secrets in {@code store}, with the keys
+ * @param writer changes the store
+ */
+record ClusterKeyAdmin(
+        StoreSecret secret,
+        Store store,
+        Function<Command, CommitOutcome<Applied>> writer,
+        Membership membership,
+        Ticker ticker) {
+    private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
+    /** Gossip tells all nodes within a few heartbeats. */
+    private static final Duration PATIENCE = Duration.ofSeconds(15);
+
+    private static final Duration STEP = Duration.ofMillis(50);
+
+    Map<String, AdminHandler> handlers() {
+        return Map.of(
+                "x:ClusterKey/get", _ -> list(),
+                "x:ClusterKey/add", this::add,
+                "x:ClusterKey/use", this::use,
+                "x:ClusterKey/remove", this::remove);
+    }
+
+    private Keychain keychain() {
+        return secret.cluster().keychain();
+    }
+
+    private JsonNode add(JsonNode arguments) throws AdminException {
+        if (secret.cluster().configured().isEmpty()) {
+            throw new AdminException(
+                    "this node stands alone, without a cluster.key, so it takes no other key: set cluster.key"
+                            + " and start it again");
+        }
+        String given = AdminHandler.required(arguments, "key").strip();
+        Optional<String> weakness = KeyStrength.weakness(given);
+        if (weakness.isPresent()) {
+            throw new AdminException("the new key was not added, for it " + weakness.get()
+                    + ": 'agora cluster key generate' makes a good one");
+        }
+        ClusterKey key = ClusterKey.ofSecret(given);
+        change(ring -> ring.add(key));
+        return row(key.fingerprint());
+    }
+
+    private JsonNode use(JsonNode arguments) throws AdminException {
+        return step(arguments, KeyRing::use);
+    }
+
+    private JsonNode remove(JsonNode arguments) throws AdminException {
+        return step(arguments, KeyRing::remove);
+    }
+
+    /** Takes a step here; the other nodes follow. Refused when it would cut off a node that {@code except} does not name. */
+    private JsonNode step(JsonNode arguments, BiFunction<KeyRing, KeyFingerprint, KeyRing> step) throws AdminException {
+        String named = AdminHandler.required(arguments, "fingerprint");
+        KeyFingerprint key = checked(() -> KeyFingerprint.parse(named));
+        KeyRing next = checked(() -> step.apply(keychain().ring(), key));
+        Set<NodeId> except = new HashSet<>();
+        for (JsonNode node : arguments.path("except")) {
+            except.add(Departure.node(node.asText()));
+        }
+        refuseToCutOff(next.primary().fingerprint(), except);
+        keepFormer(next.primary());
+        change(ring -> step.apply(ring, key));
+        awaitOthers(next, except);
+        return row(key);
+    }
+
+    private void refuseToCutOff(KeyFingerprint inUse, Set<NodeId> except) throws AdminException {
+        String lacking = others(except)
+                .filter(member -> !member.metadata().keys().accepted().contains(inUse))
+                .map(member -> member.id() + (member.state().isLive() ? "" : " (not running)"))
+                .collect(Collectors.joining(", "));
+        if (!lacking.isEmpty()) {
+            throw new AdminException(
+                    "nothing was changed, for these nodes lack the key " + inUse + " and would be cut off: " + lacking
+                            + ". Run 'agora cluster key add' on each, or name by --except whom you want to cut off");
+        }
+    }
+
+    /** The other nodes that have not left the cluster, without those that the operator wants to be cut off. */
+    private Stream<Member> others(Set<NodeId> except) {
+        return members()
+                .filter(member -> !member.id().equals(membership.view().self().id()) && !except.contains(member.id()));
+    }
+
+    private Stream<Member> members() {
+        return membership.view().members().stream().filter(member -> member.state() != MemberState.LEFT);
+    }
+
+    private static <T> T checked(Supplier<T> step) throws AdminException {
+        try {
+            return step.get();
+        } catch (IllegalArgumentException refused) {
+            throw new AdminException(String.valueOf(refused.getMessage()), refused);
+        }
+    }
+
+    private void change(UnaryOperator<KeyRing> step) throws AdminException {
+        try {
+            keychain().change(step);
+        } catch (IllegalArgumentException refused) {
+            throw new AdminException(String.valueOf(refused.getMessage()), refused);
+        } catch (IOException failed) {
+            throw new AdminException(
+                    "the keys cannot be written to the data directory, so they stay as they were: " + failed, failed);
+        }
+    }
+
+    /** Returns when the others have followed, or after a while: the answer shows how far they are. */
+    private void awaitOthers(KeyRing next, Set<NodeId> except) {
+        KeyFingerprint inUse = next.primary().fingerprint();
+        List<KeyFingerprint> removed =
+                next.removed().stream().map(ClusterKey::fingerprint).toList();
+        long end = ticker.nanos() + PATIENCE.toNanos();
+        while (others(except)
+                        .filter(member -> member.state().isLive())
+                        .map(member -> member.metadata().keys())
+                        .anyMatch(keys -> !keys.sealsWith(inUse) || !Collections.disjoint(keys.accepted(), removed))
+                && ticker.nanos() < end
+                && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(STEP.toNanos());
+        }
+    }
+
+    /** Has the store hold all earlier keys, sealed with {@code next}: a node that knows only that one opens with them what was sealed before. */
+    private void keepFormer(ClusterKey next) throws AdminException {
+        Command former = new Command.PutSetting(StoreSecret.FORMER, secret.sealFormer(store, next));
+        if (!(writer.apply(former) instanceof CommitOutcome.Committed<Applied>)) {
+            throw new AdminException(
+                    "the keys stay as they were, for the cluster takes no changes now and must store the former"
+                            + " ones first: 'agora cluster status' says why");
+        }
+    }
+
+    private JsonNode list() {
+        Set<KeyFingerprint> keys = new LinkedHashSet<>();
+        members().forEach(member -> keys.addAll(keys(member).accepted()));
+        ArrayNode list = JSON.arrayNode();
+        keys.forEach(key -> list.add(row(key)));
+        return list;
+    }
+
+    private ObjectNode row(KeyFingerprint key) {
+        ObjectNode row = JSON.objectNode()
+                .put("fingerprint", key.toString())
+                .put("state", state(key))
+                .put(
+                        "configured",
+                        secret.cluster()
+                                .configured()
+                                .map(ClusterKey::fingerprint)
+                                .equals(Optional.of(key)));
+        put(row, "sealing", report -> report.sealsWith(key));
+        put(row, "having", report -> report.accepted().contains(key));
+        put(row, "lacking", report -> !report.accepted().contains(key));
+        return row;
+    }
+
+    private String state(KeyFingerprint key) {
+        KeyRing ring = keychain().ring();
+        int place = ring.find(key).map(ring.keys()::indexOf).orElse(-1);
+        if (place < 0) {
+            return "not on this node";
+        }
+        return place == ring.inUse() ? "in use" : place < ring.inUse() ? "accepted" : "not in use yet";
+    }
+
+    private void put(ObjectNode row, String name, Predicate<KeyReport> isMeant) {
+        ArrayNode nodes = row.putArray(name);
+        members()
+                .filter(member -> isMeant.test(keys(member)))
+                .forEach(member -> nodes.add(member.id().value()));
+    }
+
+    /** Of this node itself as they are, of others as they said last. */
+    private KeyReport keys(Member member) {
+        return member.id().equals(membership.view().self().id())
+                ? KeyReport.of(keychain().ring())
+                : member.metadata().keys();
+    }
+}

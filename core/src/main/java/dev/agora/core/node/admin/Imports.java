@@ -1,0 +1,144 @@
+package dev.agora.core.node.admin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.agora.core.admin.AdminException;
+import dev.agora.core.admin.AdminHandler;
+import dev.agora.core.mail.Bodies;
+import dev.agora.core.mail.importing.DirectoryImport;
+import dev.agora.core.mail.importing.MessageImport;
+import dev.agora.core.mail.importing.Progress;
+import dev.agora.core.model.ClusterId;
+import dev.agora.core.model.CommitOutcome;
+import dev.agora.core.raft.log.LogStatus;
+import dev.agora.core.raft.log.ReplicatedLog;
+import dev.agora.core.raft.log.UnusedReplica;
+import dev.agora.core.raft.recovery.History;
+import dev.agora.core.runtime.Lane;
+import dev.agora.core.store.StoreClosedException;
+import dev.agora.core.store.command.Applied;
+import dev.agora.core.store.command.Command;
+import dev.agora.core.store.rocks.RocksStore;
+import dev.agora.core.store.rocks.StoreException;
+import dev.agora.core.store.write.OperationWriter;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Imports mail from this node's earlier replicas once the node has joined the cluster, and from directories that an
+ * operator names. One at a time; an import that fails is run again.
+ */
+final class Imports implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(Imports.class);
+    /** Setting that names the cluster whose backup is being restored. */
+    private static final String RESTORING = "Restoring";
+
+    private static final Duration PERIOD = Duration.ofSeconds(5);
+
+    private final Path data;
+    private final RocksStore store;
+    private final OperationWriter writer;
+    private final ReplicatedLog replicated;
+    private final Bodies bodies;
+    private final Lane lane = new Lane("imports");
+    private String told = "";
+
+    Imports(Path data, RocksStore store, OperationWriter writer, ReplicatedLog replicated, Bodies bodies) {
+        this.data = data;
+        this.store = store;
+        this.writer = writer;
+        this.replicated = replicated;
+        this.bodies = bodies;
+    }
+
+    /** Begins to look for replicas that were set aside. */
+    void start() {
+        var _ = lane.every(PERIOD, this::importSetAside);
+    }
+
+    private void importSetAside() {
+        try {
+            List<UnusedReplica> waiting = UnusedReplica.setAside(data);
+            if (waiting.isEmpty() || !writer.catchUp()) {
+                return;
+            }
+            for (UnusedReplica replica : waiting) {
+                String summary = run(replica);
+                replica.imported(summary);
+                log.info("{} is imported: {}; remove it when you need it no more", replica.folder(), summary);
+            }
+            told = "";
+        } catch (IOException | StoreException | StoreClosedException failed) {
+            String reason = String.valueOf(failed.getMessage());
+            if (!reason.equals(told)) {
+                told = reason;
+                log.warn("what was set aside in {} is not imported yet, it is tried again: {}", data, reason);
+            }
+        }
+    }
+
+    private synchronized String run(UnusedReplica replica) throws IOException {
+        LogStatus status = replicated.status();
+        boolean isOwn = status.cluster().filter(replica.cluster()::equals).isPresent();
+        Optional<History> own = isOwn ? Optional.of(store.history()) : Optional.empty();
+        return new DirectoryImport(store, writer, bodies).run(replica, own);
+    }
+
+    /** Whether a backup of {@code cluster} gives this one everything: it has no accounts, or a restore of that backup has begun. */
+    boolean mayRestore(ClusterId cluster) {
+        byte[] begun = cluster.toString().getBytes(StandardCharsets.US_ASCII);
+        return store.read(reads -> !reads.hasAccounts()
+                || reads.setting(RESTORING)
+                        .filter(other -> Arrays.equals(other, begun))
+                        .isPresent());
+    }
+
+    /** Gives an empty cluster all that a backup in {@code folder} holds; returns what it came to. */
+    synchronized String restore(Path folder, ClusterId cluster, Progress progress) throws IOException {
+        UnusedReplica replica = new UnusedReplica(folder, cluster, Optional.empty());
+        MessageImport.Target target = new MessageImport.Target(store, writer, bodies);
+        note(cluster.toString());
+        String summary = new DirectoryImport(target, progress).whole().run(replica, Optional.empty());
+        note("");
+        return summary;
+    }
+
+    /** Remembers in the cluster whose backup it is being given, so that an interrupted restore goes on. */
+    private void note(String cluster) throws IOException {
+        Command begun = new Command.PutSetting(RESTORING, cluster.getBytes(StandardCharsets.US_ASCII));
+        if (!(writer.write(begun) instanceof CommitOutcome.Committed<Applied>)) {
+            throw new IOException("the cluster takes no changes now: run the restore again");
+        }
+    }
+
+    /** Imports what a backup in {@code folder} holds and this cluster lacks. */
+    String merge(Path folder, ClusterId cluster) throws IOException {
+        return run(new UnusedReplica(folder, cluster, Optional.empty()));
+    }
+
+    /** {@code import}: the directory that an operator names, on this machine. */
+    JsonNode byHand(JsonNode arguments) throws AdminException {
+        String folder = AdminHandler.required(arguments, "directory");
+        try {
+            String summary = run(UnusedReplica.of(Path.of(folder)));
+            return JsonNodeFactory.instance
+                    .objectNode()
+                    .put("directory", folder)
+                    .put("summary", summary);
+        } catch (IOException | StoreException | StoreClosedException failed) {
+            throw new AdminException(String.valueOf(failed.getMessage()), failed);
+        }
+    }
+
+    @Override
+    public void close() {
+        lane.close();
+    }
+}

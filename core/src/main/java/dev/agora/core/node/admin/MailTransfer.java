@@ -1,0 +1,157 @@
+package dev.agora.core.node.admin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.admin.AdminException;
+import dev.agora.core.admin.AdminHandler;
+import dev.agora.core.admin.PartChannel;
+import dev.agora.core.mail.MailService;
+import dev.agora.core.mail.MailboxInfo;
+import dev.agora.core.mail.MessageRead;
+import dev.agora.core.mail.MessageRow;
+import dev.agora.core.mail.Spool;
+import dev.agora.core.mail.importing.MessageImport;
+import dev.agora.core.mail.importing.MessageImport.Incoming;
+import dev.agora.core.mime.MessageBytes;
+import dev.agora.core.model.MailboxId;
+import dev.agora.core.model.UidSet;
+import dev.agora.core.store.row.StoredAccount;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/**
+ * Imports and exports one account's mail through the admin socket. A part is a message with its mailboxes, flags and
+ * date; one without a date and flags names a mailbox only. The node opens no file that a request names. Safe for all
+ * threads.
+ */
+final class MailTransfer {
+    private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
+    private static final int CHUNK_BYTES = 64 * 1024;
+
+    private final MessageImport.Target target;
+    private final MailService mail;
+
+    MailTransfer(MessageImport.Target target, MailService mail) {
+        this.target = target;
+        this.mail = mail;
+    }
+
+    /** {@code mail-import}: stores what comes until a part says {@code end}; items tell how far it is. */
+    JsonNode take(JsonNode arguments, PartChannel parts) throws AdminException, IOException {
+        StoredAccount account = account(arguments);
+        byte[] chunk = new byte[CHUNK_BYTES];
+        try (MessageImport running = new MessageImport(target, account.id(), new Told(parts))) {
+            for (JsonNode head = parts.require(); !head.has("end"); head = parts.require()) {
+                List<MailboxId> mailboxes = new ArrayList<>();
+                for (JsonNode name : head.path("mailboxes")) {
+                    MailboxId mailbox = running.mailbox(name.asText());
+                    if (!mailboxes.contains(mailbox)) {
+                        mailboxes.add(mailbox);
+                    }
+                }
+                if (head.has("flags")) {
+                    running.add(mailboxes, message(head, running.spool(), parts, chunk));
+                }
+            }
+            running.finish();
+        }
+        return JSON.nullNode();
+    }
+
+    private static Incoming message(JsonNode head, Spool spool, PartChannel parts, byte[] chunk) throws IOException {
+        try {
+            for (int count = parts.read(chunk); count >= 0; count = parts.read(chunk)) {
+                spool.write(ByteBuffer.wrap(chunk), count);
+            }
+        } catch (IOException gone) {
+            spool.close();
+            throw gone;
+        }
+        List<String> flags = new ArrayList<>();
+        head.path("flags").forEach(flag -> flags.add(flag.asText()));
+        Optional<Instant> received = head.has("received")
+                ? Optional.of(Instant.ofEpochMilli(head.path("received").asLong()))
+                : Optional.empty();
+        return new Incoming(spool, flags, received, head.path("source").asText());
+    }
+
+    /** {@code mail-export}: gives all mailboxes, each before its messages. */
+    JsonNode give(JsonNode arguments, PartChannel parts) throws AdminException, IOException {
+        StoredAccount account = account(arguments);
+        List<MailboxInfo> mailboxes = mail.mailboxes(account.id());
+        long messages = mailboxes.stream().mapToLong(MailboxInfo::messages).sum();
+        parts.send(JSON.objectNode().put("messages", messages));
+        for (MailboxInfo mailbox : mailboxes) {
+            parts.send(JSON.objectNode().put("mailbox", mailbox.name()));
+            UidSet uids = mail.content(account.id(), mailbox.id())
+                    .map(content -> content.uids())
+                    .orElse(UidSet.EMPTY);
+            try {
+                mail.messages(account.id(), mailbox.id(), uids, row -> give(row, mailbox, parts));
+            } catch (UncheckedIOException gone) {
+                throw new IOException("the reader is gone", gone);
+            }
+        }
+        return JSON.nullNode();
+    }
+
+    private boolean give(MessageRow row, MailboxInfo mailbox, PartChannel parts) {
+        ObjectNode head = JSON.objectNode()
+                .put("id", mailbox.uidValidity() + "U" + row.uid().value())
+                .put("received", row.internalDate().toEpochMilli());
+        row.flags().forEach(head.putArray("flags")::add);
+        try {
+            switch (mail.bytes(row)) {
+                case MessageRead.Found(MessageBytes bytes) -> send(head, bytes, parts);
+                case MessageRead.Gone _ -> {} // It was purged since the mailbox was read.
+                case MessageRead.Unavailable(String text) -> parts.send(head.put("lacking", text));
+            }
+            return true;
+        } catch (IOException gone) {
+            throw new UncheckedIOException(gone);
+        }
+    }
+
+    private static void send(ObjectNode head, MessageBytes bytes, PartChannel parts) throws IOException {
+        parts.begin(head.put("octets", bytes.size()).put("regular", hasRegularLines(bytes)));
+        byte[] chunk = new byte[Math.min(CHUNK_BYTES, bytes.size())];
+        for (int at = 0; at < bytes.size(); at += chunk.length) {
+            int count = Math.min(chunk.length, bytes.size() - at);
+            bytes.copy(at, chunk, 0, count);
+            parts.write(chunk, 0, count);
+        }
+        parts.end();
+    }
+
+    /** Whether each CR stands before an LF and each LF behind a CR, so that lines may end in any way meanwhile. */
+    private static boolean hasRegularLines(MessageBytes bytes) {
+        boolean isBehindReturn = false;
+        for (int at = 0; at < bytes.size(); at++) {
+            byte octet = bytes.at(at);
+            if (isBehindReturn != (octet == '\n')) {
+                return false;
+            }
+            isBehindReturn = octet == '\r';
+        }
+        return !isBehindReturn;
+    }
+
+    private StoredAccount account(JsonNode arguments) throws AdminException {
+        String address = AdminHandler.required(arguments, "address").toLowerCase(Locale.ROOT);
+        if (!target.writer().catchUp()) {
+            throw new AdminException("this node cannot confirm with the others that it has all mail;"
+                    + " 'agora cluster status' says why");
+        }
+        return target.store()
+                .read(reads -> reads.account(address))
+                .orElseThrow(() -> new AdminException(
+                        "there is no account '" + address + "'; make it with 'agora account add " + address + "'"));
+    }
+}

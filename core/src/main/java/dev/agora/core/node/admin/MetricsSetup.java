@@ -1,0 +1,64 @@
+package dev.agora.core.node.admin;
+
+import dev.agora.core.bus.ClusterBus;
+import dev.agora.core.config.AgoraConfig;
+import dev.agora.core.model.NodeId;
+import dev.agora.core.model.Release;
+import dev.agora.core.node.metrics.MeterSources;
+import dev.agora.core.node.metrics.NodeMetrics;
+import dev.agora.core.node.replica.Replication;
+import dev.agora.core.node.security.NodeSecurity;
+import dev.agora.core.node.status.Health;
+import dev.agora.core.role.ClusterTotals;
+import dev.agora.core.role.TaskName;
+import dev.agora.core.runtime.Closing;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Connects a node's metrics to the counters of its parts. */
+final class MetricsSetup {
+    private MetricsSetup() {}
+
+    static NodeMetrics start(AgoraConfig config, Closing closing, Administration.Parts parts, Health health) {
+        Replication replication = parts.replication();
+        MeterSources sources = new MeterSources(
+                Release.VERSION,
+                () -> checks(health),
+                replication.disk().gauge(),
+                clients(parts),
+                new MeterSources.Cluster(
+                        replication.membership()::view,
+                        replication.membership()::counters,
+                        replication.raft()::status,
+                        () -> replication.store().read(ClusterTotals::last)),
+                bus(parts.status().bus()));
+        NodeMetrics metrics = closing.add("metrics", NodeMetrics.start(sources));
+        List<NodeId> pushing = config.cluster().roles().getOrDefault(TaskName.METRICS_PUSH.toString(), List.of());
+        if (pushing.isEmpty() || pushing.contains(replication.node())) {
+            config.metrics().otlpUrl().ifPresent(collector -> metrics.push(collector, replication.node()));
+        }
+        return metrics;
+    }
+
+    private static Map<String, Boolean> checks(Health health) {
+        return health.get().stream()
+                .collect(Collectors.toMap(
+                        check -> check.name(), check -> check.trouble().isEmpty()));
+    }
+
+    private static MeterSources.Clients clients(Administration.Parts parts) {
+        NodeSecurity security = parts.security();
+        return new MeterSources.Clients(
+                parts.services().delivery(),
+                parts.history(),
+                parts.status().sessions()::count,
+                security.logins(),
+                security.blocking()::count,
+                security::firstCertificateEnd);
+    }
+
+    private static MeterSources.Bus bus(ClusterBus bus) {
+        return new MeterSources.Bus(bus::counters, bus::peers, bus::health);
+    }
+}

@@ -1,0 +1,94 @@
+package dev.agora.core.node.clients;
+
+import dev.agora.core.config.AgoraConfig;
+import dev.agora.core.push.Pushers;
+import dev.agora.core.runtime.Closing;
+import dev.agora.core.runtime.Sources;
+import dev.agora.core.security.AccessTokens;
+import dev.agora.core.security.AddressBlocking;
+import dev.agora.core.security.Authenticator;
+import dev.agora.core.security.ProtocolWatch;
+import dev.agora.core.session.Sessions;
+import dev.agora.core.wire.http.HttpServer;
+import dev.agora.core.wire.imap.ImapServer;
+import dev.agora.core.wire.imap.ImapSettings;
+import dev.agora.core.wire.imap.execute.ImapServices;
+import dev.agora.core.wire.jmap.JmapService;
+import dev.agora.core.wire.lmtp.LmtpServer;
+import dev.agora.core.wire.net.TlsContextSource;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+
+/** The listeners for mail clients and MTAs of one node. */
+public record Listeners(LmtpServer lmtp, ImapServer imap, HttpServer jmap, Pushers pushers) {
+
+    /** Makes them and tries their ports, and listens on none yet. @throws dev.agora.core.wire.net.ListenException when a port that was set is taken */
+    public static Listeners prepare(
+            AgoraConfig config, Closing closing, TlsContextSource tls, Sources sources, Services services) {
+        String host = config.cluster().advertiseAddr();
+        int maxBytes = Math.toIntExact(config.lmtp().maxSizeBytes());
+        LmtpServer lmtp =
+                closing.add("LMTP", new LmtpServer(config.lmtp(), host, services.mail.delivery(), tls, sources));
+        lmtp.admit(services.blocking::mayDeliver);
+        lmtp.probe();
+        ImapServer imap = closing.add(
+                "IMAP",
+                new ImapServer(
+                        new ImapSettings(config.imap(), host, maxBytes),
+                        new ImapServices(
+                                services.mail.mail(),
+                                services.mail.search(),
+                                services.authenticator,
+                                services.sessions,
+                                services.watch,
+                                services.isolation,
+                                config.reads().serveReadsWhenIsolated(),
+                                sources),
+                        tls));
+        imap.admit(services.blocking::mayConnect);
+        imap.probe();
+        HttpServer jmap = closing.add("JMAP", JmapListener.prepare(config, maxBytes, sources, services));
+        jmap.admit(services.blocking::mayConnect);
+        jmap.probe();
+        return new Listeners(lmtp, imap, jmap, services.mail.pushers());
+    }
+
+    /** Listens, from now on. @throws dev.agora.core.wire.net.ListenException when a port that was set cannot be bound */
+    public void open() {
+        lmtp.start();
+        imap.start();
+        jmap.start();
+        pushers.open();
+    }
+
+    /** Cuts the connections of addresses that are not admitted any more. */
+    public void expel() {
+        lmtp.expel();
+        imap.expel();
+        jmap.expel();
+    }
+
+    /** The ports that are bound, by name. */
+    public Map<String, Integer> ports() {
+        Map<String, Integer> ports = new TreeMap<>();
+        lmtp.boundPort().ifPresent(port -> ports.put("lmtp", port));
+        imap.boundPort(ImapServer.IMAP).ifPresent(port -> ports.put(ImapServer.IMAP, port));
+        imap.boundPort(ImapServer.IMAPS).ifPresent(port -> ports.put(ImapServer.IMAPS, port));
+        jmap.boundPort().ifPresent(port -> ports.put("jmap", port));
+        return ports;
+    }
+
+    /** The services behind the listeners. */
+    public record Services(
+            MailServices mail,
+            Authenticator authenticator,
+            AccessTokens tokens,
+            JmapService.Cluster cluster,
+            Sessions sessions,
+            ProtocolWatch watch,
+            Supplier<Optional<String>> isolation,
+            AddressBlocking blocking,
+            TlsContextSource jmapTls) {}
+}

@@ -1,0 +1,116 @@
+package dev.agora.core.node.clients;
+
+import dev.agora.core.config.AgoraConfig;
+import dev.agora.core.crypto.WebPushKey;
+import dev.agora.core.mail.Bodies;
+import dev.agora.core.mail.DeliveryService;
+import dev.agora.core.mail.MessageRow;
+import dev.agora.core.mail.ReplicatedDelivery;
+import dev.agora.core.mail.ReplicatedMail;
+import dev.agora.core.mail.objects.MailObjects;
+import dev.agora.core.mail.query.EmailQuery;
+import dev.agora.core.membership.Membership;
+import dev.agora.core.node.metrics.Deliveries;
+import dev.agora.core.node.replica.ChangeRelay;
+import dev.agora.core.node.replica.ServedRows;
+import dev.agora.core.push.PushClient;
+import dev.agora.core.push.Pushers;
+import dev.agora.core.runtime.Closing;
+import dev.agora.core.runtime.Sources;
+import dev.agora.core.search.WordSearch;
+import dev.agora.core.security.AddressRanges;
+import dev.agora.core.security.Authenticator;
+import dev.agora.core.store.Store;
+import dev.agora.core.store.write.OperationWriter;
+import dev.agora.core.submission.AnsweringDelivery;
+import dev.agora.core.submission.Outgoing;
+import dev.agora.core.submission.OwnUsers;
+import dev.agora.core.submission.Smarthost;
+import dev.agora.core.wire.jmap.push.PushMethods;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** The mail services of one node: mailboxes, objects, search, delivery, submission and push. */
+public record MailServices(
+        ReplicatedMail mail,
+        MailObjects objects,
+        WordSearch search,
+        EmailQuery query,
+        Deliveries delivery,
+        Outgoing outgoing,
+        Pushers pushers,
+        WebPushKey pushKey) {
+    /** How long a query waits until the search index has read the latest mail. */
+    private static final Duration SEARCH_WAIT = Duration.ofSeconds(10);
+
+    /** Wires them. */
+    public static MailServices start(AgoraConfig config, Closing closing, Parts parts) throws IOException {
+        Store store = parts.rows.store();
+        MailObjects objects = new MailObjects(store, parts.writer, parts.bodies, parts.noSpace);
+        WordSearch search = parts.rows.search(
+                config,
+                closing,
+                email -> parts.bodies
+                        .read(new MessageRow.Source(
+                                email.content().blob(), email.content().header()))
+                        .found(),
+                parts.around.relay);
+        DeliveryService delivery = new ReplicatedDelivery(store, parts.writer, parts.bodies, parts.noSpace);
+        Outgoing outgoing = config.smarthost()
+                .<Outgoing>map(host -> new Smarthost(host, config.cluster().advertiseAddr()))
+                .orElseGet(() -> new OwnUsers(delivery));
+        return new MailServices(
+                new ReplicatedMail(store, parts.writer, parts.bodies, parts.noSpace),
+                objects,
+                search,
+                new EmailQuery(objects, search, SEARCH_WAIT),
+                new Deliveries(
+                        new AnsweringDelivery(delivery, objects, outgoing, parts.sources), parts.sources.ticker()),
+                outgoing,
+                pushers(config, closing, objects, parts),
+                parts.around.pushKey);
+    }
+
+    private static Pushers pushers(AgoraConfig config, Closing closing, MailObjects objects, Parts parts)
+            throws IOException {
+        PushClient client = new PushClient(
+                new PushClient.Reach(
+                        AddressRanges.parse(config.jmap().push().allow()),
+                        () -> parts.around.membership.view().members().stream()
+                                .map(member -> member.metadata().rpc().host())
+                                .collect(Collectors.toSet()),
+                        config.jmap().push().trust()),
+                parts.around.pushKey,
+                parts.sources);
+        Pushers pushers = closing.add(
+                "push",
+                new Pushers(
+                        objects,
+                        client,
+                        new Pushers.Parts(
+                                parts.around.membership,
+                                parts.around.authenticator,
+                                config.jmap().pushThrottle(),
+                                PushMethods.words(objects),
+                                parts.sources)));
+        parts.around.relay.tellOfMail(pushers);
+        return pushers;
+    }
+
+    /** The further dependencies of push notifications. */
+    public record Around(Membership membership, Authenticator authenticator, ChangeRelay relay, WebPushKey pushKey) {}
+
+    /**
+     * The dependencies of the mail services. {@code noSpace} gives the reason if the disks have no room for new mail.
+     */
+    public record Parts(
+            ServedRows rows,
+            OperationWriter writer,
+            Bodies bodies,
+            Supplier<Optional<String>> noSpace,
+            Sources sources,
+            Around around) {}
+}

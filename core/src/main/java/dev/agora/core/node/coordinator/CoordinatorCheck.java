@@ -1,0 +1,212 @@
+package dev.agora.core.node.coordinator;
+
+import dev.agora.core.bus.CoordinatorLoader;
+import dev.agora.core.config.AgoraConfig;
+import dev.agora.core.config.CoordinatorConfig;
+import dev.agora.core.config.EffectiveSetting;
+import dev.agora.core.config.Origin;
+import dev.agora.core.config.keys.ConfigKeys;
+import dev.agora.core.config.load.ConfigProblem;
+import dev.agora.core.config.load.CoordinatorRules;
+import dev.agora.spi.CoordinatorException;
+import dev.agora.spi.CoordinatorException.Kind;
+import dev.agora.spi.CoordinatorProvider;
+import dev.agora.spi.CoordinatorSettings;
+import dev.agora.spi.PropertySpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * Validates a node's coordinator settings against the plug-ins found. It checks the type and each field, then creates a
+ * coordinator without starting it. Safe for all threads.
+ */
+public final class CoordinatorCheck implements CoordinatorRules {
+    private static final String PREFIX = "coordinator.";
+    private static final String OVERRIDE = PREFIX + "override";
+    /** Codes of failures that are about the type, whatever its fields. */
+    private static final Set<String> ABOUT_TYPE = Set.of("NO_SUCH_COORDINATOR", "SPI_VERSION");
+
+    private final Supplier<CoordinatorLoader> plugins;
+
+    CoordinatorCheck(Supplier<CoordinatorLoader> plugins) {
+        this.plugins = plugins;
+    }
+
+    /** Judges by the plug-ins of this process. */
+    public static CoordinatorCheck ofPlugins() {
+        return new CoordinatorCheck(CoordinatorListing::find);
+    }
+
+    /** Fails unless the settings let a node start. @throws CoordinatorException of kind CONFIG with all that does not */
+    public void require(AgoraConfig config) {
+        List<ConfigProblem> problems = refusals(config);
+        if (!problems.isEmpty()) {
+            throw new CoordinatorException(
+                    Kind.CONFIG,
+                    "INVALID_SETTINGS",
+                    "the coordinator's settings do not fit:\n  "
+                            + problems.stream().map(Object::toString).collect(Collectors.joining("\n  ")));
+        }
+    }
+
+    /** What keeps a node from starting: all problems but the faults of a plug-in, without which the node runs. */
+    public List<ConfigProblem> refusals(AgoraConfig config) {
+        return problems(config, false);
+    }
+
+    @Override
+    public List<ConfigProblem> problems(AgoraConfig config) {
+        return problems(config, true);
+    }
+
+    private List<ConfigProblem> problems(AgoraConfig config, boolean withFaults) {
+        try (DryLoan dry = new DryLoan()) {
+            CoordinatorLoader loader = plugins.get();
+            return values(config.coordinator(), loader).stream()
+                    .flatMap(value -> problems(value, loader, dry, new Given(config.effective()), withFaults).stream())
+                    .distinct()
+                    .toList();
+        } catch (CoordinatorException wrong) {
+            return List.of(new ConfigProblem("", "", "", wrong.getMessage()));
+        }
+    }
+
+    /** A type with its fields, and the key by which it was chosen. */
+    private record Value(String key, String type, Map<String, String> fields) {}
+
+    /** What the node may open by its own settings: the override, or the value that it may bring into a new cluster. */
+    private static List<Value> values(CoordinatorConfig config, CoordinatorLoader loader) {
+        if (config.override().isEmpty()) {
+            return List.of(new Value(ConfigKeys.COORDINATOR_TYPE, config.type(), config.fields()));
+        }
+        String override = config.override().get();
+        if (!config.typeWasSet() || override.equals(config.type())) {
+            return List.of(new Value(OVERRIDE, override, config.fields()));
+        }
+        Set<String> known = keys(loader, override, _ -> true);
+        Map<String, String> overriding = new TreeMap<>(config.fields());
+        overriding.keySet().retainAll(known);
+        List<Value> values = new ArrayList<>(List.of(new Value(OVERRIDE, override, overriding)));
+        boolean isJarMissing = loader.find(config.type()).isEmpty(); // An override is the way out of that.
+        if (!isJarMissing) {
+            Set<String> own = keys(loader, config.type(), _ -> true);
+            Map<String, String> rest = new TreeMap<>(config.fields());
+            rest.keySet().removeIf(key -> known.contains(key) && !own.contains(key));
+            values.add(new Value(ConfigKeys.COORDINATOR_TYPE, config.type(), rest));
+        }
+        return values;
+    }
+
+    private static Set<String> keys(CoordinatorLoader loader, String type, Predicate<PropertySpec> kind) {
+        return loader.find(type).map(CoordinatorProvider::properties).orElse(List.of()).stream()
+                .filter(kind)
+                .map(PropertySpec::key)
+                .collect(Collectors.toSet());
+    }
+
+    private static List<ConfigProblem> problems(
+            Value value, CoordinatorLoader loader, DryLoan dry, Given given, boolean withFaults) {
+        List<String> lacking = withFaults ? loader.lacking(value.type) : List.of();
+        if (!lacking.isEmpty()) { // It may fail only when it connects.
+            String jar = loader.find(value.type).map(CoordinatorLoader::jarOf).orElse("");
+            return List.of(given.problem(
+                    value.key,
+                    jar + " lacks classes that it needs: " + lacking.getFirst()
+                            + (lacking.size() == 1 ? "" : ", and " + (lacking.size() - 1) + " more")
+                            + "; put a jar in its place that holds its libraries"));
+        }
+        Optional<CoordinatorException> refusal = dry.refusal(loader, value.type, value.fields);
+        if (refusal.isEmpty() || (!withFaults && CoordinatorLoader.isFault(refusal.get()))) {
+            return List.of();
+        }
+        String why = refusal.get().getMessage();
+        if (ABOUT_TYPE.contains(refusal.get().code()) || CoordinatorLoader.isFault(refusal.get())) {
+            return List.of(given.problem(value.key, why));
+        }
+        List<ConfigProblem> ofFields = loader.find(value.type)
+                .map(found -> ofFields(value, found, given))
+                .orElse(List.of());
+        return ofFields.isEmpty() ? List.of(given.problem(blamed(value, why, loader, dry), why)) : ofFields;
+    }
+
+    /** What is wrong with each field alone, and the fields that lack. */
+    private static List<ConfigProblem> ofFields(Value value, CoordinatorProvider provider, Given given) {
+        List<ConfigProblem> problems = new ArrayList<>();
+        new TreeMap<>(value.fields).forEach((key, text) -> {
+            List<PropertySpec> table = provider.properties().stream()
+                    .map(spec -> optional(spec, spec.secret() || given.isHidden(PREFIX + key)))
+                    .toList();
+            refusal(table, Map.of(key, text)).ifPresent(why -> problems.add(given.problem(PREFIX + key, why)));
+        });
+        provider.properties().stream()
+                .filter(spec -> spec.required() && !value.fields.containsKey(spec.key()))
+                .forEach(spec ->
+                        refusal(List.of(spec), Map.of()).ifPresent(why -> problems.add(given.problem(value.key, why))));
+        return problems;
+    }
+
+    private static PropertySpec optional(PropertySpec spec, boolean secret) {
+        PropertySpec alone = spec.required() ? spec.asOptional() : spec;
+        return secret ? alone.asSecret() : alone;
+    }
+
+    private static Optional<String> refusal(List<PropertySpec> table, Map<String, String> fields) {
+        try {
+            var _ = CoordinatorSettings.of(table, fields);
+            return Optional.empty();
+        } catch (CoordinatorException wrong) {
+            return Optional.of(wrong.getMessage());
+        }
+    }
+
+    /** The key of the first field that causes the refusal, else that of the type. */
+    private static String blamed(Value value, String refusal, CoordinatorLoader loader, DryLoan dry) {
+        Set<String> required = keys(loader, value.type, PropertySpec::required);
+        for (String field : new TreeMap<>(value.fields).keySet()) {
+            // Without a required field another refusal would be heard whatever its value.
+            boolean causes = required.contains(field)
+                    ? refusal.matches("(?s).*\\b" + Pattern.quote(field) + "\\b.*")
+                    : !isHeardWithout(field, value, refusal, loader, dry);
+            if (causes) {
+                return PREFIX + field;
+            }
+        }
+        return value.key;
+    }
+
+    private static boolean isHeardWithout(
+            String field, Value value, String refusal, CoordinatorLoader loader, DryLoan dry) {
+        Map<String, String> others = new TreeMap<>(value.fields);
+        others.remove(field);
+        return dry.refusal(loader, value.type, others)
+                .filter(other -> other.getMessage().equals(refusal))
+                .isPresent();
+    }
+
+    /** The settings as they were given and may be shown. */
+    private record Given(List<EffectiveSetting> settings) {
+        ConfigProblem problem(String key, String message) {
+            Optional<EffectiveSetting> setting =
+                    settings.stream().filter(each -> each.name().equals(key)).findFirst();
+            String where = setting.map(EffectiveSetting::origin)
+                    .filter(origin -> origin.source() != Origin.Source.DEFAULT)
+                    .map(Origin::toString)
+                    .orElse("");
+            return new ConfigProblem(
+                    where, key, setting.map(EffectiveSetting::value).orElse(""), message);
+        }
+
+        boolean isHidden(String key) {
+            return settings.stream()
+                    .anyMatch(each -> each.name().equals(key) && each.value().equals(EffectiveSetting.HIDDEN));
+        }
+    }
+}

@@ -1,0 +1,45 @@
+package dev.agora.core.node.keys;
+
+import dev.agora.core.config.ClusterConfig;
+import dev.agora.core.config.Secret;
+import dev.agora.core.crypto.ClusterKey;
+import dev.agora.core.crypto.KeyRing;
+import dev.agora.core.crypto.Keychain;
+import dev.agora.core.raft.directory.KeyRingFile;
+import dev.agora.core.runtime.RandomSource;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The cluster keys with which a node starts: {@code cluster.key}, or those that it was given after that one while it ran. A node that stands alone has a key that
+ * lives as long as the process.
+ *
+ * @param keychain the keys from now on
+ * @param configured {@code cluster.key}; empty when there is none
+ */
+public record ClusterSecret(Keychain keychain, Optional<ClusterKey> configured) {
+    private static final Logger log = LoggerFactory.getLogger(ClusterSecret.class);
+
+    /** Takes the keys from the settings and the data directory. @throws IOException when the file there is damaged; says what to do */
+    public static ClusterSecret open(ClusterConfig cluster, Path directory, RandomSource random) throws IOException {
+        Optional<ClusterKey> given = cluster.key().map(Secret::reveal).map(ClusterKey::ofSecret);
+        if (given.isEmpty()) {
+            ClusterKey alone = ClusterKey.ofBytes(random.bytes(ClusterKey.BYTES));
+            return new ClusterSecret(new Keychain(KeyRing.of(alone), _ -> {}), given);
+        }
+        ClusterKey configured = given.get();
+        KeyRingFile file = new KeyRingFile(directory, random);
+        KeyRing ring = file.read(configured).orElseGet(() -> KeyRing.of(configured));
+        if (ring.keys().indexOf(configured) < ring.inUse()) {
+            log.warn(
+                    "cluster.key is an older key, {}; this node goes on with {}, which it was given while it ran. Put that one into its settings: without its data"
+                            + " directory it could not join again",
+                    configured.fingerprint(),
+                    ring.primary().fingerprint());
+        }
+        return new ClusterSecret(new Keychain(ring, file), given);
+    }
+}

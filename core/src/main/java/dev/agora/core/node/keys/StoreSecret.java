@@ -1,0 +1,178 @@
+package dev.agora.core.node.keys;
+
+import dev.agora.core.crypto.ClusterKey;
+import dev.agora.core.crypto.KeyRing;
+import dev.agora.core.crypto.SecretSealer;
+import dev.agora.core.crypto.WebPushKey;
+import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.store.Store;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Supplier;
+
+/**
+ * Seals stored secrets with the cluster keys. What was sealed is never sealed anew: the keys that were in use before
+ * are in the store too, sealed with the one in use, so that a node which has only that one opens all. A node without a
+ * cluster key keeps a random key in its data directory instead, so that it reads its own secrets after a restart; when
+ * it is given a cluster key later, the file's key still opens what it sealed. Safe for all threads.
+ */
+public final class StoreSecret {
+    /** The file of a node without a cluster key. */
+    public static final String FILE = "secrets.key";
+
+    /** Settings object with the keys that were in use before. */
+    public static final String FORMER = "FormerClusterKeys";
+
+    private final ClusterSecret cluster;
+    private final List<ClusterKey> kept;
+    private final RandomSource random;
+
+    private StoreSecret(ClusterSecret cluster, List<ClusterKey> kept, RandomSource random) {
+        this.cluster = cluster;
+        this.kept = kept;
+        this.random = random;
+    }
+
+    /** The keys for the store of {@code directory}. @throws IOException when the key file cannot be read or made; the message names it */
+    public static StoreSecret open(ClusterSecret cluster, Path directory, RandomSource random) throws IOException {
+        Path file = directory.resolve(FILE);
+        Optional<ClusterKey> kept = read(file);
+        if (kept.isEmpty() && cluster.configured().isEmpty()) {
+            kept = Optional.of(create(file, random));
+        }
+        return new StoreSecret(cluster, kept.stream().toList(), random);
+    }
+
+    /** The keys of the cluster, with which it seals. */
+    public ClusterSecret cluster() {
+        return cluster;
+    }
+
+    private boolean hasClusterKey() {
+        return cluster.configured().isPresent();
+    }
+
+    private KeyRing ring() {
+        return cluster.keychain().ring();
+    }
+
+    /** Seals what is in {@code store}, and opens it, however old it is. */
+    public SecretSealer secrets(Store store) {
+        return sealer(() -> hasClusterKey() ? join(List.of(ring().primary()), history(store), kept) : kept);
+    }
+
+    /** Seals what users carry, and opens it until its key is removed: whoever has that could make one for any account. */
+    public SecretSealer tokens() {
+        return sealer(() -> hasClusterKey() ? join(ring().all(), kept) : kept);
+    }
+
+    /** The key by which push services know the cluster. */
+    public WebPushKey pushKey(Store store) {
+        return new WebPushKey(() -> oldest(store));
+    }
+
+    /** The first key that the cluster had: what is derived from it stays the same when keys change. */
+    public ClusterKey oldest(Store store) {
+        return hasClusterKey() ? history(store).getFirst() : kept.getFirst();
+    }
+
+    /** What {@link #FORMER} must hold before {@code next} is in use. */
+    public byte[] sealFormer(Store store, ClusterKey next) {
+        List<ClusterKey> history = history(store);
+        return seal(history.subList(0, history.indexOf(next)), next);
+    }
+
+    /** Whether this node was given its cluster key after it had sealed with a key of its own. */
+    public boolean stoodAlone() {
+        return hasClusterKey() && !kept.isEmpty();
+    }
+
+    /** What {@link #FORMER} must hold so that the other nodes open what this one sealed while it had no cluster key; empty when they can. */
+    public Optional<byte[]> sealKept(Store store) {
+        List<ClusterKey> history = history(store);
+        return hasClusterKey() && !history.containsAll(kept)
+                ? Optional.of(seal(join(history, kept), ring().primary()))
+                : Optional.empty();
+    }
+
+    private byte[] seal(List<ClusterKey> former, ClusterKey next) {
+        ByteBuffer bytes = ByteBuffer.allocate(former.size() * ClusterKey.BYTES);
+        former.forEach(key -> bytes.put(key.toBytes()));
+        return new SecretSealer(KeyRing.of(next), random::bytes).seal(bytes.array(), FORMER);
+    }
+
+    /** All cluster keys that this node can know of, the oldest first. */
+    private List<ClusterKey> history(Store store) {
+        List<ClusterKey> own = ring().keys();
+        Optional<byte[]> former = store.read(reads -> reads.setting(FORMER))
+                .flatMap(row -> sealer(() -> own).open(row, FORMER));
+        List<ClusterKey> history = new ArrayList<>();
+        if (former.isPresent()) {
+            ByteBuffer bytes = ByteBuffer.wrap(former.get());
+            while (bytes.hasRemaining()) {
+                byte[] key = new byte[ClusterKey.BYTES];
+                bytes.get(key);
+                history.add(ClusterKey.ofBytes(key));
+            }
+        }
+        return join(history, own);
+    }
+
+    private SecretSealer sealer(Supplier<List<ClusterKey>> keys) {
+        return new SecretSealer(keys, random::bytes);
+    }
+
+    @SafeVarargs
+    private static List<ClusterKey> join(List<ClusterKey>... parts) {
+        Set<ClusterKey> all = new LinkedHashSet<>();
+        for (List<ClusterKey> part : parts) {
+            all.addAll(part);
+        }
+        return List.copyOf(all);
+    }
+
+    /** What opens secrets that were sealed with the key file of {@code directory}. @throws IOException when it cannot be read */
+    public static SecretSealer kept(Path directory, RandomSource random) throws IOException {
+        Path file = directory.resolve(FILE);
+        ClusterKey key = read(file).orElseThrow(() -> new IOException(file + " is missing"));
+        return new SecretSealer(KeyRing.of(key), random::bytes);
+    }
+
+    private static Optional<ClusterKey> read(Path file) throws IOException {
+        try {
+            return Optional.of(ClusterKey.ofSecret(Files.readString(file).strip()));
+        } catch (NoSuchFileException absent) {
+            return Optional.empty();
+        } catch (IOException | IllegalArgumentException unreadable) {
+            throw new IOException(
+                    "the key of the store's secrets in " + file + " cannot be read (" + unreadable
+                            + "): restore the file, or remove it and set the coordinator again",
+                    unreadable);
+        }
+    }
+
+    private static ClusterKey create(Path file, RandomSource random) throws IOException {
+        String secret = ClusterKey.generate(random.bytes(ClusterKey.BYTES));
+        try (var channel = Files.newByteChannel(
+                file,
+                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
+            var bytes = ByteBuffer.wrap((secret + "\n").getBytes(StandardCharsets.US_ASCII));
+            while (bytes.hasRemaining()) {
+                channel.write(bytes);
+            }
+        }
+        return ClusterKey.ofSecret(secret);
+    }
+}

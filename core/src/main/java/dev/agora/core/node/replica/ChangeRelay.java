@@ -1,0 +1,187 @@
+package dev.agora.core.node.replica;
+
+import dev.agora.core.bus.BusListener;
+import dev.agora.core.bus.ClusterBus;
+import dev.agora.core.bus.EventPlace;
+import dev.agora.core.event.ClusterEvent;
+import dev.agora.core.event.ClusterEvent.CredentialRevoked;
+import dev.agora.core.event.ClusterEvent.SettingsChanged;
+import dev.agora.core.event.ClusterEvent.StateChanged;
+import dev.agora.core.model.AccountId;
+import dev.agora.core.model.ChangeType;
+import dev.agora.core.model.NodeId;
+import dev.agora.core.model.Position;
+import dev.agora.core.notify.Feed;
+import dev.agora.core.notify.Notifier;
+import dev.agora.core.security.ReplicatedAccounts;
+import dev.agora.core.store.ChangeListener;
+import dev.agora.core.store.row.BlockChange;
+import dev.agora.core.store.write.CommittedChange;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Routes changes: from the applied log to the notifier, from an accepted write to the notifier and the bus, and from the bus to the
+ * notifier and the caches. Safe for all threads; never blocks.
+ */
+public final class ChangeRelay implements ChangeListener, BusListener {
+    private static final Logger log = LoggerFactory.getLogger(ChangeRelay.class);
+
+    /** Published to the applying thread; null while the node starts, when nobody listens yet. */
+    private volatile @Nullable Notifier notifier;
+
+    /** Published to the writing threads; null while the node starts. */
+    private volatile @Nullable ClusterBus bus;
+
+    /** Published to the bus lane; null while the node starts. */
+    private volatile @Nullable ReplicatedAccounts accounts;
+
+    /** Published to the applying thread: who hears of what is no mail. */
+    private volatile ChangeListener others = (account, types, position) -> {};
+
+    /** Published to the applying thread: who posts changes of mail, and who indexes it. */
+    private volatile ChangeListener subscribers = (account, types, position) -> {};
+
+    /** Published to the writing threads. */
+    private volatile Consumer<ClusterEvent> published = event -> {};
+
+    /** Names the parts that hear of changes; they are made after the store. */
+    public void connect(Notifier toNotify, ClusterBus toPublish, ReplicatedAccounts cached) {
+        notifier = toNotify;
+        bus = toPublish;
+        accounts = cached;
+    }
+
+    @Override
+    public void changed(AccountId account, Set<ChangeType> types, Position position) {
+        advance(account, types, position, Feed.LOG);
+        subscribers.changed(account, types, position);
+    }
+
+    /** Tells {@code listener} too of all changes of mail that this replica applies, from now on. To be called while the node starts. */
+    public void tellOfMail(ChangeListener listener) {
+        ChangeListener before = subscribers;
+        subscribers = (account, types, position) -> {
+            before.changed(account, types, position);
+            listener.changed(account, types, position);
+        };
+    }
+
+    /** Tells {@code listener} of all that the log brings beside mail, from now on. */
+    public void alsoTell(ChangeListener listener) {
+        others = listener;
+    }
+
+    @Override
+    public void blocked(BlockChange change) {
+        others.blocked(change);
+    }
+
+    @Override
+    public void revoked(AccountId account) {
+        others.revoked(account);
+    }
+
+    @Override
+    public void setting(String key) {
+        others.setting(key);
+    }
+
+    @Override
+    public void replaced() {
+        others.replaced();
+        ClusterBus target = bus;
+        if (target != null) {
+            target.truthReplaced("a snapshot was installed, or a front end has found its replica");
+        }
+    }
+
+    /** Tells the other nodes; dropped while the node starts and has no bus. */
+    public void publish(ClusterEvent event) {
+        ClusterBus target = bus;
+        if (target != null) {
+            publish(target, event);
+        }
+    }
+
+    /** A write that this node accepted is committed: tells the other nodes, and the sessions of this one. */
+    public void committed(CommittedChange change) {
+        ClusterBus target = bus;
+        if (target == null) {
+            return;
+        }
+        change.positions().forEach((account, position) -> {
+            Map<ChangeType, Position> positions = new EnumMap<>(ChangeType.class);
+            change.types().forEach(type -> positions.put(type, position));
+            if (!positions.isEmpty()) {
+                StateChanged event = new StateChanged(account, positions);
+                target.publishSoon(event);
+                published.accept(event);
+                advance(account, change.types(), position, Feed.OWN);
+            }
+        });
+        for (AccountId account : change.revoked()) {
+            forgetVerified();
+            publish(target, new CredentialRevoked(account));
+        }
+        if (!change.settings().isEmpty()) {
+            publish(target, new SettingsChanged(change.settings()));
+        }
+    }
+
+    /** Calls {@code tap} with each event that this node publishes; on the publishing thread, must not block. To be called while the node starts. */
+    public void onPublished(Consumer<ClusterEvent> tap) {
+        published = published.andThen(tap);
+    }
+
+    private void publish(ClusterBus target, ClusterEvent event) {
+        target.publish(event);
+        published.accept(event);
+    }
+
+    @Override
+    public void event(EventPlace place, ClusterEvent event) {
+        if (event instanceof StateChanged(AccountId account, Map<ChangeType, Position> positions)) {
+            positions.forEach((type, position) -> advance(account, Set.of(type), position, Feed.BUS));
+        } else if (event instanceof CredentialRevoked) {
+            forgetVerified();
+        }
+    }
+
+    @Override
+    public void resync(NodeId origin, String reason) {
+        log.info("verified logins are confirmed again and sessions are compared with this replica: {}", reason);
+        ReplicatedAccounts cached = accounts;
+        if (cached != null) {
+            cached.doubtVerified();
+        }
+    }
+
+    @Override
+    public void reread(long generation, SortedSet<NodeId> origins) {
+        Notifier target = notifier;
+        if (target != null) {
+            target.reread();
+        }
+    }
+
+    private void advance(AccountId account, Set<ChangeType> types, Position position, Feed feed) {
+        Notifier target = notifier;
+        if (target != null) {
+            target.advance(account, types, position, feed);
+        }
+    }
+
+    private void forgetVerified() {
+        ReplicatedAccounts cached = accounts;
+        if (cached != null) {
+            cached.forgetVerified();
+        }
+    }
+}

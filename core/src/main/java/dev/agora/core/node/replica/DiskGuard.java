@@ -1,0 +1,193 @@
+package dev.agora.core.node.replica;
+
+import dev.agora.core.disk.Ballast;
+import dev.agora.core.disk.DiskGauge;
+import dev.agora.core.disk.DiskSpace;
+import dev.agora.core.disk.Reserve;
+import dev.agora.core.membership.Membership;
+import dev.agora.core.membership.MembershipView;
+import dev.agora.core.model.NodeId;
+import dev.agora.core.raft.RaftNode;
+import dev.agora.core.raft.log.LogStatus;
+import dev.agora.core.raft.readiness.Hindrance.Kind;
+import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.Ticker;
+import dev.agora.core.store.rocks.RocksStore;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Watches the disk of a node: gives up and makes the ballast, tells the other nodes when space is short, hands leadership to a node with room,
+ * and says why no new mail is taken. State confined to the lane {@code disk}; what it found is published to all threads.
+ */
+public final class DiskGuard implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(DiskGuard.class);
+    private static final int LOOKS_PER_SECOND = 4;
+    /** A node that has just started has better things to write. */
+    private static final Duration BALLAST_DELAY = Duration.ofSeconds(20);
+
+    private static final Duration HAND_OVER_PAUSE = Duration.ofSeconds(5);
+
+    private final Parts parts;
+    private final OptionalLong minFree;
+    private final Ticker ticker;
+    private final long started;
+    private final Lane lane = new Lane("disk");
+    private final AtomicBoolean isHandingOver = new AtomicBoolean();
+    /** The members at the last look; null before the first. */
+    private @Nullable MembershipView seen;
+
+    private int spareLooks;
+    private boolean isShort;
+    private boolean isUnreadable;
+    private long handedOverAt;
+    private volatile Optional<String> refusal = Optional.empty();
+
+    /** The dependencies of the guard. */
+    public record Parts(DiskGauge gauge, Ballast ballast, Membership membership, RaftNode raft, RocksStore store) {}
+
+    private DiskGuard(Parts parts, OptionalLong minFree, Ticker ticker) {
+        this.parts = parts;
+        this.minFree = minFree;
+        this.ticker = ticker;
+        this.started = ticker.nanos();
+        this.handedOverAt = started;
+    }
+
+    /** Begins to watch, with {@code data.min-free}. */
+    public static DiskGuard start(Parts parts, OptionalLong minFree, Ticker ticker) {
+        DiskGuard guard = new DiskGuard(parts, minFree, ticker);
+        guard.lane.execute(guard::look);
+        var _ = guard.lane.every(Duration.ofSeconds(1).dividedBy(LOOKS_PER_SECOND), guard::lookWhenNeeded);
+        return guard;
+    }
+
+    /** Why this node takes no new mail; empty when space does not forbid it. Safe for all threads. */
+    Optional<String> refusal() {
+        return refusal;
+    }
+
+    /** What measures the disk. */
+    public DiskGauge gauge() {
+        return parts.gauge;
+    }
+
+    /** A store that waits for space and what other nodes say is seen at once, whatever the disk says of itself. */
+    private void lookWhenNeeded() {
+        if (spareLooks > 0
+                && !parts.store.isWaitingForSpace()
+                && parts.membership.view().equals(seen)) {
+            spareLooks--;
+            return;
+        }
+        look();
+    }
+
+    private void look() {
+        seen = parts.membership.view();
+        DiskSpace space;
+        try {
+            space = parts.gauge.read();
+            isUnreadable = false;
+        } catch (IOException failed) {
+            if (!isUnreadable) {
+                isUnreadable = true;
+                log.warn("the free space of the disk cannot be read: {}", failed.toString());
+            }
+            return;
+        }
+        Reserve reserve = Reserve.of(minFree, space.totalBytes());
+        boolean isHeld = parts.ballast.isHeld();
+        boolean stands = parts.store.isWaitingForSpace();
+        if (isHeld && (stands || reserve.givesUpBallast(space.freeBytes()))) {
+            giveUpBallast(space);
+        }
+        boolean nowShort = stands || reserve.isShort(space.freeBytes(), isHeld, isShort);
+        if (nowShort != isShort) {
+            isShort = nowShort;
+            changed(space, reserve);
+        }
+        if (!isHeld && !isShort && reserve.hasRoomForBallast(space.freeBytes()) && age().compareTo(BALLAST_DELAY) > 0) {
+            makeBallast(reserve.ballastBytes());
+        }
+        judge(space, reserve);
+        spareLooks = isShort || refusal.isPresent() ? 0 : reserve.spareLooks(space.freeBytes(), LOOKS_PER_SECOND);
+    }
+
+    private Duration age() {
+        return Duration.ofNanos(ticker.nanos() - started);
+    }
+
+    private void changed(DiskSpace space, Reserve reserve) {
+        parts.membership.describe(metadata -> metadata.withShortOfSpace(isShort));
+        if (isShort) {
+            log.warn("the disk is short of space: {}", words(space, reserve));
+        } else {
+            log.info("the disk has room again: {}", words(space, reserve));
+        }
+    }
+
+    private static String words(DiskSpace space, Reserve reserve) {
+        return DiskSpace.words(space.freeBytes()) + " of " + DiskSpace.words(space.totalBytes())
+                + " free, data.min-free is " + DiskSpace.words(reserve.minFreeBytes());
+    }
+
+    private void giveUpBallast(DiskSpace space) {
+        try {
+            if (parts.ballast.release()) {
+                log.warn("the ballast is given up: the disk has {} free", DiskSpace.words(space.freeBytes()));
+            }
+        } catch (IOException failed) {
+            log.error("the ballast cannot be given up, delete it by hand: {}", failed.toString());
+        }
+    }
+
+    private void makeBallast(long bytes) {
+        try {
+            parts.ballast.make(bytes);
+            log.info("{} are held as ballast, to be given up when the disk runs full", DiskSpace.words(bytes));
+        } catch (IOException failed) {
+            log.warn("the ballast cannot be made, it is tried again: {}", failed.toString());
+        }
+    }
+
+    private void judge(DiskSpace space, Reserve reserve) {
+        LogStatus status = parts.raft.status();
+        NodeId self = parts.membership.view().self().id();
+        VoterRoom room = new VoterRoom(self, isShort, status.voters(), parts.membership.view());
+        refusal = room.refusal();
+        refusal.ifPresentOrElse(
+                reason -> parts.raft
+                        .readiness()
+                        .hinder(Kind.NO_SPACE, reason + "; this disk has " + words(space, reserve)),
+                () -> parts.raft.readiness().clear(Kind.NO_SPACE));
+        boolean mayRest = ticker.nanos() - handedOverAt < HAND_OVER_PAUSE.toNanos();
+        if (isShort
+                && !mayRest
+                && status.role() == LogStatus.Role.LEADER
+                && status.voters().stream().anyMatch(room::hasRoom)
+                && isHandingOver.compareAndSet(false, true)) {
+            handedOverAt = ticker.nanos();
+            Thread.ofVirtual().name("disk-hand-over").start(() -> handOver(room));
+        }
+    }
+
+    private void handOver(VoterRoom room) {
+        try {
+            parts.raft.handOver(room::hasRoom);
+        } finally {
+            isHandingOver.set(false);
+        }
+    }
+
+    @Override
+    public void close() {
+        lane.close();
+    }
+}

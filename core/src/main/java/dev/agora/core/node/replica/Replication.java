@@ -1,0 +1,37 @@
+package dev.agora.core.node.replica;
+
+import dev.agora.core.crypto.SecretSealer;
+import dev.agora.core.membership.ClusterClock;
+import dev.agora.core.membership.GossipMembership;
+import dev.agora.core.model.NodeId;
+import dev.agora.core.node.keys.StoreSecret;
+import dev.agora.core.raft.RaftNode;
+import dev.agora.core.store.Store;
+import dev.agora.core.store.rocks.RocksStore;
+import java.util.Optional;
+
+/** The parts of a node that replication depends on. */
+public record Replication(
+        NodeId node,
+        GossipMembership membership,
+        RocksStore store,
+        ServedRows rows,
+        RaftNode raft,
+        StoreSecret secret,
+        ClusterClock clock,
+        DiskGuard disk) {
+    /** What is read here: on a front end another node's replica. */
+    public Store served() {
+        return rows.store();
+    }
+
+    /** Seals what is stored. */
+    public SecretSealer secrets() {
+        return secret.secrets(served());
+    }
+
+    /** Why the disks have no room for new mail, if so. */
+    public Optional<String> noSpace() {
+        return disk.refusal();
+    }
+}

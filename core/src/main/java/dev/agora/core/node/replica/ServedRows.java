@@ -1,0 +1,123 @@
+package dev.agora.core.node.replica;
+
+import dev.agora.core.admin.AdminException;
+import dev.agora.core.admin.AdminHandler;
+import dev.agora.core.admin.AdminTransfer;
+import dev.agora.core.config.AgoraConfig;
+import dev.agora.core.model.CommitOutcome;
+import dev.agora.core.model.NodeId;
+import dev.agora.core.model.ReplicaKind;
+import dev.agora.core.raft.RaftNode;
+import dev.agora.core.raft.readiness.Readiness;
+import dev.agora.core.raft.reads.ServingReplica;
+import dev.agora.core.runtime.Closing;
+import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.runtime.Ticker;
+import dev.agora.core.search.MailSearch;
+import dev.agora.core.search.MessageSource;
+import dev.agora.core.search.RemoteSearch;
+import dev.agora.core.search.WordSearch;
+import dev.agora.core.store.Store;
+import dev.agora.core.store.remote.ReadServer;
+import dev.agora.core.store.remote.RemoteStore;
+import dev.agora.core.store.rocks.RocksStore;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * The rows that a node serves: those of its own replica, which it lends to front ends too; or on a front end those of the nearest replica.
+ *
+ * @param store the rows
+ * @param raft the way to other nodes
+ * @param remote the same rows on a front end
+ * @param timeout how long another node may be silent
+ */
+public record ServedRows(Store store, RaftNode raft, Optional<RemoteStore> remote, Duration timeout) {
+    /** Reads from {@code own} on a replica, and from other nodes on a front end. */
+    public static ServedRows start(
+            AgoraConfig config, Closing closing, RocksStore own, RaftNode raft, Ticker ticker, RandomSource random) {
+        Duration timeout = config.rpc().timeout();
+        if (config.cluster().replica() != ReplicaKind.NONE) {
+            closing.add("reads of front ends", new ReadServer(own, raft.rpc(), timeout));
+            return new ServedRows(own, raft, Optional.empty(), timeout);
+        }
+        RemoteStore remote = closing.add(
+                "remote store", new RemoteStore(own, replicas(raft), raft.rpc(), timeout, ticker, random.nextLong()));
+        return new ServedRows(remote, raft, Optional.of(remote), timeout);
+    }
+
+    private static RemoteStore.Replicas replicas(RaftNode raft) {
+        ServingReplica serving = raft.serving();
+        return new RemoteStore.Replicas() {
+            @Override
+            public Optional<NodeId> node() {
+                return serving.node();
+            }
+
+            @Override
+            public void failed(NodeId replica) {
+                serving.failed(replica);
+            }
+
+            @Override
+            public OptionalLong committed() {
+                // Each voter that is asked answers or is given up within the timeout of calls.
+                return raft.log().readIndex().toCompletableFuture().join()
+                                instanceof CommitOutcome.Committed<Long>(Long index)
+                        ? OptionalLong.of(index)
+                        : OptionalLong.empty();
+            }
+        };
+    }
+
+    /** The search of these rows; an index of its own is in {@code search} of the data directory. */
+    public WordSearch search(AgoraConfig config, Closing closing, MessageSource source, ChangeRelay relay) {
+        if (remote.isPresent()) {
+            return new RemoteSearch(remote.get(), timeout);
+        }
+        MailSearch search =
+                closing.add("search", new MailSearch(config.dataPath().resolve("search"), store, source));
+        relay.tellOfMail(search);
+        RemoteSearch.serve(raft.rpc(), search, store);
+        return search;
+    }
+
+    /** On a front end, tells the relay that all may be new each time that the node finds the cluster. To be called before clients are let in. */
+    public void standInForLog(ChangeRelay relay) {
+        if (remote.isEmpty()) {
+            return;
+        }
+        AtomicBoolean wasServed = new AtomicBoolean();
+        raft.readiness().listen((Readiness now) -> {
+            boolean isServed = now.isolation().isEmpty();
+            if (!wasServed.getAndSet(isServed) && isServed) {
+                relay.replaced();
+            }
+        });
+    }
+
+    /** On a front end, answers the commands that need a replica on this node with a word on where to run them. */
+    public void refuse(Map<String, AdminHandler> handlers, Map<String, AdminTransfer> transfers) {
+        if (remote.isPresent()) {
+            for (String command : new String[] {"x:Replica/import", "x:Recovery/choose", "x:Recovery/get"}) {
+                handlers.put(command, _ -> {
+                    throw refusal();
+                });
+            }
+            for (String command : new String[] {"x:Backup/create", "x:Backup/restore"}) {
+                transfers.put(command, (_, _) -> {
+                    throw refusal();
+                });
+            }
+        }
+    }
+
+    private AdminException refusal() {
+        return new AdminException(
+                "this node is a front end and keeps no data (cluster.replica = none): run the command on "
+                        + raft.serving().node().map(node -> "node " + node).orElse("a node that has a replica"));
+    }
+}

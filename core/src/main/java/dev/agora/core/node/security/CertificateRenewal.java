@@ -1,0 +1,93 @@
+package dev.agora.core.node.security;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.agora.core.admin.AdminException;
+import dev.agora.core.bus.BusListener;
+import dev.agora.core.bus.EventPlace;
+import dev.agora.core.certificate.acme.AcmeMemory;
+import dev.agora.core.certificate.acme.AcmeMemory.Outlook;
+import dev.agora.core.certificate.acme.AcmeRenewal;
+import dev.agora.core.config.AcmeConfig;
+import dev.agora.core.event.ClusterEvent;
+import dev.agora.core.event.ClusterEvent.SettingsChanged;
+import dev.agora.core.model.CommitOutcome;
+import dev.agora.core.model.NodeId;
+import dev.agora.core.role.Roles;
+import dev.agora.core.role.TaskName;
+import dev.agora.core.store.write.OperationWriter;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Runs this node's share of the ACME renewal. Where {@code acme.names} is set the node may hold the task; an operator's
+ * request for a new certificate is passed to the holder. Safe for all threads.
+ */
+final class CertificateRenewal implements BusListener {
+    private final AcmeConfig settings;
+    private final AcmeRenewal.Parts parts;
+    private final OperationWriter writer;
+    private final Consumer<ClusterEvent> publish;
+    /** Published to those who hear of a wish. */
+    private volatile Runnable run = () -> {};
+
+    /** @param publish tells the other nodes */
+    CertificateRenewal(
+            AcmeConfig settings, AcmeRenewal.Parts parts, OperationWriter writer, Consumer<ClusterEvent> publish) {
+        this.settings = settings;
+        this.parts = parts;
+        this.writer = writer;
+        this.publish = publish;
+    }
+
+    /** Takes turns in the task from now on. A node whose settings name no hosts leaves it to those that know them. */
+    void join(Roles roles) {
+        if (!settings.names().isEmpty()) {
+            roles.add(AcmeRenewal.task(settings, parts));
+            run = () -> roles.runSoon(TaskName.ACME_RENEW);
+        }
+    }
+
+    /** How it stands with the certificate. */
+    Outlook outlook() {
+        return parts.memory().outlook();
+    }
+
+    /** {@code x:Certificate/renew}: wishes for a new certificate, and returns at once. */
+    JsonNode wish() throws AdminException {
+        if (settings.names().isEmpty()) {
+            throw new AdminException(
+                    "this node orders no certificate: set acme.names on all nodes, or ask a node that has it");
+        }
+        long id = parts.memory().lastWish() + 1;
+        if (!(writer.write(AcmeMemory.wish(id)) instanceof CommitOutcome.Committed)) {
+            throw new AdminException(
+                    "the cluster did not confirm the wish: try again; 'agora cluster status' says what is the matter");
+        }
+        publish.accept(new SettingsChanged(List.of(AcmeMemory.WISH)));
+        changed(AcmeMemory.WISH);
+        ArrayNode names = JsonNodeFactory.instance.arrayNode();
+        settings.names().forEach(names::add);
+        return JsonNodeFactory.instance.objectNode().set("names", names);
+    }
+
+    /** The log brought another value of a setting. */
+    void changed(String setting) {
+        if (setting.equals(AcmeMemory.WISH)) {
+            run.run();
+        }
+    }
+
+    @Override
+    public void event(EventPlace place, ClusterEvent event) {
+        if (event instanceof SettingsChanged(List<String> objects)) {
+            objects.forEach(this::changed);
+        }
+    }
+
+    @Override
+    public void resync(NodeId origin, String reason) {
+        // A wish that was missed is found by the next run.
+    }
+}

@@ -1,0 +1,343 @@
+package dev.agora.core.node.security;
+
+import dev.agora.core.admin.AdminHandler;
+import dev.agora.core.bus.ClusterBus;
+import dev.agora.core.certificate.StoredCertificates;
+import dev.agora.core.certificate.acme.AcmeMemory;
+import dev.agora.core.certificate.acme.AcmeRenewal;
+import dev.agora.core.certificate.acme.ChallengeAnswers;
+import dev.agora.core.config.AgoraConfig;
+import dev.agora.core.config.PortSetting;
+import dev.agora.core.config.TlsFiles;
+import dev.agora.core.crypto.SecretSealer;
+import dev.agora.core.membership.Membership;
+import dev.agora.core.model.AccountId;
+import dev.agora.core.model.ChangeType;
+import dev.agora.core.model.HostPort;
+import dev.agora.core.model.Position;
+import dev.agora.core.model.ReplicaKind;
+import dev.agora.core.node.clients.Listeners;
+import dev.agora.core.node.keys.StoreSecret;
+import dev.agora.core.node.metrics.LoginCounts;
+import dev.agora.core.node.replica.ChangeRelay;
+import dev.agora.core.node.security.ClientCertificates.FileUse;
+import dev.agora.core.role.Roles;
+import dev.agora.core.rpc.NodeRpc;
+import dev.agora.core.runtime.Closing;
+import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.runtime.Sources;
+import dev.agora.core.runtime.WallClock;
+import dev.agora.core.security.AccessTokens;
+import dev.agora.core.security.AddressBlocking;
+import dev.agora.core.security.AddressPolicy;
+import dev.agora.core.security.Authenticator;
+import dev.agora.core.security.PeerWords;
+import dev.agora.core.security.ProtocolWatch;
+import dev.agora.core.security.ReplicatedAccounts;
+import dev.agora.core.security.ScramLogins;
+import dev.agora.core.security.StoredScram;
+import dev.agora.core.session.Sessions;
+import dev.agora.core.store.ChangeListener;
+import dev.agora.core.store.Store;
+import dev.agora.core.store.remote.StoreUnreachableException;
+import dev.agora.core.store.row.BlockChange;
+import dev.agora.core.store.write.OperationWriter;
+import dev.agora.core.wire.acme.ChallengeService;
+import dev.agora.core.wire.http.HttpServer;
+import dev.agora.core.wire.net.ListenerConfig;
+import dev.agora.core.wire.net.TlsContextSource;
+import dev.agora.core.wire.sasl.SaslServer;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Wires the security state that all nodes share: blocked addresses, revoked credentials, and the client listeners'
+ * certificate. Carries what the log and the bus bring to them. Safe for all threads.
+ */
+public final class NodeSecurity implements ChangeListener {
+    private final AddressBlocking blocking;
+    private final Revocations revocations;
+    private final LoginCounts logins = new LoginCounts();
+    private final Authenticator authenticator;
+    private final AccessTokens tokens;
+    private final AddressAdmin addresses;
+    private final ClientCertificates certificates;
+    private final CertificateAdmin certificateAdmin;
+    private final ClientCertificates jmapCertificates;
+    private final ChallengeAnswers answers;
+
+    private NodeSecurity(
+            AddressBlocking blocking,
+            Revocations revocations,
+            AddressAdmin addresses,
+            CertificateAdmin certificateAdmin,
+            ClientCertificates jmapCertificates,
+            ChallengeAnswers answers,
+            Ways ways) {
+        this.blocking = blocking;
+        this.revocations = revocations;
+        this.authenticator = new GuardedAuthenticator(revocations.accounts(), ways.scram, blocking, logins);
+        this.addresses = addresses;
+        this.certificates = certificateAdmin.certificates();
+        this.certificateAdmin = certificateAdmin;
+        this.jmapCertificates = jmapCertificates;
+        this.answers = answers;
+        this.tokens = ways.tokens;
+    }
+
+    /** The ways to log in without sending a password: tokens and SCRAM. */
+    private record Ways(AccessTokens tokens, Optional<ScramLogins> scram) {
+        static Ways of(AgoraConfig config, Parts parts, WallClock clock) {
+            ScramLogins scram = new StoredScram(parts.accounts, () -> parts.keys.oldest(parts.store));
+            return new Ways(
+                    new AccessTokens(parts.keys.tokens(), parts.accounts, clock),
+                    Optional.of(scram).filter(_ -> config.security().scram()));
+        }
+    }
+
+    /** How passwords are kept and accepted. */
+    public static ReplicatedAccounts.Policy policy(AgoraConfig config) {
+        return new ReplicatedAccounts.Policy(
+                config.reads().acceptLoginsWhenIsolated(), config.security().scram());
+    }
+
+    /** Connects it to the log and the bus; to be called before the bus has a coordinator. @throws IOException when no certificate can be had */
+    public static NodeSecurity start(
+            AgoraConfig config, Closing closing, Parts parts, ChangeRelay relay, Sources sources) throws IOException {
+        PeerWords peers =
+                new PeerWords(parts.rpc, parts.membership, config.rpc().timeout());
+        MemberAddresses members = new MemberAddresses(parts.membership);
+        AddressBlocking blocking = closing.add(
+                "address blocks",
+                new AddressBlocking(
+                        AddressPolicy.of(config.security(), config.lmtp().trustedIps()),
+                        parts.store,
+                        parts.writer,
+                        relay::publish,
+                        members,
+                        peers,
+                        sources.clock()));
+        Revocations revocations = new Revocations(parts.accounts, parts.sessions);
+        if (config.cluster().replica() == ReplicaKind.NONE) {
+            // A front end has no log, and the bus does not bring it its own events.
+            relay.onPublished(revocations::told);
+        }
+        ChallengeAnswers answers =
+                closing.add("answers to ACME", new ChallengeAnswers(parts.store, parts.writer::catchUp));
+        StoredCertificates stored = new StoredCertificates(parts.store, parts.writer, parts.secrets, sources.clock());
+        ClientCertificates.Sources shown =
+                new ClientCertificates.Sources(stored, sources.clock(), relay::publish, answers::certificate);
+        ClientCertificates certificates = closing.add(
+                "certificates",
+                ClientCertificates.start(
+                        shown, ClientTls.files(config, sources.clock(), sources.random()), fileUse(config)));
+        AcmeRenewal.Parts orders = new AcmeRenewal.Parts(
+                stored, new AcmeMemory(parts.store, parts.secrets), certificates::announce, sources);
+        CertificateAdmin certificateAdmin = new CertificateAdmin(
+                certificates,
+                stored,
+                new CertificateRenewal(config.acme(), orders, parts.writer, relay::publish),
+                shownByNodes(certificates, parts, sources),
+                sources.clock(),
+                config.cluster().key().isPresent());
+        NodeSecurity security = new NodeSecurity(
+                blocking,
+                revocations,
+                new AddressAdmin(blocking, members),
+                certificateAdmin,
+                jmapCertificates(config, closing, shown, certificates),
+                answers,
+                Ways.of(config, parts, sources.clock()));
+        relay.alsoTell(security);
+        blocking.load();
+        certificates.logged();
+        List.of(blocking, revocations, certificates, certificateAdmin.renewal()).forEach(parts.bus::listen);
+        return security;
+    }
+
+    private static LastAnswers shownByNodes(ClientCertificates own, Parts parts, Sources sources) {
+        return new LastAnswers(
+                "certificates", () -> CertificateAdmin.shownBy(own), parts.rpc, parts.membership, sources.ticker());
+    }
+
+    private static FileUse fileUse(AgoraConfig config) {
+        if (config.clientTls().isEmpty()) {
+            return FileUse.SELF_SIGNED;
+        }
+        return config.cluster().key().isPresent() ? FileUse.SHARED : FileUse.ALONE;
+    }
+
+    /** JMAP shows what the other listeners show, unless it was given files of its own. */
+    private static ClientCertificates jmapCertificates(
+            AgoraConfig config, Closing closing, ClientCertificates.Sources sources, ClientCertificates shared)
+            throws IOException {
+        Optional<TlsFiles> own = config.jmap().tls();
+        if (own.isEmpty() || own.equals(config.clientTls())) {
+            return shared;
+        }
+        return closing.add("certificate of JMAP", ClientCertificates.start(sources, own.get(), FileUse.ALONE));
+    }
+
+    /** Who may log in; failures are held against the address. */
+    public Authenticator authenticator() {
+        return authenticator;
+    }
+
+    /** How logins ended. */
+    public LoginCounts logins() {
+        return logins;
+    }
+
+    /** What stands for passwords for a while. */
+    public AccessTokens tokens() {
+        return tokens;
+    }
+
+    /** Keeps blocked addresses out of these listeners, and cuts what they have open. */
+    public void guard(Listeners listeners) {
+        blocking.onBlocked(listeners::expel);
+        listeners.expel();
+        blocking.refresh();
+    }
+
+    /** Who may connect. */
+    public AddressBlocking blocking() {
+        return blocking;
+    }
+
+    /** Lets the operator's MTA ask who may send mail, where a socket is set. @throws IOException when it cannot be made */
+    public void answerMta(AgoraConfig config, Closing closing, RandomSource random) throws IOException {
+        Optional<Path> place = config.imap().saslSocket();
+        if (place.isEmpty()) {
+            return;
+        }
+        try {
+            closing.add("SASL socket", new SaslServer(place.get(), authenticator, blocking::mayConnect, random));
+        } catch (IOException failed) {
+            throw new IOException(
+                    "the socket of imap.sasl-socket cannot be made: " + failed.getMessage()
+                            + "; its folder must exist, and this node's user must be allowed to write there",
+                    failed);
+        }
+    }
+
+    /** Lets ACME servers ask whether names are ours, where a port is open for them. @throws dev.agora.core.wire.net.ListenException when it was set and is taken */
+    public void answerAcme(AgoraConfig config, Closing closing, Sources sources) {
+        if (!config.acme().answersHttp()) {
+            return;
+        }
+        PortSetting port = config.acme().httpPort();
+        ListenerConfig listener = new ListenerConfig(
+                "acme-http",
+                new HostPort(config.jmap().bindAddr(), port.number()),
+                false,
+                "acme.http-port",
+                port.wasSet());
+        HttpServer server = closing.add(
+                "ACME over HTTP",
+                new HttpServer(
+                        listener,
+                        TlsContextSource.none(),
+                        new ChallengeService(answers::file),
+                        ProtocolWatch.none(),
+                        sources));
+        server.admit(blocking::mayConnect);
+        server.start();
+    }
+
+    /** Takes turns in ordering the cluster's certificate, where the settings name one. */
+    public void join(Roles roles) {
+        certificateAdmin.renewal().join(roles);
+    }
+
+    /** What an operator should mend about certificates. */
+    public List<String> warnings() {
+        List<String> shown = Stream.concat(certificates.warnings().stream(), jmapCertificates.warnings().stream())
+                .distinct()
+                .toList();
+        try {
+            return Stream.concat(shown.stream(), certificateAdmin.renewal().outlook().problem().stream())
+                    .toList();
+        } catch (StoreUnreachableException cutOff) {
+            return shown;
+        }
+    }
+
+    /** What client listeners take their certificate from. */
+    public TlsContextSource tls() {
+        return certificates.context();
+    }
+
+    /** When the certificate expires that client listeners show unless a client asks for another one. */
+    public Optional<Instant> certificateEnds() {
+        return certificates.shown().stream()
+                .findFirst()
+                .map(shown -> shown.chain().ends());
+    }
+
+    /** When the first of all certificates expires that clients may need. */
+    public Optional<Instant> firstCertificateEnd() {
+        return certificates.firstEnd();
+    }
+
+    /** The same for JMAP. */
+    public TlsContextSource jmapTls() {
+        return jmapCertificates.context();
+    }
+
+    /** The administrative methods for addresses and certificates, by name. */
+    public Map<String, AdminHandler> handlers() {
+        Map<String, AdminHandler> handlers = new HashMap<>(addresses.handlers());
+        handlers.putAll(certificateAdmin.handlers());
+        return handlers;
+    }
+
+    @Override
+    public void changed(AccountId account, Set<ChangeType> types, Position position) {
+        // Mail is the relay's.
+    }
+
+    @Override
+    public void blocked(BlockChange change) {
+        blocking.logged(change);
+    }
+
+    @Override
+    public void revoked(AccountId account) {
+        revocations.logged(account);
+    }
+
+    @Override
+    public void setting(String key) {
+        if (key.startsWith(StoredCertificates.OBJECT)) {
+            certificates.logged();
+        }
+        certificateAdmin.renewal().changed(key);
+    }
+
+    @Override
+    public void replaced() {
+        certificates.logged();
+        blocking.replaced();
+        revocations.lookAgain();
+    }
+
+    /** The dependencies of {@link NodeSecurity}. */
+    public record Parts(
+            Store store,
+            OperationWriter writer,
+            NodeRpc rpc,
+            Membership membership,
+            ClusterBus bus,
+            SecretSealer secrets,
+            StoreSecret keys,
+            ReplicatedAccounts accounts,
+            Sessions sessions) {}
+}

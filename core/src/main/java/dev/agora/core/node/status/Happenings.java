@@ -1,0 +1,186 @@
+package dev.agora.core.node.status;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.bus.BusHealth;
+import dev.agora.core.bus.BusListener;
+import dev.agora.core.bus.EventPlace;
+import dev.agora.core.event.ClusterEvent;
+import dev.agora.core.gossip.engine.Accusation;
+import dev.agora.core.gossip.engine.Silence;
+import dev.agora.core.membership.Member;
+import dev.agora.core.membership.Membership;
+import dev.agora.core.membership.MembershipEvent;
+import dev.agora.core.membership.MembershipEvent.StateMoved;
+import dev.agora.core.model.NodeId;
+import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.WallClock;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Records the cluster's recent events as this node saw them: members that came and went, leaders, blocks and
+ * certificates. Keeps the last few hundred. Safe for all threads.
+ */
+public final class Happenings implements BusListener, AutoCloseable {
+    private static final int MOST = 300;
+    private static final Duration LOOK = Duration.ofSeconds(1);
+
+    private final Supplier<Optional<NodeId>> leads;
+    private final Supplier<BusHealth> carries;
+    private final WallClock clock;
+    private final Lane lane = new Lane("happenings");
+    private final Deque<Happening> all = new ArrayDeque<>();
+    /** Confined to the lane. */
+    private Optional<NodeId> leader = Optional.empty();
+    /** Confined to the lane. */
+    private String coordinator = "";
+
+    /**
+     * One thing that happened.
+     *
+     * @param node whom it is about; empty when it is about none
+     * @param text a sentence without its subject when it is about a node: {@code is down: …}
+     * @param reason why the node is since then in another state; empty when it is not
+     */
+    record Happening(Instant at, Optional<NodeId> node, String text, Optional<String> reason) {}
+
+    /** Asks {@code leads} for the node that leads, and {@code carries} for the coordinator. */
+    public Happenings(Supplier<Optional<NodeId>> leads, Supplier<BusHealth> carries, WallClock clock) {
+        this.leads = leads;
+        this.carries = carries;
+        this.clock = clock;
+    }
+
+    /** Begins to watch. */
+    public void watch(Membership membership) {
+        var _ = membership.listen(this::moved);
+        var _ = lane.every(LOOK, this::look);
+    }
+
+    void moved(MembershipEvent event) {
+        switch (event) {
+            case StateMoved(var member, var _, var _, var accusation) -> {
+                String silence = silence(accusation);
+                switch (member.state()) {
+                    case ALIVE -> add(member, "answers again", "it answers again");
+                    case SUSPECT -> add(member, "does not answer: " + silence, silence);
+                    case DOWN -> add(member, "is down: " + silence, silence);
+                    case STOPPED -> add(member, "was stopped", "it was stopped");
+                    case LEFT -> add(member, "has left the cluster", "it has left the cluster");
+                }
+            }
+            case MembershipEvent.Joined(var member) -> add(member, "has joined", "it has joined");
+            case MembershipEvent.Described _ -> {
+                // What a member says of itself is shown, and nothing that happened.
+            }
+        }
+    }
+
+    private static String silence(Accusation accusation) {
+        if (accusation.silence().isPresent()) {
+            Silence silence = accusation.silence().get();
+            return "nothing was heard of it for %.1f s%s"
+                    .formatted(
+                            silence.sinceSign().toMillis() / 1000.0,
+                            silence.crashEvidence() ? ", and its connections broke" : "");
+        }
+        return accusation.accusers().isEmpty()
+                ? "it is silent"
+                : "node " + accusation.accusers().getFirst() + " hears nothing of it";
+    }
+
+    /** Notes who leads and whether the coordinator is up, when that changed. Confined to the lane. */
+    void look() {
+        Optional<NodeId> now = leads.get();
+        if (!now.equals(leader)) {
+            leader = now;
+            now.ifPresentOrElse(node -> add(Optional.of(node), "leads"), () -> add("No node leads: new mail waits."));
+        }
+        BusHealth health = carries.get();
+        String words = health.sentence();
+        if (!words.equals(coordinator) && (!coordinator.isEmpty() || health.isUp())) {
+            coordinator = words; // Until it was up once, the node starts.
+            add(words + ".");
+        }
+    }
+
+    @Override
+    public void event(EventPlace place, ClusterEvent event) {
+        published(event);
+    }
+
+    /** An event that this node published, or heard. */
+    public void published(ClusterEvent event) {
+        switch (event) {
+            case ClusterEvent.AddressBlocked blocked -> add(blocked.cidr() + " is blocked: " + blocked.reason() + ".");
+            case ClusterEvent.AddressUnblocked unblocked -> add(unblocked.cidr() + " is admitted again.");
+            case ClusterEvent.CertificateChanged changed ->
+                add("The certificate for " + String.join(", ", changed.names()) + " is new.");
+            case ClusterEvent.TaskClaimed claimed ->
+                add(Optional.of(claimed.node()), "runs the task " + claimed.task());
+            case ClusterEvent.StateChanged _,
+                    ClusterEvent.EmailDelivered _,
+                    ClusterEvent.PushSubscriptionChanged _,
+                    ClusterEvent.AuthenticationFailures _,
+                    ClusterEvent.CredentialRevoked _,
+                    ClusterEvent.SettingsChanged _,
+                    ClusterEvent.CacheInvalidated _ -> {
+                // Daily business.
+            }
+        }
+    }
+
+    @Override
+    public void resync(NodeId origin, String reason) {
+        // The bus counts them.
+    }
+
+    private void add(Member member, String text, String reason) {
+        add(Optional.of(member.id()), text, Optional.of(reason));
+    }
+
+    private void add(String sentence) {
+        add(Optional.empty(), sentence, Optional.empty());
+    }
+
+    private void add(Optional<NodeId> node, String text) {
+        add(node, text, Optional.empty());
+    }
+
+    private synchronized void add(Optional<NodeId> node, String text, Optional<String> reason) {
+        all.addFirst(new Happening(clock.instant(), node, text, reason));
+        if (all.size() > MOST) {
+            all.removeLast();
+        }
+    }
+
+    /** Since when a node is in its state, and why. */
+    synchronized Optional<Happening> state(NodeId node) {
+        return all.stream()
+                .filter(happening -> happening.reason.isPresent()
+                        && happening.node.filter(node::equals).isPresent())
+                .findFirst();
+    }
+
+    /** What is remembered, as the web interface reads it. */
+    public synchronized ArrayNode json() {
+        ArrayNode list = JsonNodeFactory.instance.arrayNode();
+        for (Happening happening : all) {
+            ObjectNode row = list.addObject().put("at", happening.at.toString());
+            happening.node.ifPresent(node -> row.put("node", node.value()));
+            row.put("text", happening.text);
+        }
+        return list;
+    }
+
+    @Override
+    public void close() {
+        lane.close();
+    }
+}

@@ -1,0 +1,176 @@
+package dev.agora.core.node.status;
+
+import dev.agora.core.admin.web.HealthCheck;
+import dev.agora.core.bus.BusHealth;
+import dev.agora.core.bus.ClusterBus;
+import dev.agora.core.membership.Member;
+import dev.agora.core.membership.MembershipView;
+import dev.agora.core.node.replica.Replication;
+import dev.agora.core.node.security.NodeSecurity;
+import dev.agora.core.raft.RaftNode;
+import dev.agora.core.raft.readiness.Hindrance;
+import dev.agora.core.raft.readiness.Readiness;
+import dev.agora.core.runtime.WallClock;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/**
+ * Reports this node's health in the same words to {@code /healthz/ready}, the status, {@code cluster explain} and the
+ * metrics. A new fault that an operator should mend takes a line here. Safe for all threads; does no I/O.
+ */
+public record Health(Signs signs, WallClock clock) implements Supplier<List<HealthCheck>> {
+    /**
+     * The sources that the health checks read.
+     *
+     * @param damage why the store cannot be read
+     * @param lag that the replica is behind the others
+     * @param failure why the replica has stopped
+     * @param offClock what is wrong with this node's clock
+     * @param certificateEnds when the certificate of the client listeners expires
+     * @param certificates what an operator should mend about certificates
+     * @param peerFault a lasting fault between this node and others
+     * @param otherCluster another cluster in sight, in words; empty when there is none
+     * @param otherKeys where nodes with another cluster key were heard lately
+     */
+    public record Signs(
+            Supplier<Readiness> readiness,
+            Supplier<Optional<String>> damage,
+            Supplier<Optional<String>> lag,
+            Supplier<Optional<String>> failure,
+            Supplier<MembershipView> members,
+            Supplier<Optional<String>> offClock,
+            Supplier<Optional<Instant>> certificateEnds,
+            Supplier<List<String>> certificates,
+            Supplier<BusHealth> bus,
+            Supplier<Optional<String>> peerFault,
+            Supplier<String> otherCluster,
+            Supplier<List<String>> otherKeys) {}
+
+    /** Looks at the parts of a running node. */
+    public static Health of(Replication replication, ClusterBus bus, NodeSecurity security, WallClock clock) {
+        RaftNode raft = replication.raft();
+        Signs signs = new Signs(
+                raft.readiness()::now,
+                replication.store()::damage,
+                raft::lag,
+                raft::failure,
+                replication.membership()::view,
+                replication.clock()::trouble,
+                security::certificateEnds,
+                security::warnings,
+                bus::health,
+                bus::peerFault,
+                raft::otherCluster,
+                replication.membership()::otherKeys);
+        return new Health(signs, clock);
+    }
+
+    @Override
+    public List<HealthCheck> get() {
+        Readiness now = signs.readiness.get();
+        return List.of(
+                check(now, Hindrance.Kind.JOINING),
+                check(now, Hindrance.Kind.NO_MAJORITY),
+                check(now, Hindrance.Kind.NO_SPACE),
+                check(now, Hindrance.Kind.STALLED),
+                new HealthCheck("lag", true, signs.lag.get()),
+                new HealthCheck("store", true, damaged()),
+                new HealthCheck("certificate", true, expired()),
+                new HealthCheck("renewal", false, renewal()),
+                new HealthCheck("replica", false, stopped()),
+                new HealthCheck("clock", false, signs.offClock.get()),
+                new HealthCheck("coordinator", false, coordinator()),
+                new HealthCheck(Trouble.PEERS, false, peers(now)),
+                new HealthCheck("key", false, otherKey()),
+                new HealthCheck(
+                        "namesake", false, Optional.of(signs.otherCluster.get()).filter(words -> !words.isEmpty())));
+    }
+
+    /** The name of the check that repeats a hindrance. */
+    static String name(Hindrance.Kind kind) {
+        return switch (kind) {
+            case JOINING -> "cluster";
+            case NO_MAJORITY -> "majority";
+            case STALLED -> "disk";
+            case NO_SPACE -> "space";
+        };
+    }
+
+    private static HealthCheck check(Readiness now, Hindrance.Kind kind) {
+        return new HealthCheck(
+                name(kind),
+                true,
+                now.hindrances().stream()
+                        .filter(hindrance -> hindrance.kind() == kind)
+                        .map(Hindrance::reason)
+                        .findFirst());
+    }
+
+    private Optional<String> damaged() {
+        return signs.damage
+                .get()
+                .map(reason ->
+                        "a part of this replica cannot be read any more; it takes the data of other nodes once they can do without it: "
+                                + reason);
+    }
+
+    private Optional<String> expired() {
+        return signs.certificateEnds
+                .get()
+                .filter(end -> end.isBefore(clock.instant()))
+                .map(end -> "the certificate of the client listeners expired at " + end
+                        + ": bring a new one with 'agora certificate add'");
+    }
+
+    private Optional<String> renewal() {
+        return Optional.of(String.join("; ", signs.certificates.get())).filter(words -> !words.isEmpty());
+    }
+
+    private Optional<String> stopped() {
+        return signs.failure
+                .get()
+                .map(reason ->
+                        "this replica has stopped and votes no more: " + reason + newerVersion(signs.members.get()));
+    }
+
+    /** The version of the members that apply later log formats than this node; empty when there are none. */
+    private static String newerVersion(MembershipView view) {
+        int own = view.self().metadata().formatVersion();
+        Optional<Member> newest = view.members().stream()
+                .filter(member -> member.metadata().formatVersion() > own)
+                .max(Comparator.comparingInt(member -> member.metadata().formatVersion()));
+        return newest.map(member ->
+                        " (node " + member.id() + " has " + member.metadata().softwareVersion() + ")")
+                .orElse("");
+    }
+
+    private Optional<String> coordinator() {
+        BusHealth health = signs.bus.get();
+        return health.isUp()
+                ? Optional.empty()
+                : Optional.of(
+                        health.sentence()
+                                + "; notifications go from node to node meanwhile. 'agora coordinator set' changes to another one");
+    }
+
+    /** A node that is cut off or still joins says so already, and that is why it does not hear the others. */
+    private Optional<String> peers(Readiness now) {
+        boolean isApart = now.hindrances().stream()
+                .map(Hindrance::kind)
+                .anyMatch(kind -> kind == Hindrance.Kind.NO_MAJORITY || kind == Hindrance.Kind.JOINING);
+        return isApart ? Optional.empty() : signs.peerFault.get();
+    }
+
+    private Optional<String> otherKey() {
+        List<String> places = signs.otherKeys.get();
+        return places.isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "another cluster key is used by the node at "
+                                + String.join(" and the one at ", places)
+                                + ", or one that was removed, so it is kept out: if it belongs here, give it the key in use as cluster.key");
+    }
+}

@@ -1,0 +1,200 @@
+package dev.agora.core.node.status;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.bus.BusCounter;
+import dev.agora.core.bus.BusHealth;
+import dev.agora.core.bus.ClusterBus;
+import dev.agora.core.bus.PeerHealth;
+import dev.agora.core.membership.CoordinatorReport;
+import dev.agora.core.membership.GossipMembership;
+import dev.agora.core.membership.Member;
+import dev.agora.core.model.NodeId;
+import dev.agora.core.model.ReplicaKind;
+import dev.agora.core.notify.Notifier;
+import dev.agora.core.raft.RaftNode;
+import dev.agora.core.raft.log.LogStatus;
+import dev.agora.core.session.Sessions;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The state of the cluster as this node sees it, for {@code cluster status}. Safe for all threads. */
+public record NodeStatus(
+        GossipMembership membership,
+        RaftNode raft,
+        ClusterBus bus,
+        Notifier notifier,
+        Sessions sessions,
+        ServiceStatus service,
+        Vitals vitals,
+        Happenings happenings,
+        Supplier<Map<String, Integer>> ports) {
+    /** The status, with these warnings about tasks. */
+    public ObjectNode json(List<String> tasks) {
+        LogStatus log = raft.status();
+        ObjectNode status = JsonNodeFactory.instance.objectNode();
+        service.write(status, raft.readiness().now(), log.voters(), membership.view());
+        status.put("node", membership.view().self().id().value());
+        status.put("boot", membership.view().self().boot().toString());
+        status.put("cluster", log.cluster().map(Object::toString).orElse(null));
+        status.put("otherCluster", raft.otherCluster());
+        status.put("role", log.role().name().toLowerCase(Locale.ROOT));
+        log.leader().ifPresentOrElse(leader -> status.put("leader", leader.value()), () -> status.putNull("leader"));
+        raft.serving().node().ifPresent(replica -> status.put("servedBy", replica.value()));
+        status.put("term", log.term());
+        status.put("appliedIndex", log.appliedIndex());
+        ArrayNode voters = status.putArray("voters");
+        log.voters().forEach(voter -> voters.add(voter.value()));
+        ArrayNode listeners = status.putArray("listeners");
+        log.listeners().forEach(listener -> listeners.add(listener.value()));
+        ArrayNode members = status.putArray("members");
+        membership.view().members().forEach(member -> members.add(member(member)));
+        troubles(status, tasks);
+        status.set("coordinator", coordinator());
+        status.set("feeds", feeds());
+        ObjectNode events = status.putObject("bus");
+        for (BusCounter counter : BusCounter.values()) {
+            events.put(counter.name().toLowerCase(Locale.ROOT), bus.counters().of(counter));
+        }
+        ArrayNode peers = status.putArray("peers");
+        bus.peers().forEach(peer -> peers.add(peer(peer)));
+        status.put("sessions", sessions.count());
+        ObjectNode listening = status.putObject("ports");
+        new TreeMap<>(ports.get()).forEach(listening::put);
+        return status;
+    }
+
+    /** What is wrong on any node, and of that what the status does not say elsewhere, as sentences. */
+    private void troubles(ObjectNode status, List<String> tasks) {
+        ArrayNode all = status.putArray("troubles");
+        ArrayNode warnings = status.putArray("warnings");
+        NodeId self = membership.view().self().id();
+        Set<Trouble> said = new HashSet<>();
+        for (Member member : membership.view().members()) {
+            boolean isOwn = member.id().equals(self);
+            for (Trouble trouble : isOwn ? ownTroubles(tasks) : troubles(member)) {
+                all.add(trouble.json().put("node", member.id().value()));
+                boolean isRepeated = trouble.kind().equals(Trouble.PEERS) && !said.add(trouble);
+                if (!isRepeated && !trouble.isToldElsewhere(isOwn)) {
+                    warnings.add((isOwn ? "" : "node " + member.id() + ": ") + trouble.reason());
+                }
+            }
+        }
+    }
+
+    /** All nodes see the same about tasks, so only the one that is asked tells of them. */
+    private List<Trouble> ownTroubles(List<String> tasks) {
+        return Stream.concat(vitals.troubles().stream(), tasks.stream().map(words -> new Trouble("task", false, words)))
+                .toList();
+    }
+
+    /** What is wrong with another node: it is silent, or it said so. */
+    private List<Trouble> troubles(Member member) {
+        String why = happenings
+                .state(member.id())
+                .flatMap(Happenings.Happening::reason)
+                .map(": "::concat)
+                .orElse("");
+        String remedy = "; start it again, or take it out with 'agora cluster remove " + member.id()
+                + "' when it is gone for good";
+        return switch (member.state()) {
+            case ALIVE ->
+                vitals.of(member.id()).stream()
+                        .flatMap(told -> told.path("troubles").valueStream())
+                        .map(Trouble::of)
+                        .toList();
+            case SUSPECT -> List.of(new Trouble(Trouble.SILENT, true, "it does not answer" + why));
+            case DOWN -> List.of(new Trouble(Trouble.SILENT, true, "it is down" + why + remedy));
+            case STOPPED -> List.of(new Trouble(Trouble.SILENT, true, "it was stopped" + remedy));
+            case LEFT -> List.of();
+        };
+    }
+
+    private ObjectNode member(Member member) {
+        ObjectNode entry = JsonNodeFactory.instance.objectNode();
+        entry.put("id", member.id().value());
+        entry.put("state", member.state().name().toLowerCase(Locale.ROOT));
+        entry.put("rpc", member.metadata().rpc().toString());
+        entry.put("version", member.metadata().softwareVersion());
+        entry.put(
+                "replica",
+                member.metadata().replica().name().toLowerCase(Locale.ROOT).replace('_', '-'));
+        happenings.state(member.id()).ifPresent(last -> {
+            entry.put("since", last.at().toString());
+            entry.put("reason", last.reason().orElse(""));
+        });
+        vitals.of(member.id()).ifPresent(told -> entry.set("vitals", told));
+        entry.put("coordinator", member.metadata().coordinator().brief());
+        entry.put("coordinatorReason", coordinatorReason(member));
+        if (member.metadata().replica() != ReplicaKind.NONE) {
+            entry.put("appliedIndex", member.metadata().appliedIndex());
+        }
+        membership.silence(member).ifPresent(silence -> entry.put("phi", Math.round(silence.phi() * 10) / 10.0));
+        return entry;
+    }
+
+    /** Why a member's coordinator is not up, as whole as it is known: gossip cuts the words on its health, its report less so. */
+    private String coordinatorReason(Member member) {
+        if (member.id().equals(membership.view().self().id())) {
+            return bus.health().state().reason();
+        }
+        String reason = member.metadata().coordinator().reason();
+        CoordinatorReport report = member.metadata().coordinatorReport();
+        boolean isOfTheSame =
+                member.metadata().coordinator().isNotUp() && report.stage() == CoordinatorReport.Stage.IN_USE;
+        return isOfTheSame && report.reason().length() > reason.length() ? report.reason() : reason;
+    }
+
+    private ObjectNode peer(PeerHealth peer) {
+        ObjectNode entry = JsonNodeFactory.instance.objectNode();
+        entry.put("id", peer.node().value());
+        entry.put("state", peer.state().name().toLowerCase(Locale.ROOT));
+        entry.put("reason", peer.reason().isEmpty() ? null : peer.reason());
+        entry.put("since", peer.since().toString());
+        entry.put("lastSeen", peer.lastSeen().map(Object::toString).orElse(null));
+        entry.put("delivered", peer.delivered());
+        entry.put("lag", peer.lag());
+        entry.put("repaired", peer.repaired());
+        entry.put("resyncs", peer.resyncs());
+        entry.put("duplicates", peer.duplicates());
+        entry.put("forged", peer.forged());
+        peer.roundTrip()
+                .ifPresentOrElse(
+                        time -> entry.put("roundTripMicros", time.toNanos() / 1000),
+                        () -> entry.putNull("roundTripMicros"));
+        entry.put("words", peer.words(membership.view().self().id()));
+        return entry;
+    }
+
+    private ObjectNode coordinator() {
+        BusHealth health = bus.health();
+        ObjectNode entry = JsonNodeFactory.instance.objectNode();
+        entry.put("type", health.type());
+        entry.put("state", health.state().code().name().toLowerCase(Locale.ROOT));
+        entry.put("reason", health.isUp() ? null : health.state().reason());
+        entry.put("since", health.coordinator().since().toString());
+        entry.put("remark", health.remark().isEmpty() ? null : health.remark());
+        ObjectNode readings = entry.putObject("readings");
+        health.readings().stream()
+                .filter(reading -> Double.isFinite(reading.value()))
+                .forEach(reading -> readings.put(reading.name(), reading.value()));
+        return entry;
+    }
+
+    private ObjectNode feeds() {
+        Notifier.FeedCounts counts = notifier.counts();
+        ObjectNode entry = JsonNodeFactory.instance.objectNode();
+        entry.put("logFirst", counts.logFirst());
+        entry.put("busFirst", counts.busFirst());
+        entry.put("logLate", counts.logLate());
+        entry.put("busLate", counts.busLate());
+        return entry;
+    }
+}

@@ -1,0 +1,76 @@
+package dev.agora.core.node.status;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.disk.DiskGauge;
+import dev.agora.core.disk.DiskSpace;
+import dev.agora.core.membership.Membership;
+import dev.agora.core.model.NodeId;
+import dev.agora.core.node.security.LastAnswers;
+import dev.agora.core.rpc.NodeRpc;
+import dev.agora.core.runtime.Ticker;
+import dev.agora.core.session.Sessions;
+import dev.agora.core.wire.jmap.call.Json;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Collects the facts that only each node itself knows: its sessions, disk, start time and faults. The others are asked
+ * while somebody looks, and nobody waits for them: what is shown is their last answer. Safe for all threads.
+ */
+public final class Vitals {
+    private static final Logger log = LoggerFactory.getLogger(Vitals.class);
+
+    private final Health health;
+    private final Sessions sessions;
+    private final DiskGauge disk;
+    private final Instant started;
+    private final LastAnswers answers;
+
+    /** Answers the other nodes' calls from now on. */
+    public Vitals(NodeRpc rpc, Membership membership, Health health, Sessions sessions, DiskGauge disk, Ticker ticker) {
+        this.health = health;
+        this.sessions = sessions;
+        this.disk = disk;
+        this.started = health.clock().instant();
+        this.answers = new LastAnswers("vitals", this::own, rpc, membership, ticker);
+    }
+
+    /** What is known of a node; empty when it has not answered yet. */
+    Optional<JsonNode> of(NodeId node) {
+        return answers.of(node);
+    }
+
+    /** How this node is. */
+    public Health health() {
+        return health;
+    }
+
+    /** What is wrong with this node. */
+    List<Trouble> troubles() {
+        return health.get().stream().flatMap(Trouble::of).toList();
+    }
+
+    /** Asks the others and waits for their answers, a second at most. */
+    public void refresh() {
+        answers.refresh();
+    }
+
+    private ObjectNode own() {
+        ObjectNode vitals = Json.object().put("sessions", sessions.count()).put("started", started.toString());
+        ArrayNode troubles = vitals.putArray("troubles");
+        troubles().forEach(trouble -> troubles.add(trouble.json()));
+        try {
+            DiskSpace space = disk.read();
+            vitals.put("diskFree", space.freeBytes()).put("diskTotal", space.totalBytes());
+        } catch (IOException unknown) {
+            log.debug("the disk does not tell its space: {}", unknown.toString());
+        }
+        return vitals;
+    }
+}

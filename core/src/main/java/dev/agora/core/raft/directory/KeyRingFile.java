@@ -1,0 +1,84 @@
+package dev.agora.core.raft.directory;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.agora.core.crypto.ClusterKey;
+import dev.agora.core.crypto.KeyRing;
+import dev.agora.core.crypto.Keychain;
+import dev.agora.core.crypto.SecretSealer;
+import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.wireformat.raft.KeyRingCopies;
+import dev.agora.core.wireformat.raft.KeyRingRecord;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The cluster keys that a node was given while it ran, in its data directory. Each of the latest keys opens the file, so that a node comes up whose settings still hold
+ * an older one; a disk without the settings gives nothing away. Written by one thread at a time.
+ */
+public final class KeyRingFile implements Keychain.Keeper {
+    private static final String NAME = "cluster.keys";
+    private static final String PURPOSE = "key ring";
+    /** Keys by which it can be opened: an operator who is further behind than that gives the node the new one. */
+    private static final int OPENED_BY = 8;
+
+    private final Path file;
+    private final RandomSource random;
+
+    /** The file of that data directory; it need not be there. */
+    public KeyRingFile(Path directory, RandomSource random) {
+        this.file = directory.resolve(NAME);
+        this.random = random;
+    }
+
+    /** The ring as it was kept last; empty when there is none that this key opens. @throws IOException when the file is damaged; says what to do */
+    public Optional<KeyRing> read(ClusterKey configured) throws IOException {
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
+        String remedy = "remove it and start the node with the cluster's present key as cluster.key";
+        byte[] content = CheckedFile.read(file, remedy);
+        try {
+            SecretSealer sealer = sealer(configured);
+            for (ByteString copy : KeyRingCopies.parseFrom(content).getSealedList()) {
+                Optional<byte[]> opened = sealer.open(copy.toByteArray(), PURPOSE);
+                if (opened.isPresent()) {
+                    return Optional.of(ring(KeyRingRecord.parseFrom(opened.get())));
+                }
+            }
+            return Optional.empty();
+        } catch (InvalidProtocolBufferException | IllegalArgumentException malformed) {
+            throw CheckedFile.corrupt(file, "it holds no key ring", remedy, malformed);
+        }
+    }
+
+    @Override
+    public void keep(KeyRing ring) throws IOException {
+        KeyRingRecord.Builder record =
+                KeyRingRecord.newBuilder().setInUse(ring.inUse()).setAccepted(ring.accepted());
+        ring.keys().forEach(key -> record.addKeys(ByteString.copyFrom(key.toBytes())));
+        byte[] clear = record.build().toByteArray();
+        KeyRingCopies.Builder copies = KeyRingCopies.newBuilder();
+        List<ClusterKey> keys = ring.keys();
+        for (ClusterKey key : keys.subList(Math.max(0, keys.size() - OPENED_BY), keys.size())) {
+            copies.addSealed(ByteString.copyFrom(sealer(key).seal(clear, PURPOSE)));
+        }
+        CheckedFile.write(file, copies.build().toByteArray());
+    }
+
+    private SecretSealer sealer(ClusterKey key) {
+        return new SecretSealer(KeyRing.of(key), random::bytes);
+    }
+
+    private static KeyRing ring(KeyRingRecord record) {
+        return new KeyRing(
+                record.getKeysList().stream()
+                        .map(bytes -> ClusterKey.ofBytes(bytes.toByteArray()))
+                        .toList(),
+                record.getInUse(),
+                record.getAccepted());
+    }
+}

@@ -1,0 +1,187 @@
+package dev.agora.core.raft.directory;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.agora.core.model.BootId;
+import dev.agora.core.model.DataId;
+import dev.agora.core.runtime.DurableFiles;
+import dev.agora.core.wireformat.raft.LogMarkRecord;
+import dev.agora.core.wireformat.raft.PeerMarkRecord;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What must not be forgotten about the cluster's logs, in {@code data.path/log-mark}: how far this node's log has been on disk, and what the
+ * others said of theirs. Raised every heartbeat; lowered before Raft itself takes back entries. Each write makes a new file that holds its own
+ * time of creation, so a directory that was copied or restored gives itself away. Safe for all threads.
+ */
+public final class LogMark {
+    public static final String FILE = "log-mark";
+
+    private static final Logger log = LoggerFactory.getLogger(LogMark.class);
+    private static final int MAX_BOOTS = 64;
+
+    private final Path file;
+    private final DataId data;
+    private Marked marked;
+    private boolean failed;
+
+    /** What was seen of another replica: the last process that used it, and the highest entry that it said to have applied. */
+    public record Seen(BootId boot, long applied) {}
+
+    /**
+     * A mark.
+     *
+     * @param index the last entry on disk
+     * @param boots processes that used the directory since the others last compared it
+     * @param peers what was seen of the other replicas
+     */
+    public record Marked(long index, List<BootId> boots, Map<DataId, Seen> peers) {
+        private static final Marked NONE = new Marked(-1, List.of(), Map.of());
+
+        /** Copies the collections. */
+        public Marked {
+            boots = List.copyOf(boots.subList(Math.max(0, boots.size() - MAX_BOOTS), boots.size()));
+            peers = Map.copyOf(peers);
+        }
+    }
+
+    /** A mark as it was found, and why the directory may be a copy; empty when nothing speaks for that. */
+    public record Found(Marked marked, Optional<String> doubt) {}
+
+    private LogMark(Path file, DataId data, Marked marked) {
+        this.file = file;
+        this.data = data;
+        this.marked = marked;
+    }
+
+    /** Goes on from the mark of the directory {@code path}, or begins one. */
+    public static LogMark open(Path path, DataId data) {
+        return new LogMark(
+                path.resolve(FILE), data, read(path, data).map(Found::marked).orElse(Marked.NONE));
+    }
+
+    /** The mark on disk; empty when there is none for this data id. */
+    public static Optional<Found> read(Path path, DataId data) {
+        Path file = path.resolve(FILE);
+        if (!Files.exists(file)) {
+            return Optional.empty();
+        }
+        try {
+            LogMarkRecord record = LogMarkRecord.parseFrom(CheckedFile.read(file, "it is written anew"));
+            if (!Records.data(record.getData()).equals(data)) {
+                return Optional.empty();
+            }
+            boolean isCopy = record.getBirthNanos() != 0 && record.getBirthNanos() != birthNanos(file);
+            return Optional.of(new Found(
+                    marked(record), isCopy ? Optional.of("the directory was copied or restored") : Optional.empty()));
+        } catch (InvalidProtocolBufferException | IllegalArgumentException unreadable) {
+            log.warn("{} cannot be read", file, unreadable);
+            return Optional.empty();
+        } catch (IOException damaged) {
+            log.warn("{}", damaged.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private static Marked marked(LogMarkRecord record) {
+        Map<DataId, Seen> peers = new HashMap<>();
+        record.getPeersList()
+                .forEach(peer -> peers.put(
+                        Records.data(peer.getData()), new Seen(Records.boot(peer.getBoot()), peer.getApplied())));
+        return new Marked(
+                record.getIndex(),
+                record.getBootsList().stream().map(Records::boot).toList(),
+                peers);
+    }
+
+    private static long birthNanos(Path file) throws IOException {
+        return Files.readAttributes(file, BasicFileAttributes.class)
+                .creationTime()
+                .to(TimeUnit.NANOSECONDS);
+    }
+
+    /** Why another node's memory of this directory speaks for a copy; empty when it fits. {@code last} is the last entry that the replica has. */
+    public synchronized Optional<String> contradiction(Seen seen, long last) {
+        if (seen.applied() > last) {
+            return Optional.of("it ends with entry " + last + ", and had applied entry " + seen.applied());
+        }
+        return marked.boots().contains(seen.boot())
+                ? Optional.empty()
+                : Optional.of("another process has used it since this copy was made");
+    }
+
+    /** What this node remembers of another replica. */
+    public synchronized Optional<Seen> seen(DataId peer) {
+        return Optional.ofNullable(marked.peers().get(peer));
+    }
+
+    /** Notes a process that begins to use the directory; on disk when this returns. */
+    public synchronized void begins(BootId boot) throws IOException {
+        List<BootId> boots = new ArrayList<>(marked.boots());
+        boots.add(boot);
+        write(new Marked(marked.index(), boots, marked.peers()));
+    }
+
+    /**
+     * Raises the mark to {@code index}, and to what the other replicas of the group say now. The others have compared this directory meanwhile,
+     * so earlier processes are forgotten. A failed write is logged once and tried again with the next heartbeat: the old mark stays true.
+     */
+    public synchronized void raise(long index, BootId boot, Map<DataId, Seen> others) {
+        Map<DataId, Seen> peers = new HashMap<>(others);
+        peers.replaceAll((peer, now) -> {
+            Seen before = marked.peers().get(peer);
+            return before == null || before.applied() <= now.applied() ? now : new Seen(now.boot(), before.applied());
+        });
+        Marked next = new Marked(Math.max(index, marked.index()), List.of(boot), peers);
+        if (index < 0 || next.equals(marked)) {
+            return;
+        }
+        try {
+            write(next);
+            failed = false;
+        } catch (IOException failure) {
+            if (!failed) {
+                failed = true;
+                log.warn("{} cannot be written, it is tried again: {}", file, failure.toString());
+            }
+        }
+    }
+
+    /** Lowers the mark, on disk when this returns, because Raft takes back the entries behind {@code index}. */
+    public synchronized void lower(long index) throws IOException {
+        if (index < marked.index()) {
+            write(new Marked(index, marked.boots(), marked.peers()));
+        }
+    }
+
+    private void write(Marked next) throws IOException {
+        LogMarkRecord.Builder record =
+                LogMarkRecord.newBuilder().setData(Records.write(data)).setIndex(next.index());
+        next.boots().forEach(boot -> record.addBoots(Records.write(boot)));
+        next.peers()
+                .forEach((peer, seen) -> record.addPeers(PeerMarkRecord.newBuilder()
+                        .setData(Records.write(peer))
+                        .setBoot(Records.write(seen.boot()))
+                        .setApplied(seen.applied())));
+        Path fresh = DurableFiles.fresh(file);
+        Files.deleteIfExists(fresh);
+        Files.createFile(fresh);
+        long birth = birthNanos(fresh);
+        CheckedFile.write(file, record.setBirthNanos(birth).build().toByteArray());
+        if (birthNanos(file) != birth) {
+            // This file system knows no time of creation, and Java gives that of the last change instead.
+            CheckedFile.write(file, record.setBirthNanos(0).build().toByteArray());
+        }
+        marked = next;
+    }
+}

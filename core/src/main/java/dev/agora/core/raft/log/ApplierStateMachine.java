@@ -1,0 +1,305 @@
+package dev.agora.core.raft.log;
+
+import dev.agora.core.raft.directory.LogMark;
+import dev.agora.core.raft.log.LogApplier.AppliedEntry;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.protocol.Message;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.server.storage.RaftStorage;
+import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.statemachine.StateMachineStorage;
+import org.apache.ratis.statemachine.TransactionContext;
+import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
+import org.apache.ratis.thirdparty.com.google.protobuf.UnsafeByteOperations;
+import org.apache.ratis.util.LifeCycle;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Joins Ratis to a {@link LogApplier}. Apply, snapshot and install run on Ratis' updater thread, one at a time; entries that the applier has
+ * stored already (Ratis replays from its last snapshot) are skipped, so each is applied exactly once.
+ */
+public final class ApplierStateMachine extends BaseStateMachine {
+    private static final Logger log = LoggerFactory.getLogger(ApplierStateMachine.class);
+    private static final Duration APPLIED_POLL = Duration.ofMillis(10);
+
+    private final LogApplier applier;
+    private final LogMark mark;
+    private final CheckpointStorage storage = new CheckpointStorage();
+    private volatile long appliedIndex;
+    private volatile @Nullable String failure; // Set by the updater thread, published to all.
+    private volatile @Nullable String divergence; // Set by Ratis' threads, read by the raft lane.
+    private volatile boolean postponesSnapshots; // Set by the lane of LogCompaction, read by the updater thread.
+    private final AtomicBoolean logFailed = new AtomicBoolean();
+    private volatile boolean isClosing; // Set by the thread that closes the replica, read by the updater thread.
+
+    ApplierStateMachine(LogApplier applier, LogMark mark) {
+        this.applier = applier;
+        this.mark = mark;
+        this.appliedIndex = applier.lastApplied().index();
+    }
+
+    /** Index of the last entry applied. Published to all threads. */
+    long appliedIndex() {
+        return appliedIndex;
+    }
+
+    /** Whether an entry could not be applied: then the replica must stay closed. */
+    boolean hasFailed() {
+        return failure != null;
+    }
+
+    /** Why an entry could not be applied; empty while all could. */
+    Optional<String> failure() {
+        return Optional.ofNullable(failure);
+    }
+
+    /** Why the leader's log lacks entries that this replica has applied: then the replica must not go on. Empty while that is not so. */
+    Optional<String> divergence() {
+        return Optional.ofNullable(divergence);
+    }
+
+    @Override
+    public void initialize(RaftServer server, RaftGroupId group, RaftStorage raftStorage) throws IOException {
+        super.initialize(server, group, raftStorage);
+        getLifeCycle()
+                .startAndTransition(
+                        () -> {
+                            storage.init(raftStorage);
+                            loadLatest();
+                        },
+                        IOException.class);
+    }
+
+    private void loadLatest() throws IOException {
+        AppliedEntry stored = applier.lastApplied();
+        Optional<TermIndex> snapshot = storage.latestAt();
+        if (snapshot.isPresent() && snapshot.get().getIndex() > stored.index()) {
+            Path directory = storage.path(snapshot.get());
+            storage.dropChecksums(directory);
+            applier.install(directory);
+            stored = applier.lastApplied();
+            log.info(
+                    "snapshot at index {} installed, applied index is {}",
+                    snapshot.get().getIndex(),
+                    stored.index());
+        }
+        appliedIndex = stored.index();
+        if (stored.index() > 0) {
+            setLastAppliedTermIndex(TermIndex.valueOf(stored.term(), stored.index()));
+        }
+    }
+
+    @Override
+    public void pause() {
+        getLifeCycle().transition(LifeCycle.State.PAUSING);
+        getLifeCycle().transition(LifeCycle.State.PAUSED);
+    }
+
+    @Override
+    public void reinitialize() throws IOException {
+        storage.reload();
+        loadLatest();
+        if (getLifeCycleState() == LifeCycle.State.PAUSED) {
+            getLifeCycle().transition(LifeCycle.State.STARTING);
+            getLifeCycle().transition(LifeCycle.State.RUNNING);
+        }
+    }
+
+    @Override
+    public StateMachineStorage getStateMachineStorage() {
+        return storage;
+    }
+
+    @Override
+    public @Nullable SnapshotInfo getLatestSnapshot() {
+        return storage.getLatestSnapshot();
+    }
+
+    @Override
+    public TransactionContext startTransaction(RaftClientRequest request) throws IOException {
+        if (request.getMessage() instanceof Submission submission) {
+            submission.begin();
+        }
+        return super.startTransaction(request);
+    }
+
+    @Override
+    public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
+        LogEntryProto entry = transaction.getLogEntry();
+        AppliedEntry at = new AppliedEntry(entry.getTerm(), entry.getIndex());
+        if (at.index() <= appliedIndex) {
+            requireApplied(at);
+            return CompletableFuture.completedFuture(Message.EMPTY);
+        }
+        byte[] result;
+        try {
+            result = applier.apply(
+                    at, entry.getStateMachineLogEntry().getLogData().toByteArray());
+        } catch (RuntimeException fault) {
+            if (isClosing) {
+                log.info("entry {} is applied when the replica opens again: {}", at, fault.getMessage());
+                throw fault;
+            }
+            log.error(
+                    "entry {} cannot be applied; this replica stops so that it does not drift from the others",
+                    at,
+                    fault);
+            failure = String.valueOf(fault.getMessage());
+            throw fault;
+        }
+        advance(at);
+        ByteString bytes = UnsafeByteOperations.unsafeWrap(result);
+        return CompletableFuture.completedFuture(Message.valueOf(bytes));
+    }
+
+    @Override
+    public void notifyTermIndexUpdated(long term, long index) {
+        if (index > appliedIndex) {
+            AppliedEntry at = new AppliedEntry(term, index);
+            applier.skip(at);
+            advance(at);
+        }
+    }
+
+    /** Raft replays entries that are applied already; they must be the same ones. */
+    private void requireApplied(AppliedEntry at) {
+        OptionalLong term = applier.history().termAt(at.index());
+        if (term.isPresent() && term.getAsLong() != at.term()) {
+            throw diverges("entry " + at.index() + " was applied as of term " + term.getAsLong()
+                    + ", and the leader has it as of term " + at.term());
+        }
+    }
+
+    private IllegalStateException diverges(String reason) {
+        divergence = reason;
+        return new IllegalStateException("the leader lacks what this replica has applied: " + reason);
+    }
+
+    /**
+     * Called before Ratis takes back the entries from {@code index} on, which another leader has replaced. Applied entries are never given up:
+     * they were acknowledged, so the leader was elected by replicas that had lost them.
+     */
+    @Override
+    public CompletableFuture<Void> truncate(long index) {
+        boolean hasApplied = appliedIndex > 0; // Entry 0 is a configuration and leaves no trace.
+        if (hasApplied && index <= appliedIndex) {
+            throw diverges("entry " + index + " would be replaced, and entry " + appliedIndex + " is applied");
+        }
+        try {
+            mark.lower(index - 1);
+            return CompletableFuture.completedFuture(null);
+        } catch (IOException failure) {
+            return CompletableFuture.failedFuture(failure);
+        }
+    }
+
+    /**
+     * Closes the replica, whose log takes no entry any more after one failed, so that another node leads. It opens again by itself. Called by
+     * the log's thread, which closing waits for.
+     */
+    @Override
+    public void notifyLogFailed(Throwable cause, @Nullable LogEntryProto entry) {
+        if (logFailed.compareAndSet(false, true)) {
+            log.error(
+                    "the log cannot be written; the replica closes, and is opened again when it can be: {}",
+                    cause.toString());
+            Thread.ofVirtual().name("raft-log-failed").start(this::closeReplica);
+        }
+    }
+
+    /** The replica closes: an entry that waits for space on the disk does not keep it open. */
+    void closes() {
+        isClosing = true;
+        applier.mayWaitForSpace(false);
+    }
+
+    private void closeReplica() {
+        closes();
+        try {
+            RaftServer.Division division = getServer().join().getDivision(getGroupId());
+            if (division.getStateMachine().equals(this)) {
+                awaitApplied(division);
+                division.close();
+            }
+        } catch (IOException gone) {
+            log.debug("the replica has gone already", gone);
+        }
+    }
+
+    /**
+     * Waits until nothing is left to install or apply; a failed log commits no more. When either fails, Ratis closes the replica itself. If it were closing already, it would
+     * wait for that entry for ever.
+     */
+    private void awaitApplied(RaftServer.Division division) {
+        while (division.getInfo().isAlive()
+                && (getLifeCycleState() == LifeCycle.State.PAUSED
+                        || appliedIndex < division.getRaftLog().getLastCommittedIndex())) {
+            LockSupport.parkNanos(APPLIED_POLL.toNanos());
+        }
+    }
+
+    private void advance(AppliedEntry at) {
+        appliedIndex = at.index();
+        updateLastAppliedTermIndex(at.term(), at.index());
+    }
+
+    /** Takes no snapshot while this is true, so that the last one and the log behind it stay. Safe for all threads. */
+    void postponeSnapshots(boolean now) {
+        postponesSnapshots = now;
+    }
+
+    @Override
+    public long takeSnapshot() throws IOException {
+        if (postponesSnapshots) {
+            return RaftLog.INVALID_LOG_INDEX; // Ratis asks again after the next entry.
+        }
+        Path scratch = storage.scratch();
+        try {
+            AppliedEntry at = applier.checkpoint(scratch);
+            storage.publish(scratch, TermIndex.valueOf(at.term(), at.index()));
+            log.info("snapshot taken at index {}", at.index());
+            return at.index();
+        } catch (RuntimeException failed) {
+            storage.scratch(); // Removes what was written of it: it may hold the space that lacked.
+            throw new IOException("no snapshot was taken, it is tried again: " + failed.getMessage(), failed);
+        }
+    }
+
+    /** A submitted entry, which notes when Ratis, as leader, begins to append it: from then on its fate may be unknown. */
+    static final class Submission implements Message {
+        private final ByteString content;
+        private volatile boolean begun;
+
+        Submission(byte[] entry) {
+            this.content = UnsafeByteOperations.unsafeWrap(entry);
+        }
+
+        private void begin() {
+            begun = true;
+        }
+
+        boolean hasBegun() {
+            return begun;
+        }
+
+        @Override
+        public ByteString getContent() {
+            return content;
+        }
+    }
+}

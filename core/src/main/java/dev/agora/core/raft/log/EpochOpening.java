@@ -1,0 +1,61 @@
+package dev.agora.core.raft.log;
+
+import dev.agora.core.raft.directory.ClusterEpoch;
+import dev.agora.core.raft.directory.DataDirectory;
+import dev.agora.core.raft.log.LogApplier.AppliedEntry;
+import dev.agora.core.runtime.DurableFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Lets a cluster go on from one replica alone: applies all that its log holds, writes the state as the first snapshot of a new group whose only
+ * voter is this node, and switches the identity to it. A kill leaves the old epoch, the new one, or a state between them, which
+ * {@code Replica} doubts. The replica must be closed.
+ */
+public final class EpochOpening {
+    private static final Logger log = LoggerFactory.getLogger(EpochOpening.class);
+
+    private final DataDirectory directory;
+    private final LogApplier applier;
+
+    /** For the closed replica in {@code directory}, whose state is {@code applier}. */
+    public EpochOpening(DataDirectory directory, LogApplier applier) {
+        this.directory = directory;
+        this.applier = applier;
+    }
+
+    /** Begins {@code epoch}; blocks while the state is copied. @throws IOException when the log cannot be read or the disk is full */
+    public void begin(long epoch, Instant now) throws IOException {
+        ClusterEpoch before = directory.identity().replica().orElseThrow();
+        ClusterEpoch begun = new ClusterEpoch(before.cluster(), epoch);
+        Path old = directory.group(before);
+        LogReplay.run(old, applier);
+        applier.beginEpoch(epoch, now);
+        Path group = directory.group(begun);
+        CheckpointStorage.delete(group);
+        AppliedEntry at = snapshot(group);
+        RaftMeta.write(group, at.term()); // Terms go on rising: entries of two epochs are never taken for the same.
+        DurableFiles.sync(group);
+        DurableFiles.syncParent(group);
+        directory.change(identity -> identity.alone(begun));
+        CheckpointStorage.delete(old);
+        log.warn(
+                "cluster {} goes on from this node's data alone, behind entry {}: epoch {}",
+                begun.cluster(),
+                at.index(),
+                epoch);
+    }
+
+    private AppliedEntry snapshot(Path group) throws IOException {
+        Path machine = Files.createDirectories(group.resolve("sm"));
+        Path scratch = machine.resolve("checkpoint.tmp");
+        AppliedEntry at = applier.checkpoint(scratch);
+        Files.move(scratch, machine.resolve(CheckpointStorage.name(at.term(), at.index())));
+        DurableFiles.sync(machine);
+        return at;
+    }
+}

@@ -1,0 +1,190 @@
+package dev.agora.core.raft.log;
+
+import dev.agora.core.raft.formation.Founder;
+import dev.agora.core.raft.peer.PeerNames;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.segmented.LogSegment;
+import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
+import org.apache.ratis.util.SizeInBytes;
+
+/** Reads the log of a group that no server has open, with its checksums. */
+public final class LogInspection {
+    private static final SizeInBytes MAX_ENTRY = SizeInBytes.valueOf(64L * 1024 * 1024);
+
+    private final Path group;
+    private final Consumer<LogEntryProto> reader;
+    private TermIndex last = TermIndex.valueOf(0, -1);
+    private List<Founder> voters = List.of();
+
+    private LogInspection(Path group, Consumer<LogEntryProto> reader) {
+        this.group = group;
+        this.reader = reader;
+    }
+
+    /**
+     * What was found.
+     *
+     * @param last the last entry that can be read, or that a snapshot contains; index -1 for none
+     * @param voters the voters that the log names last, while the group changes those before the change; empty when it names none
+     * @param damage what is wrong behind that entry, if anything
+     */
+    public record Finding(TermIndex last, List<Founder> voters, Optional<String> damage) {
+        long lastIndex() {
+            return last.getIndex();
+        }
+    }
+
+    /** Inspects the directory of a group. @throws IOException when it cannot be listed */
+    public static Finding of(Path group) throws IOException {
+        return read(group, entry -> {});
+    }
+
+    /** The same, and gives each entry to {@code reader}, ascending. */
+    static Finding read(Path group, Consumer<LogEntryProto> reader) throws IOException {
+        LogInspection inspection = new LogInspection(group, reader);
+        inspection.readConfiguration();
+        Optional<String> damage = inspection.readSegments();
+        TermIndex snapshot = inspection.snapshot();
+        TermIndex last = snapshot.getIndex() > inspection.last.getIndex() ? snapshot : inspection.last;
+        return new Finding(last, inspection.voters, damage);
+    }
+
+    /** The configuration of entries that a snapshot has replaced, as Ratis keeps it beside the log. */
+    private void readConfiguration() throws IOException {
+        Path file = group.resolve("current").resolve("raft-meta.conf");
+        if (Files.exists(file)) {
+            try (InputStream in = Files.newInputStream(file)) {
+                noteVoters(LogEntryProto.parseFrom(in));
+            }
+        }
+    }
+
+    private void noteVoters(LogEntryProto entry) {
+        if (entry.hasConfigurationEntry()) {
+            RaftConfigurationProto named = entry.getConfigurationEntry();
+            voters = (named.getOldPeersCount() > 0 ? named.getOldPeersList() : named.getPeersList())
+                    .stream()
+                            .flatMap(peer -> PeerNames.founder(RaftPeerId.valueOf(peer.getId())).stream())
+                            .distinct()
+                            .sorted()
+                            .toList();
+        }
+    }
+
+    private Optional<String> readSegments() throws IOException {
+        for (Segment segment : segments(group)) {
+            Optional<String> damage = read(segment);
+            if (damage.isPresent()) {
+                return damage;
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Bytes of the segments that begin behind an entry; a server may have the log open. */
+    public static long bytesAfter(Path group, long index) throws IOException {
+        return segments(group).stream()
+                .filter(segment -> segment.start() > index)
+                .mapToLong(segment -> segment.file().toFile().length())
+                .sum();
+    }
+
+    private static List<Segment> segments(Path group) throws IOException {
+        Path current = group.resolve("current");
+        if (!Files.isDirectory(current)) {
+            return List.of();
+        }
+        try (Stream<Path> files = Files.list(current)) {
+            return files.flatMap(file -> Segment.of(file).stream())
+                    .sorted(Comparator.comparingLong(Segment::start))
+                    .toList();
+        }
+    }
+
+    private Optional<String> read(Segment segment) {
+        if (last.getIndex() >= 0 && segment.start() != last.getIndex() + 1) {
+            return Optional.of("log segment " + segment + " does not follow entry " + last.getIndex());
+        }
+        LogSegmentPath known = LogSegmentPath.matchLogSegment(segment.file());
+        if (known == null) {
+            return Optional.empty(); // An open segment without content.
+        }
+        try {
+            LogSegment.readSegmentFile(
+                    segment.file().toFile(),
+                    known.getStartEnd(),
+                    MAX_ENTRY,
+                    CorruptionPolicy.EXCEPTION,
+                    null,
+                    this::note);
+        } catch (IOException | RuntimeException unreadable) {
+            return Optional.of("log segment " + segment + " cannot be read after entry " + last.getIndex() + ": "
+                    + String.valueOf(unreadable.getMessage()));
+        }
+        return segment.end().isPresent() && last.getIndex() != segment.end().getAsLong()
+                ? Optional.of("log segment " + segment + " ends with entry " + last.getIndex())
+                : Optional.empty();
+    }
+
+    private void note(LogEntryProto entry) {
+        last = TermIndex.valueOf(entry.getTerm(), entry.getIndex());
+        noteVoters(entry);
+        reader.accept(entry);
+    }
+
+    private TermIndex snapshot() throws IOException {
+        Path machine = group.resolve("sm");
+        TermIndex newest = TermIndex.valueOf(0, -1);
+        if (!Files.isDirectory(machine)) {
+            return newest;
+        }
+        try (Stream<Path> entries = Files.list(machine)) {
+            for (Path entry : entries.toList()) {
+                Matcher matcher =
+                        CheckpointStorage.NAME.matcher(entry.getFileName().toString());
+                if (matcher.matches() && Long.parseLong(matcher.group(2)) > newest.getIndex()) {
+                    newest = TermIndex.valueOf(Long.parseLong(matcher.group(1)), Long.parseLong(matcher.group(2)));
+                }
+            }
+        }
+        return newest;
+    }
+
+    /** A file of the log; one without end is still written to. */
+    private record Segment(Path file, long start, OptionalLong end) {
+        private static final Pattern NAME = Pattern.compile("log_(?:(\\d+)-(\\d+)|inprogress_(\\d+))");
+
+        static Optional<Segment> of(Path file) {
+            Matcher name = NAME.matcher(file.getFileName().toString());
+            if (!name.matches()) {
+                return Optional.empty();
+            }
+            return Optional.of(
+                    name.group(3) == null
+                            ? new Segment(
+                                    file, Long.parseLong(name.group(1)), OptionalLong.of(Long.parseLong(name.group(2))))
+                            : new Segment(file, Long.parseLong(name.group(3)), OptionalLong.empty()));
+        }
+
+        @Override
+        public String toString() {
+            return file.getFileName().toString();
+        }
+    }
+}

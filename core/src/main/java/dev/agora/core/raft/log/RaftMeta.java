@@ -1,0 +1,118 @@
+package dev.agora.core.raft.log;
+
+import dev.agora.core.raft.directory.Identity;
+import dev.agora.core.raft.formation.Founder;
+import dev.agora.core.raft.formation.Founding;
+import dev.agora.core.runtime.DurableFiles;
+import dev.agora.core.runtime.WallClock;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.apache.ratis.server.RaftConfiguration;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.LogProtoUtils;
+import org.apache.ratis.server.storage.RaftStorageImpl;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Mends the two small files that Ratis keeps beside its log: {@code raft-meta} with the term and the vote, {@code raft-meta.conf} with the
+ * members. Ratis replaces them by a file written beside, and does so even when that write failed for lack of space, which leaves them empty.
+ */
+public final class RaftMeta {
+    private static final Logger log = LoggerFactory.getLogger(RaftMeta.class);
+    private static final String CURRENT = "current";
+    private static final String VOTE = "raft-meta";
+    private static final String MEMBERS = "raft-meta.conf";
+    /** Java's properties, in any order. */
+    private static final Pattern READABLE =
+            Pattern.compile("(?s)(?=.*^term=\\d{1,18}$)(?=.*^votedFor=).*", Pattern.MULTILINE);
+
+    /** More elections than there can be between two leaders. */
+    private static final long TERMS_AHEAD = 1_000_000;
+
+    private RaftMeta() {}
+
+    /**
+     * Writes {@code raft-meta} anew when it is lost while there is a log; to be called before Ratis opens the group. The vote that was in it
+     * may count, so the node goes on in a term in which nobody has voted yet: the time in milliseconds, and far beyond the log's last term.
+     *
+     * A node that is only joining has given no vote, and the leader would not follow it into a later term.
+     *
+     * @param group directory of the group
+     * @param identity who the node is
+     */
+    public static void mendVote(Path group, Identity identity, WallClock clock) {
+        Path file = group.resolve(CURRENT).resolve(VOTE);
+        try {
+            boolean isLost = Files.exists(file) ? !isVoteReadable(file) : hasOtherFiles(file);
+            if (isLost) {
+                long term = nextTerm(group, identity, clock);
+                write(group, term);
+                log.warn("{} was empty or damaged, as a full disk leaves it; the node goes on in term {}", file, term);
+            }
+        } catch (IOException failed) {
+            throw new UncheckedIOException(file + " is lost and cannot be written anew: " + failed, failed);
+        }
+    }
+
+    /** Writes {@code raft-meta} with a term in which this node has not voted; on disk when this returns. */
+    static void write(Path group, long term) throws IOException {
+        Path current = Files.createDirectories(group.resolve(CURRENT));
+        DurableFiles.replace(
+                current.resolve(VOTE), ("term=" + term + "\nvotedFor=\n").getBytes(StandardCharsets.UTF_8));
+    }
+
+    private static boolean isVoteReadable(Path file) throws IOException {
+        return READABLE.matcher(Files.readString(file, StandardCharsets.ISO_8859_1))
+                .matches();
+    }
+
+    private static boolean hasOtherFiles(Path file) throws IOException {
+        Path directory = file.getParent();
+        if (directory == null || !Files.isDirectory(directory)) {
+            return false;
+        }
+        try (Stream<Path> files = Files.list(directory)) {
+            return files.anyMatch(other -> !other.equals(file));
+        }
+    }
+
+    /** The term to go on in: one without votes when the node may have voted, else the log's, which no leader is behind. */
+    private static long nextTerm(Path group, Identity identity, WallClock clock) throws IOException {
+        LogInspection.Finding found = LogInspection.of(group);
+        List<Founder> voters = found.voters().isEmpty()
+                ? identity.founding().map(Founding::members).orElse(List.of())
+                : found.voters();
+        // With entries but without a known voter, the names were lost with a full disk too.
+        boolean mayHaveVoted = voters.isEmpty() ? found.lastIndex() > 0 : voters.contains(identity.founder());
+        long last = Math.max(0, found.last().getTerm());
+        return mayHaveVoted ? Math.max(clock.millis(), last + TERMS_AHEAD) : last;
+    }
+
+    /** Writes {@code raft-meta.conf} anew when it is empty, from the members that the running replica knows and has applied. */
+    public static void mendMembers(RaftServer.Division division, long appliedIndex) {
+        Path file = division.getRaftStorage()
+                .getStorageDir()
+                .getCurrentDir()
+                .toPath()
+                .resolve(MEMBERS);
+        RaftConfiguration members = division.getRaftConf();
+        if (isEmpty(file)
+                && members.getLogEntryIndex() <= appliedIndex
+                && division.getRaftStorage() instanceof RaftStorageImpl storage) {
+            long term = division.getInfo().getCurrentTerm();
+            storage.writeRaftConfiguration(LogProtoUtils.toLogEntryProto(members, term, members.getLogEntryIndex()));
+            log.info("{} was empty, as a full disk leaves it; it is written anew", file);
+        }
+    }
+
+    private static boolean isEmpty(Path file) {
+        return file.toFile().exists() && file.toFile().length() == 0;
+    }
+}

@@ -1,0 +1,73 @@
+package dev.agora.core.raft.log;
+
+import dev.agora.core.model.BootId;
+import dev.agora.core.raft.directory.ClusterEpoch;
+import dev.agora.core.raft.directory.DataDirectory;
+import dev.agora.core.raft.directory.Identity;
+import dev.agora.core.raft.directory.LogMark;
+import dev.agora.core.raft.formation.Founder;
+import dev.agora.core.raft.formation.Founding;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Looks at the replica on disk before anything uses it. A replica that may lack entries which it once acknowledged is in doubt: it must not vote,
+ * for it could elect a leader that lacks them too. Changes nothing in a directory that is in doubt.
+ *
+ * @param log what the log holds
+ * @param doubt why the replica may lack entries; empty when nothing on this disk speaks for that
+ */
+public record ReplicaCheck(LogInspection.Finding log, Optional<String> doubt) {
+    private static final Logger LOG = LoggerFactory.getLogger(ReplicaCheck.class);
+
+    /** Reads the whole log once; empty when the directory holds none. {@code boot} is the process that begins to use it. */
+    public static Optional<ReplicaCheck> of(DataDirectory directory, BootId boot) throws IOException {
+        Identity identity = directory.identity();
+        Optional<ClusterEpoch> replica = identity.replica();
+        if (replica.isEmpty()) {
+            return Optional.empty();
+        }
+        LogInspection.Finding finding = LogInspection.of(directory.group(replica.get()));
+        Optional<LogMark.Found> mark = LogMark.read(directory.path(), identity.data());
+        Optional<String> doubt = doubt(finding, mark);
+        if (doubt.isPresent()) {
+            LOG.warn("the replica in {} may lack entries that it acknowledged: {}", directory.path(), doubt.get());
+        } else {
+            begin(directory, boot);
+        }
+        return Optional.of(new ReplicaCheck(withFounders(finding, identity), doubt));
+    }
+
+    private static void begin(DataDirectory directory, BootId boot) {
+        try {
+            LogMark.open(directory.path(), directory.identity().data()).begins(boot);
+        } catch (IOException failure) {
+            LOG.warn("{} cannot note its new process: {}", directory.path(), failure.toString());
+        }
+    }
+
+    /** What speaks against a replica, if anything. Pure. A torn entry behind the mark was never acknowledged, and Raft cuts it off. */
+    static Optional<String> doubt(LogInspection.Finding finding, Optional<LogMark.Found> mark) {
+        if (mark.isEmpty()) {
+            return Optional.of("the file " + LogMark.FILE + " is missing or damaged");
+        }
+        long marked = mark.get().marked().index();
+        if (finding.lastIndex() < marked) {
+            return Optional.of(finding.damage()
+                    .orElse("the log ends with entry " + finding.lastIndex() + ", but entry " + marked
+                            + " was on disk"));
+        }
+        return mark.get().doubt();
+    }
+
+    /** A log that was never written to names no voters: those of the founding are meant. */
+    private static LogInspection.Finding withFounders(LogInspection.Finding finding, Identity identity) {
+        List<Founder> founders = identity.founding().map(Founding::members).orElse(List.of());
+        return finding.voters().isEmpty()
+                ? new LogInspection.Finding(finding.last(), founders, finding.damage())
+                : finding;
+    }
+}

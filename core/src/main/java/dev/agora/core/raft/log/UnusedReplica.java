@@ -1,0 +1,69 @@
+package dev.agora.core.raft.log;
+
+import dev.agora.core.model.ClusterId;
+import dev.agora.core.raft.directory.ClusterEpoch;
+import dev.agora.core.raft.directory.DataDirectory;
+import dev.agora.core.raft.directory.Identity;
+import dev.agora.core.raft.directory.SetAside;
+import dev.agora.core.raft.directory.StrayData;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * A data directory that no node uses: one that was set aside, a backup, or that of another cluster.
+ *
+ * @param folder the directory
+ * @param cluster the cluster whose data it holds
+ * @param log the directory of its Raft group; empty when its store is all there is
+ */
+public record UnusedReplica(Path folder, ClusterId cluster, Optional<Path> log) {
+    private static final String IMPORTED = "imported";
+
+    /** Looks at a directory. @throws IOException when it holds no cluster's data, or a node uses it; the message names it */
+    public static UnusedReplica of(Path folder) throws IOException {
+        if (!Files.isDirectory(folder)) {
+            throw new IOException(folder + " is not a directory");
+        }
+        if (StrayData.isLocked(folder)) {
+            throw new IOException("a node uses " + folder + "; stop it, or import a copy");
+        }
+        Identity identity = DataDirectory.read(folder);
+        ClusterEpoch replica = identity.replica()
+                .orElseThrow(() -> new IOException(folder + " is the directory of a node that holds no data"));
+        Path log = folder.resolve(DataDirectory.RAFT).resolve(replica.uuid().toString());
+        return new UnusedReplica(folder, replica.cluster(), Optional.of(log));
+    }
+
+    /** What was set aside in {@code data} and is not imported yet, the oldest first. */
+    public static List<UnusedReplica> setAside(Path data) throws IOException {
+        Path aside = data.resolve(SetAside.ASIDE);
+        List<UnusedReplica> found = new ArrayList<>();
+        if (Files.isDirectory(aside)) {
+            try (Stream<Path> folders = Files.list(aside)) {
+                for (Path folder : folders.sorted().toList()) {
+                    if (!Files.exists(folder.resolve(IMPORTED)) && DataDirectory.holdsCluster(folder)) {
+                        found.add(of(folder));
+                    }
+                }
+            }
+        }
+        return found;
+    }
+
+    /** Applies what the log holds and the store in {@code applier}, opened from this directory, does not. */
+    public void applyLog(LogApplier applier) throws IOException {
+        if (log.isPresent()) {
+            LogReplay.run(log.get(), applier);
+        }
+    }
+
+    /** Notes that all of it was imported, with a word on what that was. */
+    public void imported(String summary) throws IOException {
+        Files.writeString(folder.resolve(IMPORTED), summary + "\n");
+    }
+}

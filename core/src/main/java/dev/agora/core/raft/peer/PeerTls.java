@@ -1,0 +1,228 @@
+package dev.agora.core.raft.peer;
+
+import dev.agora.core.rpc.NodeTrust;
+import dev.agora.spi.TlsMaterial;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSessionContext;
+import javax.net.ssl.X509ExtendedTrustManager;
+import org.apache.ratis.thirdparty.io.grpc.netty.GrpcHttp2ConnectionHandler;
+import org.apache.ratis.thirdparty.io.grpc.netty.GrpcSslContexts;
+import org.apache.ratis.thirdparty.io.grpc.netty.InternalProtocolNegotiator;
+import org.apache.ratis.thirdparty.io.grpc.netty.InternalProtocolNegotiators;
+import org.apache.ratis.thirdparty.io.netty.buffer.ByteBufAllocator;
+import org.apache.ratis.thirdparty.io.netty.channel.Channel;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandler;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerAdapter;
+import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.ApplicationProtocolNegotiator;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.ClientAuth;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContextBuilder;
+import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslHandler;
+import org.apache.ratis.thirdparty.io.netty.util.AsciiString;
+
+/**
+ * Mutual TLS on both ends of Ratis' connections, whose certificate and authorities change while the node runs: each handshake takes those of its moment. Keeps the
+ * connections that others opened in sight, to end those of nodes that are trusted no more. Safe for all threads.
+ */
+public final class PeerTls {
+    /** Under this name Ratis' factory finds it in the parameters. */
+    public static final String PARAMETER = "agora.peer-tls";
+
+    /** Whoever has no certificate can only begin them, and each takes a descriptor for ten seconds. */
+    public static final int MOST_HANDSHAKES = 64;
+
+    private final Present server;
+    private final Present client;
+    private final Set<Channel> incoming = ConcurrentHashMap.newKeySet();
+    /** Handshakes under way, by the address of who began them. */
+    private final Map<SocketAddress, Integer> handshakes = new ConcurrentHashMap<>();
+
+    private volatile X509ExtendedTrustManager trust;
+
+    /** Uses {@code tls} until {@link #renew} is called. */
+    public PeerTls(TlsMaterial tls) {
+        trust = NodeTrust.trustManager(tls);
+        server = new Present(server(tls));
+        client = new Present(client(tls));
+    }
+
+    /** Takes another certificate and other authorities. Ends the connections of nodes that are trusted no more. */
+    public void renew(TlsMaterial tls) {
+        trust = NodeTrust.trustManager(tls);
+        server.now = server(tls);
+        client.now = client(tls);
+        incoming.forEach(channel -> channel.eventLoop().execute(() -> endUnlessTrusted(channel)));
+    }
+
+    /** Looks at a connection once its handshake is over: one that is under way goes by the authorities before. */
+    private void endUnlessTrusted(Channel channel) {
+        SslHandler tls = channel.pipeline().get(SslHandler.class);
+        if (tls != null) {
+            var _ = tls.handshakeFuture().addListener(_ -> {
+                if (channel.isActive() && !isTrusted(tls.engine())) {
+                    var _ = channel.pipeline()
+                            .firstContext()
+                            .close(); // Past gRPC, which would wait for the calls under way.
+                }
+            });
+        }
+    }
+
+    /** Whether the other end has proven itself by an authority that is trusted now. */
+    private boolean isTrusted(SSLEngine engine) {
+        try {
+            X509Certificate[] chain = Arrays.stream(engine.getSession().getPeerCertificates())
+                    .map(X509Certificate.class::cast)
+                    .toArray(X509Certificate[]::new);
+            trust.checkClientTrusted(chain, chain[0].getPublicKey().getAlgorithm());
+            return true;
+        } catch (SSLPeerUnverifiedException | CertificateException stranger) {
+            return false;
+        }
+    }
+
+    /** What connections to other nodes are made with. */
+    public SslContext client() {
+        return client;
+    }
+
+    /** What connections of other nodes are taken with. */
+    public SslContext server() {
+        return server;
+    }
+
+    /** The same as a part of gRPC's server, which keeps the connections in sight. */
+    InternalProtocolNegotiator.ProtocolNegotiator negotiator() {
+        return new Watch(InternalProtocolNegotiators.serverTls(server));
+    }
+
+    /** The address without the port, which is another one each time. */
+    private static SocketAddress hostOf(Channel channel) {
+        return channel.remoteAddress() instanceof InetSocketAddress peer
+                ? new InetSocketAddress(peer.getAddress(), 0)
+                : channel.remoteAddress();
+    }
+
+    private static SslContext server(TlsMaterial tls) {
+        return build(SslContextBuilder.forServer(NodeTrust.keyManager(tls)).clientAuth(ClientAuth.REQUIRE), tls);
+    }
+
+    private static SslContext client(TlsMaterial tls) {
+        return build(SslContextBuilder.forClient().keyManager(NodeTrust.keyManager(tls)), tls);
+    }
+
+    private static SslContext build(SslContextBuilder builder, TlsMaterial tls) {
+        try {
+            return GrpcSslContexts.configure(builder)
+                    .trustManager(NodeTrust.trustManager(tls))
+                    .protocols("TLSv1.3")
+                    .build();
+        } catch (SSLException impossible) {
+            throw new IllegalStateException("TLS 1.3 is not available", impossible);
+        }
+    }
+
+    /** Another context each time: sessions of the one before cannot be resumed, so nobody returns by one who is trusted no more. */
+    private static final class Present extends SslContext {
+        private volatile SslContext now;
+
+        Present(SslContext first) {
+            now = first;
+        }
+
+        @Override
+        public boolean isClient() {
+            return now.isClient();
+        }
+
+        @Override
+        public List<String> cipherSuites() {
+            return now.cipherSuites();
+        }
+
+        @Override
+        @SuppressWarnings("deprecation") // SslContext demands the method all the same.
+        public ApplicationProtocolNegotiator applicationProtocolNegotiator() {
+            return now.applicationProtocolNegotiator();
+        }
+
+        @Override
+        public SSLEngine newEngine(ByteBufAllocator allocator) {
+            return now.newEngine(allocator);
+        }
+
+        @Override
+        public SSLEngine newEngine(ByteBufAllocator allocator, String host, int port) {
+            return now.newEngine(allocator, host, port);
+        }
+
+        @Override
+        public SSLSessionContext sessionContext() {
+            return now.sessionContext();
+        }
+    }
+
+    /** Notes each connection before its handshake begins. */
+    private final class Watch implements InternalProtocolNegotiator.ProtocolNegotiator {
+        private final InternalProtocolNegotiator.ProtocolNegotiator tls;
+
+        Watch(InternalProtocolNegotiator.ProtocolNegotiator tls) {
+            this.tls = tls;
+        }
+
+        @Override
+        public AsciiString scheme() {
+            return tls.scheme();
+        }
+
+        @Override
+        public ChannelHandler newHandler(GrpcHttp2ConnectionHandler http) {
+            ChannelHandler handshake = tls.newHandler(http);
+            return new ChannelHandlerAdapter() {
+                @Override
+                public void handlerAdded(ChannelHandlerContext context) {
+                    Channel channel = context.channel();
+                    SocketAddress peer = hostOf(channel);
+                    boolean isIn = handshakes.merge(peer, 1, Integer::sum) <= MOST_HANDSHAKES;
+                    AtomicBoolean isUnderWay = new AtomicBoolean(true);
+                    Runnable over = () -> {
+                        if (isUnderWay.compareAndSet(true, false)) {
+                            handshakes.computeIfPresent(
+                                    peer, (_, count) -> count == 1 ? null : Integer.valueOf(count - 1));
+                        }
+                    };
+                    var _ = channel.closeFuture().addListener(_ -> over.run());
+                    if (!isIn) {
+                        var _ = channel.close();
+                        return;
+                    }
+                    incoming.add(channel);
+                    var _ = channel.closeFuture().addListener(_ -> incoming.remove(channel));
+                    context.pipeline().replace(this, null, handshake);
+                    SslHandler ssl = channel.pipeline().get(SslHandler.class);
+                    if (ssl != null) {
+                        var _ = ssl.handshakeFuture().addListener(_ -> over.run());
+                    }
+                }
+            };
+        }
+
+        @Override
+        public void close() {
+            tls.close();
+        }
+    }
+}

@@ -1,0 +1,31 @@
+package dev.agora.core.raft.progress;
+
+import java.time.Duration;
+
+/**
+ * Tells when a leader should make room because nobody confirms its entries. Its patience doubles each time: where all followers are that slow, leaders that came and
+ * went would commit nothing at all. Pure; confined to one lane.
+ */
+final class CommitProgress {
+    static final Duration PATIENCE = Duration.ofSeconds(5);
+
+    /** After so long without a reason to go, the patience is the first one again. */
+    static final Duration MEMORY = Duration.ofMinutes(10);
+
+    private final Standstill commits = new Standstill();
+    private Duration patience = PATIENCE;
+    private long wentNanos;
+
+    /** Takes a look at a leader that has flushed entries up to {@code flushed}; for all other nodes both indexes are equal. Returns true once for each reason to go. */
+    boolean shouldGo(long flushed, long committed, long nowNanos) {
+        if (nowNanos - wentNanos >= MEMORY.toNanos()) {
+            patience = PATIENCE;
+        }
+        if (commits.look(flushed, committed, nowNanos).compareTo(patience) < 0) {
+            return false;
+        }
+        patience = patience.multipliedBy(2);
+        wentNanos = nowNanos;
+        return true;
+    }
+}

@@ -1,0 +1,117 @@
+package dev.agora.core.raft.progress;
+
+import dev.agora.core.raft.log.RatisGroup;
+import dev.agora.core.raft.log.RatisLog;
+import dev.agora.core.raft.readiness.Hindrance;
+import dev.agora.core.raft.readiness.ReadinessBoard;
+import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.Ticker;
+import java.time.Duration;
+import java.util.Optional;
+import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Notices that the replica makes no progress, or too little: its disk has stalled, or it is behind the others. A leader steps down when its disk has stalled, or when its entries reach nobody. It commits
+ * nothing then and still sends heartbeats, so nobody would elect another one (ADR 53). Runs on a lane of its own, which never touches the disk; {@link #lag} is for all threads.
+ */
+public final class ProgressWatch implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(ProgressWatch.class);
+    private static final Duration PERIOD = Duration.ofSeconds(1);
+    private static final String STALLED = "the disk has completed no write of the log for "
+            + FlushProgress.LIMIT.toSeconds() + " s or more; look at the device under data.path";
+    private static final String BEHIND = "this replica is " + Lag.LIMIT.toSeconds()
+            + " s or more behind the others, so clients cannot read here; if that lasts, look at its disk, processors and network";
+    private static final String UNCONFIRMED =
+            "the other voters answer its heartbeats and confirm no entry; look at their disks, and whether large packets reach them (MTU)";
+
+    private final RatisLog ratis;
+    private final RatisGroup group;
+    private final ReadinessBoard readiness;
+    private final Ticker ticker;
+    private final Lane lane = new Lane("progress-watch");
+    private final FlushProgress flushes = new FlushProgress();
+    private final CommitProgress commits = new CommitProgress();
+    private final Lag lag = new Lag();
+    private boolean isStalled;
+    private volatile boolean isBehind; // Published to whoever asks for the node's health.
+
+    /** Reports a stalled disk to {@code readiness}, once it is started. */
+    public ProgressWatch(RatisLog ratis, RatisGroup group, ReadinessBoard readiness, Ticker ticker) {
+        this.ratis = ratis;
+        this.group = group;
+        this.readiness = readiness;
+        this.ticker = ticker;
+    }
+
+    /** Looks once a second from now on. */
+    public void start() {
+        var _ = lane.every(PERIOD, this::look);
+    }
+
+    /** That the replica is behind, in words for the operator; empty while it keeps up, or a hindrance says more. */
+    public Optional<String> lag() {
+        return isBehind ? Optional.of(BEHIND) : Optional.empty();
+    }
+
+    private void look() {
+        RaftServer.Division division = ratis.division();
+        if (division == null || !division.getInfo().getLifeCycleState().isRunning()) {
+            noteStall(false);
+            noteLag(false);
+            return;
+        }
+        long now = ticker.nanos();
+        RaftLog entries = division.getRaftLog();
+        long flushed = entries.getFlushIndex();
+        noteStall(flushes.hasStalled(entries.getNextIndex() - 1, flushed, now));
+        noteLag(lag.isBehind(committed(division), ratis.status().appliedIndex(), now)
+                && readiness.now().isolation().isEmpty());
+        int voters = ratis.status().voters().size();
+        if (isStalled
+                && FlushProgress.followersAreAhead(
+                        flushed, group.flushedByVoters(division).values(), voters)) {
+            group.makeRoom(division, "its disk has stalled, and those of the others work");
+        }
+        // Only voters that answer could go on without this leader.
+        boolean isDispensable = 2 * group.answeringVoters(division, CommitProgress.PATIENCE) > voters;
+        long committed = entries.getLastCommittedIndex();
+        if (commits.shouldGo(isDispensable ? flushed : committed, committed, now)) {
+            group.makeRoom(division, UNCONFIRMED);
+        }
+    }
+
+    /** The highest commit index of any member. A follower's own one never passes what it has written. */
+    private static long committed(RaftServer.Division division) {
+        return division.getCommitInfos().stream()
+                .mapToLong(CommitInfoProto::getCommitIndex)
+                .max()
+                .orElse(0);
+    }
+
+    private void noteStall(boolean now) {
+        if (now && !isStalled) {
+            readiness.hinder(Hindrance.Kind.STALLED, STALLED);
+        } else if (!now && isStalled) {
+            readiness.clear(Hindrance.Kind.STALLED);
+        }
+        isStalled = now;
+    }
+
+    private void noteLag(boolean now) {
+        if (now && !isBehind) {
+            log.warn("{}", BEHIND);
+        } else if (!now && isBehind && readiness.now().isolation().isEmpty()) {
+            log.info("this replica keeps up with the others again");
+        }
+        isBehind = now;
+    }
+
+    @Override
+    public void close() {
+        lane.close();
+    }
+}

@@ -1,0 +1,216 @@
+package dev.agora.core.raft.reads;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.agora.core.membership.Member;
+import dev.agora.core.membership.MembershipView;
+import dev.agora.core.model.ClusterId;
+import dev.agora.core.model.NodeId;
+import dev.agora.core.model.ReplicaKind;
+import dev.agora.core.raft.directory.Records;
+import dev.agora.core.raft.log.LogStatus;
+import dev.agora.core.raft.log.RatisLog;
+import dev.agora.core.raft.peer.PeerNames;
+import dev.agora.core.rpc.NodeRpc;
+import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.Ticker;
+import dev.agora.core.wireformat.raft.GroupAnswer;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The replica that serves a node without one (a front end): of those that know a leader, the nearest by round trip. It is asked twice a second, the others every
+ * two seconds, so that many front ends are no load; who finds that it does not answer says so, which passes on to the next at once. What was heard is confined to the raft lane; the choice is for all threads.
+ */
+public final class ServingReplica {
+    /** Between two questions. */
+    public static final Duration PERIOD = Duration.ofMillis(500);
+
+    /** Looks from one question to the replicas that do not serve to the next. */
+    private static final int LOOKS_BETWEEN_ALL = 4;
+
+    private static final String GROUP = "raft-group";
+    /** Another one must be so many times nearer to take over. */
+    private static final int MUCH = 2;
+
+    private static final int SMOOTHING = 4;
+
+    private final NodeRpc rpc;
+    private final Lane lane;
+    private final Ticker ticker;
+    private final Duration timeout;
+    private final Map<NodeId, Heard> heard = new HashMap<>();
+    private int looks;
+
+    /** Published to those who read; null while no replica answers. */
+    private volatile @Nullable Heard chosen;
+
+    /** The last one that was chosen, published to those who ask for the group; null before the first. */
+    private volatile @Nullable Heard last;
+
+    /** A replica that is silent for {@code timeout} serves nobody. */
+    public ServingReplica(NodeRpc rpc, Lane lane, Ticker ticker, Duration timeout) {
+        this.rpc = rpc;
+        this.lane = lane;
+        this.ticker = ticker;
+        this.timeout = timeout;
+    }
+
+    /** Lets other nodes ask this one for its part in a group. */
+    public static void serve(NodeRpc rpc, RatisLog log) {
+        rpc.serve(GROUP, (caller, request) -> answer(log).toByteArray());
+    }
+
+    private static GroupAnswer answer(RatisLog log) {
+        RaftServer.Division division = log.division();
+        LogStatus status = log.status();
+        if (division == null || status.cluster().isEmpty()) {
+            return GroupAnswer.getDefaultInstance();
+        }
+        ReadIndex.Group group = ReadIndex.Group.of(division);
+        GroupAnswer.Builder answer = GroupAnswer.newBuilder()
+                .setCluster(Records.write(status.cluster().get()))
+                .setGroup(group.id())
+                .setTerm(status.term())
+                .setApplied(status.appliedIndex());
+        status.leader().ifPresent(leader -> answer.setLeader(leader.value()));
+        group.voters().forEach(voter -> answer.addVoters(voter.toString()));
+        status.listeners().forEach(listener -> answer.addListeners(listener.value()));
+        return answer.build();
+    }
+
+    /** The node to ask now; empty when no replica is in reach. */
+    public Optional<NodeId> node() {
+        return Optional.ofNullable(chosen).map(Heard::node);
+    }
+
+    /** Says that a replica did not answer: another one serves until it does. */
+    public void failed(NodeId replica) {
+        lane.execute(() -> {
+            heard.remove(replica);
+            choose();
+        });
+    }
+
+    /** The log as the replica sees it; this node has no role in it, and no leader while no replica is in reach. */
+    public LogStatus status() {
+        Heard known = last;
+        if (known == null) {
+            return new LogStatus(Optional.empty(), LogStatus.Role.NONE, Optional.empty(), 0, 0, List.of(), List.of());
+        }
+        GroupAnswer group = known.group;
+        boolean isLed = chosen != null && !known.isLeaderless();
+        return new LogStatus(
+                Optional.of(known.cluster()),
+                LogStatus.Role.NONE,
+                isLed ? Optional.of(new NodeId(group.getLeader())) : Optional.empty(),
+                group.getTerm(),
+                group.getApplied(),
+                group.getVotersList().stream()
+                        .flatMap(voter -> PeerNames.node(RaftPeerId.valueOf(voter)).stream())
+                        .distinct()
+                        .sorted()
+                        .toList(),
+                group.getListenersList().stream().map(NodeId::new).toList());
+    }
+
+    /** Whose word makes a read the newest. */
+    public Optional<ReadIndex.Group> group() {
+        return Optional.ofNullable(last)
+                .map(known -> new ReadIndex.Group(
+                        known.group.getGroup(),
+                        known.group.getVotersList().stream()
+                                .map(RaftPeerId::valueOf)
+                                .collect(Collectors.toSet())));
+    }
+
+    /** Asks the replica that serves, and all in sight when it is their turn, or when none serves or knows a leader; the answers come later. */
+    public void look(MembershipView view) {
+        lane.requireOwner();
+        List<NodeId> replicas = replicas(view);
+        heard.keySet().retainAll(replicas);
+        choose();
+        boolean isOthersTurn = looks++ % LOOKS_BETWEEN_ALL == 0;
+        Heard serving = chosen;
+        for (NodeId replica :
+                isOthersTurn || serving == null || serving.isLeaderless() ? replicas : List.of(serving.node)) {
+            long asked = ticker.nanos();
+            rpc.call(replica, GROUP, new byte[0], timeout).whenComplete((bytes, failure) -> {
+                long nanos = ticker.nanos() - asked;
+                GroupAnswer group = failure == null ? read(bytes) : null;
+                lane.execute(() -> hear(replica, group, nanos));
+            });
+        }
+    }
+
+    /** Of the cluster that served this node before, as long as any of it lives. */
+    private List<NodeId> replicas(MembershipView view) {
+        List<Member> all = view.live().stream()
+                .filter(member -> member.metadata().replica() != ReplicaKind.NONE
+                        && member.metadata().cluster().isPresent())
+                .toList();
+        Optional<ClusterId> known = Optional.ofNullable(last).map(Heard::cluster);
+        List<Member> ours = all.stream()
+                .filter(member -> member.metadata().cluster().equals(known))
+                .toList();
+        return (ours.isEmpty() ? all : ours).stream().map(Member::id).toList();
+    }
+
+    private void hear(NodeId replica, @Nullable GroupAnswer group, long nanos) {
+        if (group == null || group.getGroup().isEmpty()) {
+            heard.remove(replica);
+        } else {
+            Heard before = heard.get(replica);
+            long smoothed = before == null ? nanos : before.nanos + (nanos - before.nanos) / SMOOTHING;
+            heard.put(replica, new Heard(replica, group, smoothed));
+        }
+        choose();
+    }
+
+    private void choose() {
+        chosen = choose(heard.values(), node()).orElse(null);
+        if (chosen != null) {
+            last = chosen;
+        }
+    }
+
+    /** The best one; the present one stays while no other is much nearer, or knows a leader that it does not. */
+    static Optional<Heard> choose(Collection<Heard> heard, Optional<NodeId> present) {
+        Optional<Heard> best =
+                heard.stream().min(Comparator.comparing(Heard::isLeaderless).thenComparingLong(Heard::nanos));
+        return heard.stream()
+                .filter(one -> present.filter(one.node::equals).isPresent())
+                .filter(one -> best.filter(
+                                other -> one.isLeaderless() == other.isLeaderless() && one.nanos <= MUCH * other.nanos)
+                        .isPresent())
+                .findFirst()
+                .or(() -> best);
+    }
+
+    private static @Nullable GroupAnswer read(byte[] bytes) {
+        try {
+            return GroupAnswer.parseFrom(bytes);
+        } catch (InvalidProtocolBufferException garbage) {
+            return null;
+        }
+    }
+
+    /** The last answer of a replica, and its usual round trip. */
+    record Heard(NodeId node, GroupAnswer group, long nanos) {
+        boolean isLeaderless() {
+            return group.getLeader() == 0;
+        }
+
+        private ClusterId cluster() {
+            return Records.cluster(group.getCluster());
+        }
+    }
+}

@@ -1,0 +1,92 @@
+package dev.agora.core.raft.replication;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
+import org.apache.ratis.util.ProtoUtils;
+
+/**
+ * Holds a follower's reply to AppendEntries back until the entries are on its disk. Ratis 3.3 replies sooner in two cases: to entries that come a second time,
+ * over a new connection or from a new leader, and to entries that take the place of truncated ones. The leader would count a copy that a power failure takes away
+ * (ADR 52). Called by gRPC's threads; safe for all.
+ */
+final class DurableAppends {
+    /** Ratis tells nobody of a flush, so a reply that came too soon looks again after this time. */
+    private static final long PAUSE_MILLIS = 2;
+
+    private static final Executor AFTER_PAUSE =
+            CompletableFuture.delayedExecutor(PAUSE_MILLIS, TimeUnit.MILLISECONDS, Runnable::run);
+
+    private final RaftServer server;
+
+    private final long maxPauses;
+    private final Queue<Truncation> truncations = new ConcurrentLinkedQueue<>();
+
+    /** A request that replaces entries and is not answered yet. Meanwhile the log's flush index may still count the old ones. */
+    private record Truncation(RaftLog log, long lastIndex) {}
+
+    DurableAppends(RaftServer server) {
+        this.server = server;
+
+        this.maxPauses =
+                RaftServerConfigKeys.Rpc.requestTimeout(server.getProperties()).toLong(TimeUnit.MILLISECONDS)
+                        / PAUSE_MILLIS;
+    }
+
+    /** Has the server take a request that carries entries. */
+    CompletableFuture<AppendEntriesReplyProto> append(AppendEntriesRequestProto request) throws IOException {
+        RaftLog log = server.getDivision(
+                        ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId()))
+                .getRaftLog();
+        List<LogEntryProto> entries = request.getEntriesList();
+        CompletableFuture<AppendEntriesReplyProto> answer;
+        if (entries.stream().anyMatch(entry -> replaces(entry, log))) {
+            Truncation truncation = new Truncation(log, entries.getLast().getIndex());
+            truncations.add(truncation);
+            answer =
+                    server.appendEntriesAsync(request).whenComplete((reply, failure) -> truncations.remove(truncation));
+        } else {
+            answer = server.appendEntriesAsync(request);
+        }
+        return answer.thenCompose(reply -> onceOnDisk(reply, log, maxPauses));
+    }
+
+    private static boolean replaces(LogEntryProto entry, RaftLog log) {
+        TermIndex held = log.getTermIndex(entry.getIndex());
+        return held != null && held.getTerm() != entry.getTerm();
+    }
+
+    /** Fails when the disk takes longer than the leader waits; the leader then sends the entries again. */
+    private CompletableFuture<AppendEntriesReplyProto> onceOnDisk(
+            AppendEntriesReplyProto reply, RaftLog log, long pausesLeft) {
+        if (reply.getResult() != AppendResult.SUCCESS
+                || (!isTruncating() && log.getFlushIndex() >= reply.getMatchIndex())) {
+            return CompletableFuture.completedFuture(reply);
+        }
+        if (pausesLeft == 0) {
+            return CompletableFuture.failedFuture(new IOException("entry " + reply.getMatchIndex()
+                    + " is not on disk after " + maxPauses * PAUSE_MILLIS + " ms; the disk of this node is slow"));
+        }
+        return CompletableFuture.completedFuture(reply)
+                .thenComposeAsync(same -> onceOnDisk(same, log, pausesLeft - 1), AFTER_PAUSE);
+    }
+
+    /** Ratis never answers a request whose log was closed, or whose entries a snapshot has overtaken. */
+    private boolean isTruncating() {
+        truncations.removeIf(
+                one -> !one.log().isOpened() || one.lastIndex() <= one.log().getSnapshotIndex());
+        return !truncations.isEmpty();
+    }
+}

@@ -1,0 +1,120 @@
+package dev.agora.core.raft.replication;
+
+import dev.agora.core.raft.log.LogApplier;
+import dev.agora.core.raft.log.LogInspection;
+import dev.agora.core.raft.log.RatisGroup;
+import dev.agora.core.raft.log.RatisLog;
+import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.Repeats;
+import java.io.IOException;
+import java.time.Duration;
+import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.SnapshotManagementRequest;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.storage.FileInfo;
+import org.apache.ratis.statemachine.SnapshotInfo;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Has a snapshot taken when the log has grown by many bytes; Ratis counts only entries. The log holds each small message a second time, and a start reads all of it.
+ * Postpones snapshots while a follower catches up, since each one deletes what that follower is being sent. Runs on a lane of its own. Source: Raft thesis §5.1.2.
+ */
+public final class LogCompaction implements AutoCloseable {
+    /** Bytes of log behind the last snapshot that call for the next one. */
+    static final long USUAL_BYTES = 128L << 20;
+    /** The same while a member is behind: without these entries it would have to copy the whole store. */
+    static final long MOST_BYTES = 2L << 30;
+
+    private static final Logger log = LoggerFactory.getLogger(LogCompaction.class);
+    private static final Duration PERIOD = Duration.ofSeconds(5);
+    private static final Duration SNAPSHOT_LIMIT = Duration.ofMinutes(1);
+
+    /** A follower that has not answered for so long is not waited for. */
+    private static final Duration SILENCE = Duration.ofSeconds(10);
+
+    private final RatisLog ratis;
+    private final RatisGroup group;
+    private final LogApplier applier;
+    private final IncomingSnapshots incoming;
+    private final Lane lane = new Lane("log-compaction");
+    private final Repeats failures = new Repeats(Duration.ofMinutes(10));
+    /** What was committed at the last look; a member that lacks it by now is behind. */
+    private long committedBefore = Long.MAX_VALUE;
+
+    /** Does nothing until it is started. */
+    public LogCompaction(RatisLog ratis, RatisGroup group, LogApplier applier, IncomingSnapshots incoming) {
+        this.incoming = incoming;
+        this.ratis = ratis;
+        this.group = group;
+        this.applier = applier;
+    }
+
+    /** Looks at the log every five seconds from now on. */
+    public void start() {
+        var _ = lane.every(PERIOD, this::look);
+    }
+
+    private void look() {
+        RaftServer.Division division = ratis.division();
+        if (division == null
+                || !division.getInfo().isAlive()
+                || division.getInfo().getLeaderId() == null) {
+            return;
+        }
+        try {
+            incoming.expire(IncomingSnapshots.folder(division));
+            long slowest = division.getCommitInfos().stream()
+                    .mapToLong(CommitInfoProto::getCommitIndex)
+                    .min()
+                    .orElse(0);
+            long bytes = bytesBehindSnapshot(division);
+            boolean isNeeded = group.feedsFollowerBelow(division, committedBefore, SILENCE)
+                    && bytes <= Math.max(MOST_BYTES, snapshotBytes(division));
+            ratis.postponeSnapshots(isNeeded);
+            if (!isNeeded && bytes > (slowest < committedBefore ? MOST_BYTES : USUAL_BYTES)) {
+                takeSnapshot(division);
+            }
+        } catch (IOException failed) {
+            if (failures.next() > 0) {
+                log.warn("the log is not shortened, it is tried again: {}", failed.toString());
+            }
+        }
+        committedBefore = division.getRaftLog().getLastCommittedIndex();
+    }
+
+    private static long bytesBehindSnapshot(RaftServer.Division division) throws IOException {
+        SnapshotInfo latest = division.getStateMachine().getLatestSnapshot();
+        return LogInspection.bytesAfter(
+                division.getRaftStorage().getStorageDir().getRoot().toPath(), latest == null ? -1 : latest.getIndex());
+    }
+
+    /** A log that is longer than this is slower to send than a new snapshot. */
+    private static long snapshotBytes(RaftServer.Division division) {
+        SnapshotInfo latest = division.getStateMachine().getLatestSnapshot();
+        return latest == null
+                ? 0
+                : latest.getFiles().stream().mapToLong(FileInfo::getFileSize).sum();
+    }
+
+    private void takeSnapshot(RaftServer.Division division) throws IOException {
+        applier.prepareCheckpoint();
+        RaftClientReply reply = ratis.server()
+                .snapshotManagement(SnapshotManagementRequest.newCreate(
+                        ratis.client(),
+                        division.getId(),
+                        division.getMemberId().getGroupId(),
+                        ratis.nextCall(),
+                        SNAPSHOT_LIMIT.toMillis(),
+                        1));
+        if (!reply.isSuccess()) {
+            throw new IOException("no snapshot was taken: " + reply.getException(), reply.getException());
+        }
+    }
+
+    @Override
+    public void close() {
+        lane.close();
+    }
+}

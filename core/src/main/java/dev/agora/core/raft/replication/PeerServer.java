@@ -1,0 +1,46 @@
+package dev.agora.core.raft.replication;
+
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.ProtoUtils;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The Ratis server as other nodes call it: entries pass through {@link DurableAppends}, chunks of snapshots through {@link IncomingSnapshots}. Called by gRPC's
+ * threads; safe for all.
+ */
+record PeerServer(RaftServer server, DurableAppends appends, IncomingSnapshots snapshots) implements InvocationHandler {
+    static RaftServer around(RaftServer server, IncomingSnapshots snapshots) {
+        return (RaftServer) Proxy.newProxyInstance(
+                RaftServer.class.getClassLoader(),
+                new Class<?>[] {RaftServer.class},
+                new PeerServer(server, new DurableAppends(server), snapshots));
+    }
+
+    @Override
+    public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments) throws Throwable {
+        Object first = arguments == null ? null : arguments[0];
+        if (method.getName().equals("appendEntriesAsync")
+                && first instanceof AppendEntriesRequestProto request
+                && request.getEntriesCount() > 0) {
+            return appends.append(request);
+        }
+        if (first instanceof InstallSnapshotRequestProto request) {
+            RaftGroupId group =
+                    ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId());
+            return snapshots.take(
+                    IncomingSnapshots.folder(server.getDivision(group)), request, server::installSnapshot);
+        }
+        try {
+            return method.invoke(server, arguments);
+        } catch (InvocationTargetException thrown) {
+            throw thrown.getTargetException();
+        }
+    }
+}

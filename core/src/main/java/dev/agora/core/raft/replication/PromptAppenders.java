@@ -1,0 +1,157 @@
+package dev.agora.core.raft.replication;
+
+import dev.agora.core.model.NodeId;
+import dev.agora.core.raft.peer.PeerNames;
+import dev.agora.core.raft.peer.PeerTls;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.grpc.GrpcFactory;
+import org.apache.ratis.grpc.server.GrpcLogAppender;
+import org.apache.ratis.grpc.server.GrpcServices;
+import org.apache.ratis.grpc.server.GrpcServicesImpl;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.rpc.RpcFactory;
+import org.apache.ratis.rpc.RpcType;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.leader.FollowerInfo;
+import org.apache.ratis.server.leader.LeaderState;
+import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.server.raftlog.RaftLogIOException;
+import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.util.AwaitForSignal;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Ratis' gRPC, with a leader that tells its followers at once what is committed. By itself it does so with the next entry or heartbeat, so that a quiet
+ * cluster would show a mail half a second later on the other nodes. Made by Ratis, which finds it by its name.
+ */
+public final class PromptAppenders implements RpcType {
+    private static final Logger log = LoggerFactory.getLogger(PromptAppenders.class);
+
+    @Override
+    public String name() {
+        return PromptAppenders.class.getName();
+    }
+
+    @Override
+    public RpcFactory newFactory(Parameters parameters) {
+        return new GrpcFactory(parameters) {
+            // As Ratis makes it, with TLS that changes while it runs and replies that wait for the disk.
+            @Override
+            public GrpcServices newRaftServerRpc(RaftServer server) {
+                PeerTls tls = parameters.getNonNull(PeerTls.PARAMETER, PeerTls.class);
+                return GrpcServicesImpl.newBuilder()
+                        .setServer(PeerServer.around(
+                                server, parameters.getNonNull(IncomingSnapshots.PARAMETER, IncomingSnapshots.class)))
+                        .setCustomizer(GrpcConfigKeys.Server.servicesCustomizer(parameters))
+                        .setServerSslContextForServer(tls.server())
+                        .setServerSslContextForClient(tls.client())
+                        .build();
+            }
+
+            @Override
+            public LogAppender newLogAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
+                return new Appender(server, leader, follower, parameters);
+            }
+        };
+    }
+
+    /** Sends the log to one follower, on a thread of its own. */
+    private static final class Appender extends GrpcLogAppender {
+        private static final Duration LOOK = Duration.ofMillis(100);
+
+        private final AwaitForSignal signal = new KeptSignal(getFollowerId());
+        private final Staging staging;
+        private final NextEntry next;
+        private final SnapshotOffers offers;
+        private volatile long told = -1;
+
+        Appender(RaftServer.Division server, LeaderState leader, FollowerInfo follower, Parameters parameters) {
+            super(server, leader, follower);
+            this.staging = new Staging(server, leader, follower);
+            this.next = parameters.getNonNull(NextEntry.PARAMETER, NextEntry.class);
+            this.offers = parameters.getNonNull(SnapshotOffers.PARAMETER, SnapshotOffers.class);
+        }
+
+        /**
+         * Ratis replaces a sender that fails, but drops that of a new member, and a busy leader then never ends the change of the group. So this one stays, silent,
+         * until the member is given up.
+         */
+        @Override
+        public void run() throws IOException {
+            try {
+                super.run();
+            } catch (IOException | RuntimeException failed) {
+                if (!servesJoiner()) {
+                    throw failed;
+                }
+                log.warn("the log cannot be sent to the new member {}; it will ask again", getFollowerId(), failed);
+                while (servesJoiner()) {
+                    staging.advance();
+                    LockSupport.parkNanos(LOOK.toNanos());
+                }
+                if (isRunning()) {
+                    throw failed; // It has become a member meanwhile.
+                }
+            }
+        }
+
+        private boolean servesJoiner() {
+            return isRunning() && staging.isUnderWay();
+        }
+
+        @Override
+        public Iterable<InstallSnapshotRequestProto> newInstallSnapshotRequests(String id, SnapshotInfo snapshot) {
+            NodeId follower = PeerNames.node(getFollowerId()).orElseThrow();
+            long term = getServer().getInfo().getCurrentTerm();
+            return super.newInstallSnapshotRequests(id, offers.remainder(follower, term, id, snapshot));
+        }
+
+        /** The last entry of which the follower can be told that it is committed: it takes that only of what it has written. */
+        private long news() {
+            return Math.min(getRaftLog().getLastCommittedIndex(), getFollower().getMatchIndex());
+        }
+
+        /** Whether there is news of a commit that no entry is sure to carry. */
+        private boolean owesNews() {
+            return news() > told && !hasAppendEntries() && !hasPendingDataRequests() && !next.isWaiting();
+        }
+
+        @Override
+        public long getHeartbeatWaitTimeMs() {
+            long usual = super.getHeartbeatWaitTimeMs();
+            return owesNews() ? Math.min(usual, next.patienceMillis()) : usual;
+        }
+
+        @Override
+        public AwaitForSignal getEventAwaitForSignal() {
+            return signal;
+        }
+
+        /** Ratis calls this at each commit and at each reply of any follower; mostly there is nothing to send. */
+        @Override
+        public void notifyLogAppender() {
+            if (owesNews() || shouldSendAppendEntries()) {
+                signal.signal();
+            }
+        }
+
+        @Override
+        public AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
+                throws RaftLogIOException {
+            staging.advance();
+            // Beside entries that are under way, a heartbeat moves no commit.
+            long news = hasPendingDataRequests() ? told : news();
+            AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
+            if (request != null) {
+                told = Math.max(news, request.getLeaderCommit());
+            }
+            return request;
+        }
+    }
+}

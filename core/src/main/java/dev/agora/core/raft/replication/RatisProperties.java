@@ -1,0 +1,129 @@
+package dev.agora.core.raft.replication;
+
+import dev.agora.core.config.RaftConfig;
+import dev.agora.core.model.HostPort;
+import dev.agora.core.raft.log.ReplicatedLog;
+import dev.agora.core.raft.peer.PeerTls;
+import dev.agora.core.rpc.NodeRpc;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.apache.ratis.RaftConfigKeys;
+import org.apache.ratis.conf.Parameters;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.grpc.GrpcConfigKeys;
+import org.apache.ratis.grpc.server.GrpcServices;
+import org.apache.ratis.server.RaftServerConfigKeys;
+import org.apache.ratis.util.SizeInBytes;
+import org.apache.ratis.util.TimeDuration;
+
+/** Our settings in the words of Ratis. */
+public final class RatisProperties {
+    private static final int MIB = 1024 * 1024;
+    private static final int MAX_PENDING_ENTRIES = 4096;
+    private static final int ENTRIES_FOR_ONE_KEPT = 400;
+    private static final int MAX_PENDING_BYTES = 128 * MIB;
+    private static final TimeDuration NEVER = TimeDuration.valueOf(365, TimeUnit.DAYS);
+
+    /** Pauses between failed appends to a follower: Ratis' own go up to 5 s, which a returning node would wait for. */
+    private static final String APPEND_RETRIES = "1ms,10, 200ms," + Integer.MAX_VALUE / 2;
+
+    private RatisProperties() {}
+
+    /** Settings of a server that opens no group by itself; {@link #storage} says where the groups are that it is told to open. */
+    public static RaftProperties properties(RaftConfig settings, HostPort listen, Path storage) {
+        RaftProperties to = new RaftProperties();
+        RaftServerConfigKeys.setStorageDir(to, List.of(storage.resolve("none").toFile()));
+        RaftConfigKeys.Rpc.setType(to, new PromptAppenders());
+        GrpcConfigKeys.Server.setHost(to, listen.host());
+        GrpcConfigKeys.Server.setPort(to, listen.port());
+        GrpcConfigKeys.setMessageSizeMax(to, SizeInBytes.valueOf(NodeRpc.MAX_MESSAGE_BYTES + MIB));
+        timeouts(to, settings);
+        log(to, settings);
+        snapshots(to, settings);
+        RaftServerConfigKeys.LeaderElection.setPreVote(to, true);
+        RaftServerConfigKeys.LeaderElection.setMemberMajorityAdd(to, true);
+        // A leader that lost its followers for a moment may be the only one with all entries; by itself Ratis keeps it
+        // from office for 10 s.
+        RaftServerConfigKeys.LeaderElection.setLeaderStepDownWaitTime(to, time(settings.electionTimeout()));
+        // A process that was stopped for long comes back as a follower; it must not close itself.
+        RaftServerConfigKeys.setCloseThreshold(to, NEVER);
+        return to;
+    }
+
+    /** To be called once the server is built: it opens each group that it finds at that moment. */
+    public static void storage(RaftProperties to, Path storage) {
+        RaftServerConfigKeys.setStorageDir(to, List.of(storage.toFile()));
+    }
+
+    private static void timeouts(RaftProperties to, RaftConfig settings) {
+        Duration election = settings.electionTimeout();
+        RaftServerConfigKeys.Rpc.setTimeoutMin(to, time(election));
+        RaftServerConfigKeys.Rpc.setTimeoutMax(to, time(election.multipliedBy(3).dividedBy(2)));
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(to, time(election.dividedBy(5)));
+        RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(to, time(election.dividedBy(2)));
+        RaftServerConfigKeys.Rpc.setRequestTimeout(to, time(settings.rpcTimeout()));
+        // No request comes twice: repeats are told by their operation ids.
+        RaftServerConfigKeys.RetryCache.setExpiryTime(to, time(election));
+        RaftServerConfigKeys.Write.setElementLimit(to, MAX_PENDING_ENTRIES);
+        RaftServerConfigKeys.Write.setByteLimit(to, SizeInBytes.valueOf(MAX_PENDING_BYTES));
+    }
+
+    private static void log(RaftProperties to, RaftConfig settings) {
+        // The appender's limit is also the largest entry, so it is never below that and its envelope.
+        long append = Math.min(Math.max(settings.batchMaxBytes(), ReplicatedLog.MAX_ENTRY_BYTES + MIB), 32L * MIB);
+        RaftServerConfigKeys.Log.Appender.setBufferByteLimit(to, SizeInBytes.valueOf(append));
+        RaftServerConfigKeys.Log.Appender.setRetryPolicy(to, APPEND_RETRIES);
+        // By itself the leader sleeps a millisecond between two messages to a follower.
+        RaftServerConfigKeys.Log.Appender.setWaitTimeMin(to, TimeDuration.ZERO);
+        RaftServerConfigKeys.Log.setWriteBufferSize(to, SizeInBytes.valueOf(append + MIB));
+        // The open segment and the cached ones are on the heap, with all their mail.
+        RaftServerConfigKeys.Log.setSegmentSizeMax(to, SizeInBytes.valueOf(8L * MIB));
+        RaftServerConfigKeys.Log.setSegmentCacheNumMax(to, 1);
+        RaftServerConfigKeys.Log.setPreallocatedSize(to, SizeInBytes.valueOf(MIB));
+        // Ratis would log after each commit how far the commits are: twice the entries and flushes, for a replica that
+        // starts without its peers. Ours keeps what it applied, and learns the rest from the leader.
+        RaftServerConfigKeys.Log.setLogMetadataEnabled(to, false);
+        // By itself a follower chains the requests to append: after one that fails, or is answered late, it takes none
+        // until it restarts. Without the chain the leader sends again.
+        RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(to, false);
+        // What is damaged before the mark was found by ReplicaCheck; a torn entry behind it was never acknowledged and
+        // is cut off.
+        RaftServerConfigKeys.Log.setCorruptionPolicy(to, RaftServerConfigKeys.Log.CorruptionPolicy.WARN_AND_RETURN);
+    }
+
+    private static void snapshots(RaftProperties to, RaftConfig settings) {
+        RaftServerConfigKeys.Snapshot.setAutoTriggerEnabled(to, true);
+        RaftServerConfigKeys.Snapshot.setAutoTriggerThreshold(to, settings.snapshotEntries());
+        RaftServerConfigKeys.Snapshot.setTriggerWhenStopEnabled(to, false);
+        RaftServerConfigKeys.Snapshot.setTriggerWhenRemoveEnabled(to, false);
+        RaftServerConfigKeys.Snapshot.setRetentionFileNum(to, 1);
+        RaftServerConfigKeys.Log.setPurgeUptoSnapshotIndex(to, true);
+        RaftServerConfigKeys.Log.setPurgeGap(to, 1);
+        // A follower that is a moment behind must not need the snapshot.
+        RaftServerConfigKeys.Log.setPurgePreservationLogNum(to, settings.snapshotEntries() / ENTRIES_FOR_ONE_KEPT);
+        RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(to, true);
+        RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(to, SizeInBytes.valueOf(4L * MIB));
+    }
+
+    /** The objects that Ratis hands to {@link PromptAppenders}, and the customizer of its port. */
+    public static Parameters parameters(
+            PeerTls tls,
+            NextEntry next,
+            SnapshotOffers offers,
+            IncomingSnapshots incoming,
+            GrpcServices.Customizer port) {
+        Parameters parameters = new Parameters();
+        parameters.put(PeerTls.PARAMETER, tls, PeerTls.class);
+        parameters.put(NextEntry.PARAMETER, next, NextEntry.class);
+        parameters.put(SnapshotOffers.PARAMETER, offers, SnapshotOffers.class);
+        parameters.put(IncomingSnapshots.PARAMETER, incoming, IncomingSnapshots.class);
+        GrpcConfigKeys.Server.setServicesCustomizer(parameters, port);
+        return parameters;
+    }
+
+    private static TimeDuration time(Duration duration) {
+        return TimeDuration.valueOf(duration.toMillis(), TimeUnit.MILLISECONDS);
+    }
+}

@@ -1,0 +1,67 @@
+package dev.agora.core.raft.replication;
+
+import com.google.protobuf.InvalidProtocolBufferException;
+import dev.agora.core.model.NodeId;
+import dev.agora.core.raft.log.LogApplier;
+import dev.agora.core.rpc.NodeRpc;
+import dev.agora.core.wireformat.raft.KeptFiles;
+import dev.agora.core.wireformat.raft.SnapshotOffer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import org.apache.ratis.server.storage.FileInfo;
+import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.statemachine.impl.FileListSnapshotInfo;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Asks a follower which files of a snapshot it has already, so that the leader sends only the others. {@link IncomingSnapshots} answers. Called by the
+ * thread that sends to that follower, and blocks it for at most {@code timeout}.
+ */
+public record SnapshotOffers(NodeRpc rpc, Duration timeout) {
+    /** The name under which Ratis hands it to the senders. */
+    static final String PARAMETER = "agora.snapshot-offers";
+
+    private static final Logger log = LoggerFactory.getLogger(SnapshotOffers.class);
+
+    /**
+     * The part of {@code snapshot} that the follower lacks; at least one file, which Ratis needs to end a transfer.
+     *
+     * @throws IllegalStateException when the follower does not answer; Ratis then tries again
+     */
+    SnapshotInfo remainder(NodeId follower, long term, String transfer, SnapshotInfo snapshot) {
+        List<FileInfo> files = snapshot.getFiles();
+        SnapshotOffer.Builder offer = SnapshotOffer.newBuilder().setTerm(term).setTransfer(transfer);
+        files.stream()
+                .skip(1)
+                .filter(file -> file.getFileSize() > LogApplier.MOST_CHANGING_BYTES)
+                .forEach(file -> offer.putFiles(name(file), file.getFileSize()));
+        Set<String> kept = ask(follower, offer.build());
+        if (!kept.isEmpty()) {
+            log.info(
+                    "the copy of the store to node {} resumes: it has {} of {} files",
+                    follower,
+                    kept.size(),
+                    files.size());
+        }
+        return new FileListSnapshotInfo(
+                files.stream().filter(file -> !kept.contains(name(file))).toList(), snapshot.getTermIndex());
+    }
+
+    private Set<String> ask(NodeId follower, SnapshotOffer offer) {
+        try {
+            byte[] answer = rpc.call(follower, IncomingSnapshots.OFFER, offer.toByteArray(), timeout)
+                    .toCompletableFuture()
+                    .join();
+            return Set.copyOf(KeptFiles.parseFrom(answer).getNamesList());
+        } catch (CompletionException | InvalidProtocolBufferException unanswered) {
+            throw new IllegalStateException("node " + follower + " did not say which files it has", unanswered);
+        }
+    }
+
+    private static String name(FileInfo file) {
+        return String.valueOf(file.getPath().getFileName());
+    }
+}

@@ -1,0 +1,79 @@
+package dev.agora.core.store.command;
+
+import dev.agora.core.model.ObjectKind;
+import java.util.Map;
+
+/**
+ * Formats of the log: which ones a version of Agora applies, and which one brought each command. A new command, or another way to apply an old one,
+ * takes the next format; it stays off until {@link Command.FormatVersion} has switched the log to it.
+ *
+ * @param highest the highest format that this version applies
+ * @param since the format that brought a command; those not named are as old as the log
+ */
+public record LogFormats(int highest, Map<Class<? extends Command>, Integer> since) {
+    /** The format of a log that was never switched. Format 1 was that of a preview, and no version reads it any more. */
+    public static final int FIRST = 2;
+
+    /** From this format on, a mailbox notes when something but its totals changed, and a refused deletion tells of mailboxes below. */
+    public static final int MAILBOXES_APART = 5;
+
+    /**
+     * From this format on, the log of changes notes a message that has come back from {@code \Deleted}, and a thread that gains as many messages as it loses.
+     * Accounts may have objects of the kind {@link ObjectKind#APP_PASSWORD}.
+     */
+    public static final int EXACT_CHANGES = 6;
+
+    /** From this format on, each step of a COPY or MOVE checks the quota, and a COPY that is refused in a later step removes its copies. */
+    public static final int WHOLE_COPIES = 7;
+
+    /** From this format on, the change of an account may name the state that it expects. */
+    public static final int ACCOUNT_STATES = 8;
+
+    /** The formats of this version. */
+    public static final LogFormats CURRENT = new LogFormats(
+            ACCOUNT_STATES,
+            Map.ofEntries(
+                    Map.entry(Command.ChangeEmails.class, 3),
+                    Map.entry(Command.ChangeMailbox.class, 3),
+                    Map.entry(Command.DropMailbox.class, 3),
+                    Map.entry(Command.SetObjects.class, 3),
+                    Map.entry(Command.Upload.class, 3),
+                    Map.entry(Command.IfInState.class, 3),
+                    Map.entry(Command.ClaimTask.class, 4),
+                    Map.entry(Command.ReportTask.class, 4),
+                    Map.entry(Command.AsHolder.class, 4),
+                    Map.entry(Command.RemoveTombstones.class, 4),
+                    Map.entry(Command.IfAccountInState.class, ACCOUNT_STATES)));
+
+    /** Copies the map. */
+    public LogFormats {
+        since = Map.copyOf(since);
+    }
+
+    /** The format that the log must have before a command may be in it. */
+    public int of(Command command) {
+        int own = since.getOrDefault(command.getClass(), FIRST);
+        if (command instanceof Command.SetObjects set && set.kind() == ObjectKind.APP_PASSWORD) {
+            return Math.max(own, EXACT_CHANGES);
+        }
+        if (command instanceof Command.IfAccountInState conditional) {
+            return Math.max(own, of(conditional.command()));
+        }
+        return command instanceof Command.AsHolder fenced ? Math.max(own, of(fenced.command())) : own;
+    }
+
+    /** The format that a replica must know to apply an entry. */
+    public int neededFor(Entry entry) {
+        return entry.operations().stream()
+                .map(Operation::command)
+                .mapToInt(command -> command instanceof Command.FormatVersion(int next) ? next : of(command))
+                .max()
+                .orElse(FIRST);
+    }
+
+    /** Why a state or an entry of another format is not for this version, and the remedy. */
+    public String refusal(int needed) {
+        return "the cluster runs log format " + needed + ", this version of Agora applies up to " + highest
+                + ": install the version of the other nodes";
+    }
+}

@@ -1,0 +1,172 @@
+package dev.agora.core.store.row;
+
+import dev.agora.core.model.Uid;
+import dev.agora.core.model.UidSet;
+import java.nio.ByteBuffer;
+import java.util.SortedSet;
+
+/**
+ * Bitmaps over {@value #UIDS} consecutive UIDs of a mailbox: which messages exist, and which have each system flag. A
+ * mailbox of a million messages is selected by reading a thousand of these rows. Confined to its user.
+ */
+public final class UidBlock {
+    /** UIDs in a block. */
+    public static final int UIDS = 1024;
+
+    private static final int WORDS = UIDS / Long.SIZE;
+    private static final Bit[] BITS = Bit.values();
+
+    /** The meaning of each bitmap, in the order of the stored form. */
+    public enum Bit {
+        /** It is there. */
+        PRESENT(""),
+        /** It has {@code \Seen}. */
+        SEEN(Flags.SEEN),
+        /** It has {@code \Answered}. */
+        ANSWERED(Flags.ANSWERED),
+        /** It has {@code \Flagged}. */
+        FLAGGED(Flags.FLAGGED),
+        /** It has {@code \Draft}. */
+        DRAFT(Flags.DRAFT),
+        /** It has {@code \Deleted}. */
+        DELETED(Flags.DELETED);
+
+        private final String flag;
+
+        Bit(String flag) {
+            this.flag = flag;
+        }
+
+        /** That of a system flag but {@code \Recent}, in its canonical spelling. */
+        public static Bit of(String flag) {
+            for (Bit bit : BITS) {
+                if (bit != PRESENT && bit.flag.equals(flag)) {
+                    return bit;
+                }
+            }
+            throw new IllegalArgumentException("no bit stands for " + flag);
+        }
+    }
+
+    /** Words for each bit; empty while no message has it. */
+    private final long[][] words = new long[BITS.length][];
+
+    /** A block without messages. */
+    public UidBlock() {
+        for (Bit bit : BITS) {
+            words[bit.ordinal()] = new long[0];
+        }
+    }
+
+    /** The number of the block that holds a UID. */
+    public static int numberOf(long uid) {
+        return (int) (uid / UIDS);
+    }
+
+    /** Puts a message there with these flags, or its new flags in place of the old. */
+    public void put(Uid uid, SortedSet<String> flags) {
+        for (Bit bit : BITS) {
+            set(bit, uid, bit == Bit.PRESENT || flags.contains(bit.flag));
+        }
+    }
+
+    /** Takes a message away. */
+    public void remove(Uid uid) {
+        for (Bit bit : BITS) {
+            set(bit, uid, false);
+        }
+    }
+
+    private void set(Bit bit, Uid uid, boolean value) {
+        long[] all = words[bit.ordinal()];
+        if (all.length == 0) {
+            if (!value) {
+                return;
+            }
+            all = new long[WORDS];
+            words[bit.ordinal()] = all;
+        }
+        int index = (int) (uid.value() % UIDS);
+        long mask = 1L << index;
+        all[index / Long.SIZE] = value ? all[index / Long.SIZE] | mask : all[index / Long.SIZE] & ~mask;
+    }
+
+    /** Whether a message has a bit. */
+    public boolean has(Bit bit, Uid uid) {
+        long[] all = words[bit.ordinal()];
+        int index = (int) (uid.value() % UIDS);
+        return all.length > 0 && (all[index / Long.SIZE] & 1L << index) != 0;
+    }
+
+    /** Adds the UIDs that have a bit, in ascending order. */
+    public void addTo(UidSet.Builder uids, Bit bit, int number) {
+        long[] all = words[bit.ordinal()];
+        for (int word = 0; word < all.length; word++) {
+            long first = (long) number * UIDS + (long) word * Long.SIZE;
+            if (all[word] == -1L) {
+                uids.add(first, first + Long.SIZE - 1);
+            } else {
+                for (long left = all[word]; left != 0; left &= left - 1) {
+                    uids.add(first + Long.numberOfTrailingZeros(left));
+                }
+            }
+        }
+    }
+
+    /** Whether it has no message. */
+    public boolean isEmpty() {
+        return isEmpty(words[Bit.PRESENT.ordinal()]);
+    }
+
+    private static boolean isEmpty(long[] all) {
+        for (long word : all) {
+            if (word != 0) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** The row's bytes: version 1, one byte with a bit for each kind that follows, then 128 bytes each. */
+    public byte[] encode() {
+        int kinds = 0;
+        int count = 0;
+        for (Bit bit : BITS) {
+            if (!isEmpty(words[bit.ordinal()])) {
+                kinds |= 1 << bit.ordinal();
+                count++;
+            }
+        }
+        ByteBuffer row = ByteBuffer.allocate(2 + count * UIDS / Byte.SIZE)
+                .put(RowCodec.VERSION)
+                .put((byte) kinds);
+        for (Bit bit : BITS) {
+            if ((kinds & 1 << bit.ordinal()) != 0) {
+                for (long word : words[bit.ordinal()]) {
+                    row.putLong(word);
+                }
+            }
+        }
+        return row.array();
+    }
+
+    /** Reads a row. @throws StoreFormatException when it is damaged or of another version */
+    public static UidBlock decode(byte[] row) {
+        UidBlock block = new UidBlock();
+        int kinds = row.length < 2 ? 0 : row[1];
+        if (row.length != 2 + Integer.bitCount(kinds) * UIDS / Byte.SIZE || row[0] != RowCodec.VERSION) {
+            throw new StoreFormatException("a row of flags has " + row.length
+                    + " bytes or another version: rebuild this node's data directory from the other nodes");
+        }
+        ByteBuffer bytes = ByteBuffer.wrap(row, 2, row.length - 2);
+        for (Bit bit : BITS) {
+            if ((kinds & 1 << bit.ordinal()) != 0) {
+                long[] all = new long[WORDS];
+                bytes.asLongBuffer().get(all);
+                bytes.position(bytes.position() + UIDS / Byte.SIZE);
+                block.words[bit.ordinal()] = all;
+            }
+        }
+        return block;
+    }
+}

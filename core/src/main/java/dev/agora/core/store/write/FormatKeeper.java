@@ -1,0 +1,111 @@
+package dev.agora.core.store.write;
+
+import dev.agora.core.membership.Member;
+import dev.agora.core.membership.Membership;
+import dev.agora.core.model.CommitOutcome;
+import dev.agora.core.model.NodeId;
+import dev.agora.core.raft.log.LogStatus;
+import dev.agora.core.raft.log.ReplicatedLog;
+import dev.agora.core.runtime.Lane;
+import dev.agora.core.store.MailReads;
+import dev.agora.core.store.Store;
+import dev.agora.core.store.StoreClosedException;
+import dev.agora.core.store.command.Applied;
+import dev.agora.core.store.command.Command;
+import dev.agora.core.store.command.LogFormats;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Switches the log to the next format, from the node that leads, once all voters and listeners apply it; until then it refuses what needs that
+ * format. Safe for all threads.
+ */
+public final class FormatKeeper implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(FormatKeeper.class);
+    private static final Duration PERIOD = Duration.ofSeconds(1);
+
+    private final LogFormats formats;
+    private final Membership membership;
+    private final ReplicatedLog replicated;
+    private final Store store;
+    private final OperationWriter writer;
+    private final Lane lane = new Lane("log-format");
+    private final AtomicBoolean isProposing = new AtomicBoolean();
+    /** The format that was in force at the last look; it never goes back. */
+    private volatile int reached = LogFormats.FIRST;
+
+    /** Begins to look, and guards {@code writer}. */
+    public FormatKeeper(
+            LogFormats formats, Membership membership, ReplicatedLog replicated, Store store, OperationWriter writer) {
+        this.formats = formats;
+        this.membership = membership;
+        this.replicated = replicated;
+        this.store = store;
+        this.writer = writer;
+        writer.guard(this::refusal);
+        var _ = lane.every(PERIOD, this::look);
+    }
+
+    /** Ends the lane; idempotent. */
+    @Override
+    public void close() {
+        lane.close();
+    }
+
+    private Optional<String> refusal(Command command) {
+        int needed = formats.of(command);
+        if (needed <= reached) {
+            return Optional.empty();
+        }
+        int present = present();
+        reached = present;
+        return needed <= present ? Optional.empty() : Optional.of(plan(needed).refusal(present));
+    }
+
+    private void look() {
+        if (formats.highest() == LogFormats.FIRST
+                || replicated.status().role() != LogStatus.Role.LEADER
+                || !isProposing.compareAndSet(false, true)) {
+            return;
+        }
+        Thread.ofVirtual().name("log-format").start(() -> {
+            try {
+                propose();
+            } catch (StoreClosedException stopping) {
+                log.debug("the log's format is left to the other nodes: {}", stopping.getMessage());
+            } finally {
+                isProposing.set(false);
+            }
+        });
+    }
+
+    private void propose() {
+        int present = present();
+        int next = plan(formats.highest()).reachable();
+        if (next > present
+                && writer.write(new Command.FormatVersion(next)) instanceof CommitOutcome.Committed<Applied>) {
+            log.info("the log is switched from format {} to {}: all members apply it", present, next);
+        }
+    }
+
+    private FormatPlan plan(int wanted) {
+        LogStatus status = replicated.status();
+        List<NodeId> group = Stream.concat(status.voters().stream(), status.listeners().stream())
+                .toList();
+        Map<NodeId, Integer> announced = membership.view().members().stream()
+                .collect(
+                        Collectors.toMap(Member::id, member -> member.metadata().formatVersion(), Math::min));
+        return FormatPlan.of(group, announced, wanted);
+    }
+
+    private int present() {
+        return store.read(MailReads::logFormat);
+    }
+}

@@ -1,0 +1,175 @@
+package dev.agora.core.store.write;
+
+import dev.agora.core.model.CommitOutcome;
+import dev.agora.core.model.Position;
+import dev.agora.core.raft.log.ReplicatedLog;
+import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.LaneTimer;
+import dev.agora.core.runtime.Ticker;
+import dev.agora.core.store.command.Applied;
+import dev.agora.core.store.command.CommandCodec;
+import dev.agora.core.store.command.Operation;
+import dev.agora.core.wireformat.store.OperationRecord;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sends operations in batches: those that come while a batch is under way, or within the {@link CommitDelay} after it, share the next one. With two batches under
+ * way each would have fewer operations, and batches cost more than operations. State confined to its lane.
+ */
+final class OperationBatcher {
+    /** Operations that may wait; more are not tried. */
+    static final int MAX_WAITING = 10_000;
+    /** Bytes of operations that may wait. */
+    static final long MAX_WAITING_BYTES = 64L * 1024 * 1024;
+    /** Room for the version byte and field headers. */
+    static final int OVERHEAD_BYTES = 64;
+
+    private final Destination destination;
+    private final Lane lane;
+    private final Ticker ticker;
+    private final CommitDelay delay = new CommitDelay();
+    private final ArrayDeque<Waiting> queue = new ArrayDeque<>();
+    private long queuedBytes;
+    private boolean isUnderWay;
+
+    /** Ends the present delay; null while no batch is delayed. */
+    private @Nullable LaneTimer delayed;
+
+    /** Takes batches: this node's log, or the leader. Called on the lane. */
+    interface Destination {
+        /** Sends operations that fit into one log entry. Their outcomes come in the same order, within a bounded time. */
+        CompletionStage<List<CommitOutcome<Applied>>> send(List<OperationRecord> operations);
+
+        /** Whether a batch waits for other nodes. Only then is it dear enough to be delayed: a lone node does better to read the next messages while it applies these. */
+        boolean involvesOtherNodes();
+
+        /** Says whether another batch waits behind the one under way. */
+        default void expectMore(boolean isExpected) {}
+    }
+
+    OperationBatcher(Destination destination, Lane lane, Ticker ticker) {
+        this.destination = destination;
+        this.lane = lane;
+        this.ticker = ticker;
+    }
+
+    /** Submits an operation; safe for all threads. */
+    CompletableFuture<CommitOutcome<Applied>> submit(Operation operation) {
+        return submit(List.of(operation)).getFirst();
+    }
+
+    /** Submits operations, which share a batch where they fit; safe for all threads. */
+    List<CompletableFuture<CommitOutcome<Applied>>> submit(List<Operation> operations) {
+        List<Waiting> arrived = new ArrayList<>();
+        List<CompletableFuture<CommitOutcome<Applied>>> outcomes = new ArrayList<>();
+        for (Operation operation : operations) {
+            OperationRecord record = CommandCodec.record(operation);
+            outcomes.add(new CompletableFuture<>());
+            arrived.add(new Waiting(record, record.getSerializedSize() + OVERHEAD_BYTES, outcomes.getLast()));
+        }
+        lane.runHereOrExecute(() -> {
+            arrived.forEach(this::enqueue);
+            if (isUnderWay) {
+                destination.expectMore(!queue.isEmpty());
+            } else {
+                plan();
+            }
+        });
+        return outcomes;
+    }
+
+    private void enqueue(Waiting waiting) {
+        if (waiting.bytes > ReplicatedLog.MAX_ENTRY_BYTES) {
+            waiting.outcome.complete(new CommitOutcome.Rejected<>("an operation of " + waiting.bytes
+                    + " bytes does not fit into a log entry of " + ReplicatedLog.MAX_ENTRY_BYTES));
+        } else if (queue.size() >= MAX_WAITING || queuedBytes + waiting.bytes > MAX_WAITING_BYTES) {
+            waiting.outcome.complete(new CommitOutcome.NotLeader<>(Optional.empty()));
+        } else {
+            queue.add(waiting);
+            queuedBytes += waiting.bytes;
+        }
+    }
+
+    /**
+     * Plans the next batch. Only deliveries are delayed, since no user waits for them. The lane's own thread sends: the caller's may be interrupted, which the log
+     * must not be.
+     */
+    private void plan() {
+        if (queue.isEmpty()) {
+            return;
+        }
+        long leftNanos = delay.leftNanos(queue.size(), ticker.nanos());
+        if (leftNanos == 0
+                || !destination.involvesOtherNodes()
+                || !queue.stream().allMatch(Waiting::isDelivery)) {
+            lane.execute(this::pump);
+        } else if (delayed == null) {
+            delayed = lane.after(Duration.ofNanos(leftNanos), this::pump);
+        }
+    }
+
+    private void pump() {
+        lane.requireOwner();
+        if (isUnderWay || queue.isEmpty()) {
+            return;
+        }
+        if (delayed != null) {
+            delayed.cancel();
+            delayed = null;
+        }
+        long begunNanos = ticker.nanos();
+        List<Waiting> batch = nextBatch();
+        isUnderWay = true;
+        var _ = CompletableFuture.completedFuture(
+                        batch.stream().map(Waiting::operation).toList())
+                .thenCompose(destination::send)
+                .whenComplete((outcomes, failure) -> {
+                    lane.runHereOrExecute(() -> landed(batch, begunNanos));
+                    for (int index = 0; index < batch.size(); index++) {
+                        batch.get(index)
+                                .outcome
+                                .complete(
+                                        outcomes == null
+                                                ? new CommitOutcome.Unknown<>("the write failed on its way: " + failure)
+                                                : outcomes.get(index));
+                    }
+                });
+        destination.expectMore(!queue.isEmpty());
+    }
+
+    private void landed(List<Waiting> batch, long begunNanos) {
+        isUnderWay = false;
+        long deliveries = batch.stream().filter(Waiting::isDelivery).count();
+        delay.ended((int) deliveries, queue.size(), begunNanos, ticker.nanos());
+        plan();
+    }
+
+    private List<Waiting> nextBatch() {
+        List<Waiting> batch = new ArrayList<>();
+        long bytes = 0;
+        for (Waiting next = queue.peek(); next != null; next = queue.peek()) {
+            boolean fits = bytes + next.bytes <= ReplicatedLog.MAX_ENTRY_BYTES;
+            if (!fits || batch.size() == Position.OPERATIONS_PER_ENTRY) {
+                break;
+            }
+            bytes += next.bytes;
+            batch.add(queue.remove());
+        }
+        queuedBytes -= bytes;
+        return batch;
+    }
+
+    /** A queued operation and the future of its outcome. */
+    private record Waiting(OperationRecord operation, int bytes, CompletableFuture<CommitOutcome<Applied>> outcome) {
+        boolean isDelivery() {
+            return operation.hasDeliver();
+        }
+    }
+}

@@ -1,0 +1,173 @@
+package dev.agora.core.node.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.admin.AdminException;
+import dev.agora.core.admin.AdminServer;
+import dev.agora.core.admin.StateCheck;
+import dev.agora.core.mail.SingleNodeMail;
+import dev.agora.core.security.AccountEditor;
+import dev.agora.core.security.AccountService;
+import dev.agora.core.security.AdminRole;
+import java.math.BigInteger;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Changes of the accounts of a real store, with {@code ifInState} and without. */
+class AccountAdminTest {
+    private static final String ADA = "ada@example.org";
+
+    private SingleNodeMail node;
+
+    @BeforeEach
+    void start(@TempDir Path folder) {
+        node = new SingleNodeMail(folder);
+        node.useLatestFormat();
+        node.accounts.add(ADA, "a good password");
+    }
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    @Test
+    void refusesAPasswordOfFewerThanEightCharacters() throws AdminException {
+        assertThat(AccountAdmin.password(given("12345678"))).isEqualTo("12345678");
+        assertThatThrownBy(() -> AccountAdmin.password(given("1234567"))).hasMessageContaining("--force");
+        assertThatThrownBy(() -> AccountAdmin.password(given("🔑".repeat(4)))).hasMessageContaining("--force");
+    }
+
+    @Test
+    void acceptsAShortPasswordByForce() throws AdminException {
+        assertThat(AccountAdmin.password(given("x").put("force", true))).isEqualTo("x");
+    }
+
+    @Test
+    void refusesArgumentsThatItWouldMisread() {
+        BigInteger wraps = BigInteger.TWO.pow(64).add(BigInteger.ONE);
+        ObjectNode share = given("unused").put("address", ADA).put("with", ADA).put("sharing", "read");
+
+        assertThatThrownBy(() -> call("setQuota", read().put("octets", wraps))).hasMessageContaining("whole number");
+        assertThatThrownBy(() -> call("setAlias", read().put("present", "yes"))).hasMessageContaining("true to add");
+        assertThatThrownBy(() -> call("share", share)).hasMessageContaining("give READ, WRITE or NONE");
+    }
+
+    @Test
+    void carriesOutCallsWithThePresentStateOrNone() throws AdminException {
+        ObjectNode first = read();
+        node.accounts.add("bob@example.org", "a good password");
+
+        call("setAlias", first);
+        call("setRole", read().put("address", "Info@example.org"));
+        call("setQuota", first.putNull("ifInState"));
+
+        assertThat(ada())
+                .extracting(
+                        AccountService.Account::aliases, AccountService.Account::role, AccountService.Account::quota)
+                .containsExactly(List.of("info@example.org"), AdminRole.ADMIN, 9L);
+    }
+
+    @Test
+    void endsSessionsAfterAChangeWithAState() throws AdminException {
+        call("disable", read());
+
+        assertThat(node.revoked).containsExactly(ada().id());
+    }
+
+    @Test
+    void refusesEachMethodAfterEachKindOfChange() {
+        AccountEditor other = node.accounts.edit(ADA);
+        List<Runnable> changes = List.of(
+                () -> other.setQuota(7),
+                () -> other.setAlias("sales@example.org", true),
+                () -> other.setRole(AdminRole.VIEWER),
+                () -> other.setPassword("another password"),
+                () -> other.setEnabled(false),
+                other::delete);
+
+        for (Runnable change : changes) {
+            ObjectNode read = read();
+            change.run();
+            var changed = node.accounts.list();
+
+            for (String method :
+                    List.of("setPassword", "disable", "enable", "setQuota", "setAlias", "setRole", "delete")) {
+                assertThatThrownBy(() -> call(method, read))
+                        .hasFieldOrPropertyWithValue("type", "stateMismatch")
+                        .hasMessageContainingAll(ADA, "repeat your change");
+            }
+            assertThat(node.accounts.list()).isEqualTo(changed);
+        }
+    }
+
+    /** Goal: no change is lost. Method: the log takes nothing until both writers, who saw the same state, wait for it. */
+    @Test
+    void letsOneOfTwoRacingWritersPass() {
+        List<ObjectNode> calls = List.of(read().put("octets", 1), read().put("octets", 2));
+        List<String> answers = new CopyOnWriteArrayList<>();
+
+        synchronized (node.log) {
+            for (ObjectNode arguments : calls) {
+                Thread writer = Thread.ofPlatform().start(() -> answers.add(setQuota(arguments)));
+                await().until(() -> writer.getState() == Thread.State.TIMED_WAITING);
+            }
+        }
+
+        await().until(() -> answers.size() == 2);
+        assertThat(answers).containsExactlyInAnyOrder("quota " + ada().quota(), "stateMismatch");
+    }
+
+    @Test
+    void refusesAStateThatTheMethodWouldIgnore() {
+        assertThatThrownBy(() -> call("add", read())).hasMessageContaining("leave out ifInState");
+    }
+
+    private static ObjectNode given(String password) {
+        return JsonNodeFactory.instance.objectNode().put("password", password);
+    }
+
+    private AccountService.Account ada() {
+        return node.accounts.list().orElseThrow().getFirst();
+    }
+
+    /** Arguments that fit each method, with the present state. */
+    private ObjectNode read() {
+        return given("a third password")
+                .put("address", ADA)
+                .put("octets", 9)
+                .put("alias", "info@example.org")
+                .put("present", true)
+                .put("role", "admin")
+                .put("ifInState", ada().state());
+    }
+
+    private String setQuota(ObjectNode arguments) {
+        try {
+            call("setQuota", arguments);
+            return "quota " + arguments.path("octets");
+        } catch (AdminException refused) {
+            return refused.type();
+        }
+    }
+
+    /** Each call has handlers of its own, as if it were made on another node. */
+    private JsonNode call(String method, ObjectNode arguments) throws AdminException {
+        AdminServer.Commands guarded = StateCheck.guard(
+                new AdminServer.Commands(new AccountAdmin(node.accounts).handlers(), Map.of(), Map.of()));
+        return Objects.requireNonNull(guarded.handlers().get("x:Account/" + method))
+                .handle(arguments);
+    }
+}

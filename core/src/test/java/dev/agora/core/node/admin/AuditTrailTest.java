@@ -1,0 +1,83 @@
+package dev.agora.core.node.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.mail.SingleNodeMail;
+import dev.agora.core.model.NodeId;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The record of changes over a real store. */
+final class AuditTrailTest {
+    private static final Instant NOW = Instant.parse("2026-12-23T10:00:00Z");
+    private static final ObjectNode NOTHING = JsonNodeFactory.instance.objectNode();
+
+    private SingleNodeMail node;
+    private AuditTrail trail;
+
+    @BeforeEach
+    void start(@TempDir Path folder) {
+        node = new SingleNodeMail(folder);
+        trail = new AuditTrail(node.store, node.writer, new NodeId(7), () -> NOW);
+    }
+
+    @AfterEach
+    void stop() {
+        trail.close();
+        node.close();
+    }
+
+    private JsonNode rows(int count) {
+        await().until(() -> trail.get(NOTHING).size() == count);
+        return trail.get(NOTHING);
+    }
+
+    @Test
+    void tellsWhoChangedWhatAndWhatWasRefusedTheNewestFirst() {
+        ObjectNode role = NOTHING.deepCopy().put("address", "vera@example.org").put("role", "viewer");
+        trail.called("ada@example.org", "x:Account/setRole", role, Optional.empty());
+        trail.called("the command line", "x:Account/delete", role, Optional.of("there is no such account"));
+
+        JsonNode rows = rows(2);
+        assertThat(rows.path(1).path("deed").asText()).isEqualTo("gave vera@example.org the role viewer");
+        assertThat(rows.path(1).path("who").asText()).isEqualTo("ada@example.org");
+        assertThat(rows.path(1).path("at").asText()).isEqualTo(NOW.toString());
+        assertThat(rows.path(1).has("refusal")).isFalse();
+        assertThat(rows.path(0).path("refusal").asText()).isEqualTo("there is no such account");
+        assertThat(rows.path(0).path("node").asInt()).isEqualTo(7);
+    }
+
+    @Test
+    void keepsNoSecretAndNothingOfWhoOnlyLooks() {
+        ObjectNode password =
+                NOTHING.deepCopy().put("address", "ada@example.org").put("password", "hidden words");
+        trail.called("ada@example.org", "x:Cluster/get", NOTHING, Optional.empty());
+        trail.called("ada@example.org", "x:Account/setPassword", password, Optional.empty());
+
+        assertThat(rows(1).toString())
+                .contains("set the password of ada@example.org")
+                .doesNotContain("hidden words");
+    }
+
+    @Test
+    void forgetsTheOldest() {
+        for (int change = 0; change < 1003; change++) {
+            ObjectNode one = NOTHING.deepCopy().put("address", "192.0.2." + change);
+            trail.called("ada@example.org", "x:BlockedAddress/unblock", one, Optional.empty());
+        }
+
+        await().untilAsserted(() -> assertThat(trail.get(NOTHING))
+                .hasSize(1000)
+                .first()
+                .satisfies(row -> assertThat(row.path("deed").asText()).contains("192.0.2.1002")));
+    }
+}

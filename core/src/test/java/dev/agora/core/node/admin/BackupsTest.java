@@ -1,0 +1,235 @@
+package dev.agora.core.node.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.agora.core.admin.AdminServer;
+import dev.agora.core.admin.AdminTrail;
+import dev.agora.core.bootstrap.terminal.ExitCode;
+import dev.agora.core.certificate.KeyedChain;
+import dev.agora.core.certificate.StoredCertificate;
+import dev.agora.core.certificate.StoredCertificates;
+import dev.agora.core.crypto.KeyRing;
+import dev.agora.core.crypto.SecretSealer;
+import dev.agora.core.crypto.SelfSigned;
+import dev.agora.core.crypto.TestKeys;
+import dev.agora.core.mail.DeliveryService.Resolution;
+import dev.agora.core.mail.SingleNodeMail;
+import dev.agora.core.mail.Spool;
+import dev.agora.core.model.AccountId;
+import dev.agora.core.model.ClusterId;
+import dev.agora.core.model.EmailId;
+import dev.agora.core.node.CommandLine;
+import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.runtime.WallClock;
+import dev.agora.core.store.command.Command;
+import dev.agora.core.store.row.StoredAccount;
+import dev.agora.core.store.row.StoredEmail;
+import dev.agora.core.store.row.StoredMailbox;
+import dev.agora.spi.TlsMaterial;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code agora backup} and {@code agora restore}, from the command line to the store and back. */
+class BackupsTest {
+    private static final String ANN = "ann@example.org";
+    private static final String KEY = "a key that many nodes have";
+
+    @TempDir
+    private Path home = Path.of("");
+
+    private final CommandLine command = new CommandLine();
+
+    /** A node with its socket in a folder of its name. */
+    private final class Node implements AutoCloseable {
+        private final SingleNodeMail mail;
+        private final AdminServer server;
+        private final StoredCertificates certificates;
+
+        Node(String name, long cluster, String key) throws Exception {
+            Path data = Files.createDirectories(home.resolve("data").resolve(name));
+            mail = new SingleNodeMail(data);
+            SecretSealer sealer = new SecretSealer(KeyRing.of(TestKeys.named(key)), RandomSource.secure()::bytes);
+            certificates = new StoredCertificates(mail.store, mail.writer, sealer, WallClock.system());
+            Imports imports = new Imports(data, mail.store, mail.writer, mail.log, mail.bodies);
+            Backups backups = new Backups(
+                    data,
+                    new Backups.Parts(
+                            mail.store,
+                            mail.writer,
+                            mail.bodies,
+                            _ -> sealer,
+                            true,
+                            WallClock.system(),
+                            () -> Optional.of(new ClusterId(0, cluster)),
+                            imports));
+            server = AdminServer.start(
+                    data,
+                    new AdminServer.Commands(
+                            Map.of(),
+                            Map.of(),
+                            Map.of("x:Backup/create", backups::give, "x:Backup/restore", backups::take)),
+                    AdminTrail.NONE);
+        }
+
+        void deliver(String text) {
+            byte[] message = ("Received: from mta\r\n\r\n" + text).getBytes(StandardCharsets.UTF_8);
+            try (Spool spool = mail.spool(message)) {
+                assertThat(mail.delivery.deliver(
+                                "bob@example.net",
+                                List.of(((Resolution.Found) mail.delivery.resolve(ANN)).recipient()),
+                                spool))
+                        .hasSize(1);
+            }
+        }
+
+        StoredAccount account() {
+            return mail.store.read(reads -> reads.account(ANN)).orElseThrow();
+        }
+
+        List<String> messages() {
+            AccountId id = account().id();
+            return mail.store.read(reads -> reads.messages(id).from(new EmailId(1), 1000)).stream()
+                    .map(BackupsTest::text)
+                    .sorted()
+                    .toList();
+        }
+
+        List<String> mailboxes() {
+            AccountId id = account().id();
+            return mail.store.read(reads -> reads.mailboxes(id)).stream()
+                    .map(BackupsTest::text)
+                    .sorted()
+                    .toList();
+        }
+
+        @Override
+        public void close() {
+            server.close();
+            mail.close();
+        }
+    }
+
+    private static String text(StoredEmail email) {
+        return email.content().blob() + " " + email.content().received() + " " + email.keywords() + " "
+                + new String(email.content().header(), StandardCharsets.UTF_8);
+    }
+
+    private static String text(StoredMailbox mailbox) {
+        return mailbox.name() + " " + mailbox.role() + " " + mailbox.isSubscribed() + " "
+                + mailbox.totals().messages();
+    }
+
+    private int run(String... arguments) {
+        return command.run(home, arguments);
+    }
+
+    private void fill(Node node) throws IOException {
+        TlsMaterial made =
+                SelfSigned.certificate(List.of("mail.example.org"), WallClock.system(), RandomSource.seeded(5));
+        node.certificates.put(KeyedChain.of(made.chainPem(), made.privateKeyPem()));
+        node.mail.write(new Command.CreateAccount(ANN, "hash"));
+        node.mail.write(new Command.SetAlias(ANN, "info@example.org", true));
+        node.mail.write(new Command.SetQuota(ANN, 1_000_000));
+        node.mail.write(new Command.CreateMailbox(node.account().id(), "empty/too"));
+        node.deliver("small");
+        node.deliver("x".repeat(100_000));
+    }
+
+    @Test
+    void givesAnEmptyClusterEverythingBack() throws Exception {
+        try (Node source = new Node("source", 1, KEY);
+                Node target = new Node("target", 2, KEY)) {
+            fill(source);
+            assertThat(run("backup", "saved", "--data.path=data/source"))
+                    .as(command.err())
+                    .isZero();
+
+            assertThat(run("restore", "saved", "--data.path=data/target"))
+                    .as(command.err())
+                    .isZero();
+
+            assertThat(target.messages()).hasSize(2).isEqualTo(source.messages());
+            assertThat(target.mailboxes()).isEqualTo(source.mailboxes());
+            assertThat(target.account().aliases()).containsExactly("info@example.org");
+            assertThat(target.account().passwordHash()).isEqualTo("hash");
+            assertThat(target.account().storage()).isEqualTo(source.account().storage());
+            assertThat(target.certificates.all())
+                    .extracting(StoredCertificate::chain)
+                    .hasSize(1)
+                    .isEqualTo(source.certificates.all().stream()
+                            .map(StoredCertificate::chain)
+                            .toList());
+            assertThat(run("restore", "saved", "--data.path=data/target")).isEqualTo(ExitCode.FAILURE);
+            assertThat(command.err()).contains("cluster " + "0".repeat(31) + "1", "--merge");
+            assertThat(run("restore", "saved", "--merge", "--data.path=data/target"))
+                    .isZero();
+            assertThat(target.messages()).hasSize(2);
+        }
+    }
+
+    @Test
+    void copiesOnlyNewLargeMessagesAndFindsDamage() throws Exception {
+        try (Node source = new Node("source", 1, KEY)) {
+            fill(source);
+            assertThat(run("backup", "saved")).isZero();
+            source.deliver("y".repeat(100_000));
+
+            assertThat(run("backup", "saved", "--json")).isZero();
+
+            JsonNode outcome = new ObjectMapper().readTree(command.out());
+            assertThat(outcome.path("copied").asInt())
+                    .as("a large message and tables of the store are there already: %s", outcome)
+                    .isLessThan(outcome.path("files").asInt() - 1);
+            assertThat(blobs()).hasSize(2);
+            assertThat(run("backup", "verify", "saved")).isZero();
+            assertThat(command.out()).contains("all whole");
+            try (Stream<Path> states = Files.list(home.resolve("saved"))) {
+                assertThat(states).hasSize(3);
+            }
+            Files.writeString(blobs().getFirst(), "damage");
+            Files.delete(blobs().getLast());
+            assertThat(run("backup", "verify", "saved")).isEqualTo(ExitCode.FAILURE);
+            assertThat(command.err()).contains("is damaged", "is missing");
+        }
+    }
+
+    private List<Path> blobs() throws IOException {
+        try (Stream<Path> files = Files.walk(home.resolve("saved/blobs"))) {
+            return files.filter(Files::isRegularFile).sorted().toList();
+        }
+    }
+
+    @Test
+    void refusesTheBackupOfAClusterWithAnotherKey() throws Exception {
+        try (Node source = new Node("source", 1, KEY);
+                Node target = new Node("target", 2, "another key that is long enough")) {
+            fill(source);
+            assertThat(run("backup", "saved", "--data.path=data/source")).isZero();
+
+            assertThat(run("restore", "saved", "--data.path=data/target")).isEqualTo(ExitCode.FAILURE);
+
+            assertThat(command.err()).contains("0".repeat(31) + "1", "0".repeat(31) + "2", "cluster.key");
+            boolean hasAccounts = target.mail.store.read(reads -> reads.hasAccounts());
+            assertThat(hasAccounts).isFalse();
+        }
+    }
+
+    @Test
+    void saysWhatIsMissing() {
+        assertThat(run("backup")).isEqualTo(ExitCode.USAGE);
+        assertThat(run("backup", "verify", "nowhere")).isEqualTo(ExitCode.FAILURE);
+        assertThat(command.err()).contains("holds no whole backup");
+        assertThat(run("restore", "nowhere")).isEqualTo(ExitCode.FAILURE);
+        assertThat(command.err()).contains("holds no whole backup");
+    }
+}

@@ -1,0 +1,181 @@
+package dev.agora.core.node.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.admin.AdminException;
+import dev.agora.core.crypto.ClusterKey;
+import dev.agora.core.crypto.KeyRing;
+import dev.agora.core.crypto.Keychain;
+import dev.agora.core.crypto.TestKeys;
+import dev.agora.core.membership.KeyReport;
+import dev.agora.core.membership.Member;
+import dev.agora.core.membership.Membership;
+import dev.agora.core.membership.MembershipEvent;
+import dev.agora.core.membership.MembershipView;
+import dev.agora.core.membership.NodeMetadata;
+import dev.agora.core.model.BootId;
+import dev.agora.core.model.CommitOutcome;
+import dev.agora.core.model.DataId;
+import dev.agora.core.model.HostPort;
+import dev.agora.core.model.MemberState;
+import dev.agora.core.model.NodeId;
+import dev.agora.core.model.Position;
+import dev.agora.core.model.ReplicaKind;
+import dev.agora.core.node.keys.ClusterSecret;
+import dev.agora.core.node.keys.StoreSecret;
+import dev.agora.core.node.keys.StoreSecretTest;
+import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.runtime.Ticker;
+import dev.agora.core.store.command.Applied;
+import dev.agora.core.store.command.Command;
+import dev.agora.core.store.command.OperationResult;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What node 1 does and refuses when an operator leads the cluster to the next key. */
+class ClusterKeyAdminTest {
+    private static final String SECRET = "the key of the second year";
+    private static final ClusterKey OLD = TestKeys.named("the key of the first year");
+    private static final ClusterKey NEW = ClusterKey.ofSecret(SECRET);
+    private static final String OLD_NAME = OLD.fingerprint().toString();
+    private static final String NEW_NAME = NEW.fingerprint().toString();
+    private static final KeyRing ADDED = KeyRing.of(OLD).add(NEW);
+    private static final HostPort ADDRESS = new HostPort("127.0.0.1", 1);
+
+    private final Map<Integer, Member> members = new TreeMap<>();
+    private final List<Command> written = new ArrayList<>();
+    private final Keychain keychain = new Keychain(KeyRing.of(OLD), _ -> {});
+    private CommitOutcome<Applied> outcome =
+            new CommitOutcome.Committed<>(new Applied(new OperationResult.Done(), new Position(0), 0));
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    @BeforeEach
+    void threeNodesHaveTheOldKey() {
+        for (int id = 1; id <= 3; id++) {
+            say(id, MemberState.ALIVE, KeyRing.of(OLD));
+        }
+    }
+
+    @Test
+    void usesTheNewKeyOnceEachNodeHasIt() throws Exception {
+        assertThat(ask("add", "key", SECRET + "\n").path("lacking").toString()).isEqualTo("[2,3]");
+        say(2, MemberState.ALIVE, ADDED);
+        say(3, MemberState.STOPPED, KeyRing.of(OLD));
+
+        assertThatThrownBy(() -> ask("use", "fingerprint", NEW_NAME))
+                .isInstanceOf(AdminException.class)
+                .hasMessageContaining("lack the key " + NEW_NAME)
+                .hasMessageContaining(": 3 (not running). Run 'agora cluster key add' on each");
+        assertThat(keychain.ring().primary()).isEqualTo(OLD);
+        assertThat(written).isEmpty();
+
+        say(2, MemberState.ALIVE, ADDED.use(NEW.fingerprint()));
+        JsonNode row = ask("use", "fingerprint", NEW_NAME, 3);
+
+        assertThat(keychain.ring().primary()).isEqualTo(NEW);
+        assertThat(row.path("sealing").toString()).isEqualTo("[1,2]");
+        assertThat(written)
+                .singleElement()
+                .isInstanceOfSatisfying(
+                        Command.PutSetting.class, put -> assertThat(put.key()).isEqualTo(StoreSecret.FORMER));
+    }
+
+    @Test
+    void removesTheOldKeyOnlyWhenNobodyIsCutOffByMistake() throws Exception {
+        keychain.change(_ -> ADDED.use(NEW.fingerprint()));
+        KeyRing alone = keychain.ring().remove(OLD.fingerprint());
+        say(2, MemberState.ALIVE, alone);
+
+        assertThatThrownBy(() -> ask("remove", "fingerprint", OLD_NAME)).hasMessageContaining("cut off: 3. Run");
+        assertThatThrownBy(() -> ask("remove", "fingerprint", NEW_NAME)).hasMessageContaining("while it is in use");
+        ask("remove", "fingerprint", OLD_NAME, 3);
+
+        assertThat(keychain.ring()).isEqualTo(alone);
+    }
+
+    @Test
+    void changesNothingWhileTheClusterTakesNoChanges() throws Exception {
+        ask("add", "key", SECRET);
+        outcome = new CommitOutcome.Unknown<>("no leader");
+
+        assertThatThrownBy(() -> ask("use", "fingerprint", NEW_NAME, 2, 3))
+                .hasMessageContaining("agora cluster status");
+
+        assertThat(keychain.ring()).isEqualTo(ADDED);
+    }
+
+    @Test
+    void takesNoKeyThatIsEasyToGuess() {
+        assertThatThrownBy(() -> ask("add", "key", "changeme changeme"))
+                .hasMessageContaining("easy to guess")
+                .hasMessageContaining("agora cluster key generate");
+    }
+
+    private JsonNode ask(String verb, String name, String value, int... except) throws Exception {
+        StoreSecret stored =
+                StoreSecret.open(new ClusterSecret(keychain, Optional.of(OLD)), directory, RandomSource.secure());
+        ObjectNode arguments = JsonNodeFactory.instance.objectNode().put(name, value);
+        for (int node : except) {
+            arguments.withArray("except").add(Integer.toString(node));
+        }
+        ClusterKeyAdmin admin =
+                new ClusterKeyAdmin(stored, StoreSecretTest.EMPTY, this::write, new Members(), Ticker.system());
+        return Objects.requireNonNull(admin.handlers().get("x:ClusterKey/" + verb))
+                .handle(arguments);
+    }
+
+    private CommitOutcome<Applied> write(Command command) {
+        written.add(command);
+        return outcome;
+    }
+
+    private void say(int id, MemberState state, KeyRing ring) {
+        NodeMetadata metadata = new NodeMetadata(
+                        ADDRESS,
+                        ADDRESS,
+                        ReplicaKind.VOTER,
+                        Optional.empty(),
+                        new DataId(id, id),
+                        List.of(),
+                        "",
+                        1,
+                        0,
+                        0)
+                .withKeys(KeyReport.of(ring));
+        members.put(id, new Member(new NodeId(id), new BootId(id, id), state, metadata));
+    }
+
+    /** The nodes as node 1 sees them. */
+    private final class Members implements Membership {
+        @Override
+        public MembershipView view() {
+            return new MembershipView(Objects.requireNonNull(members.get(1)), List.copyOf(members.values()));
+        }
+
+        @Override
+        public Registration listen(Consumer<MembershipEvent> listener) {
+            return () -> {};
+        }
+
+        @Override
+        public void describe(UnaryOperator<NodeMetadata> change) {
+            // Nobody hears it.
+        }
+    }
+}

@@ -1,0 +1,255 @@
+package dev.agora.core.node.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.agora.core.admin.AdminServer;
+import dev.agora.core.admin.AdminTrail;
+import dev.agora.core.bootstrap.terminal.ExitCode;
+import dev.agora.core.mail.MailService.NewMail;
+import dev.agora.core.mail.MailboxInfo;
+import dev.agora.core.mail.MessageRead;
+import dev.agora.core.mail.SingleNodeMail;
+import dev.agora.core.mail.Spool;
+import dev.agora.core.mail.WriteResult;
+import dev.agora.core.mail.importing.MessageImport;
+import dev.agora.core.mime.MessageBytes;
+import dev.agora.core.mime.Summary;
+import dev.agora.core.model.AccountId;
+import dev.agora.core.model.EmailId;
+import dev.agora.core.model.MailboxId;
+import dev.agora.core.model.UidSet;
+import dev.agora.core.node.CommandLine;
+import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.store.command.Command;
+import dev.agora.core.store.row.StoredEmail;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code agora import} and {@code agora export} of one account, from the command line to the store and back. */
+class MailTransferTest {
+    private static final String ANN = "ann@example.org";
+    private static final String BOB = "bob@example.org";
+    private static final List<String> FLAGS =
+            List.of("\\Seen", "\\Flagged", "\\Answered", "\\Draft", "\\Deleted", "$Forwarded", "work", "$MDNSent");
+    private static final List<String> LINES =
+            List.of("From the start", ">From here", ">>From ann@example.org Thu Jan  1 10:00:00 2026", "", ">", "text");
+    private static final List<String> MAILBOXES = List.of("INBOX", "a.b/c & d", "Büro/Ablage", "Sent", "a", "~x");
+
+    @TempDir
+    private Path home = Path.of("");
+
+    private final CommandLine command = new CommandLine();
+    private SingleNodeMail node;
+    private AdminServer server;
+
+    @BeforeEach
+    void start() throws Exception {
+        Path data = Files.createDirectories(home.resolve("data"));
+        node = new SingleNodeMail(data);
+        MailTransfer transfer =
+                new MailTransfer(new MessageImport.Target(node.store, node.writer, node.bodies), node.mail);
+        server = AdminServer.start(
+                data,
+                new AdminServer.Commands(
+                        Map.of(), Map.of(), Map.of("x:Mail/import", transfer::take, "x:Mail/export", transfer::give)),
+                AdminTrail.NONE);
+        node.write(new Command.CreateAccount(ANN, "hash"));
+        node.write(new Command.CreateAccount(BOB, "hash"));
+    }
+
+    @AfterEach
+    void stop() {
+        server.close();
+        node.close();
+    }
+
+    private int run(String... arguments) {
+        return command.run(home, arguments);
+    }
+
+    private AccountId account(String address) {
+        return node.store.read(reads -> reads.account(address)).orElseThrow().id();
+    }
+
+    /** Mailboxes with what their messages are: date, flags, bytes. */
+    private Map<String, List<String>> content(String address) {
+        AccountId account = account(address);
+        Map<String, List<String>> content = new TreeMap<>();
+        for (MailboxInfo mailbox : node.mail.mailboxes(account)) {
+            List<String> messages = new ArrayList<>();
+            var uids = node.mail.content(account, mailbox.id()).orElseThrow().uids();
+            node.mail.messages(account, mailbox.id(), uids, row -> {
+                MessageBytes bytes = ((MessageRead.Found) node.mail.bytes(row)).bytes();
+                byte[] all = new byte[bytes.size()];
+                bytes.copy(0, all, 0, all.length);
+                return messages.add(
+                        row.internalDate() + " " + row.flags() + " " + new String(all, StandardCharsets.ISO_8859_1));
+            });
+            Collections.sort(messages);
+            content.put(mailbox.name(), messages);
+        }
+        return content;
+    }
+
+    private void append(String address, String mailbox, String text, Set<String> flags, Instant date) {
+        AccountId account = account(address);
+        if (node.mail.mailbox(account, mailbox).isEmpty()) {
+            assertThat(node.mail.create(account, mailbox, Optional.empty())).isInstanceOf(WriteResult.Done.class);
+        }
+        MailboxInfo target = node.mail.mailbox(account, mailbox).orElseThrow();
+        try (Spool spool = node.spool(text.getBytes(StandardCharsets.ISO_8859_1))) {
+            assertThat(node.mail.append(account, target.id(), List.of(new NewMail(spool, flags, date))))
+                    .isInstanceOf(WriteResult.Done.class);
+        }
+    }
+
+    private void fill(RandomSource random) {
+        for (int number = 0; number < 150; number++) {
+            StringBuilder text = new StringBuilder("Subject: " + number + "\r\n");
+            if (random.below(5) == 0) {
+                text.append("Status: of the sender\r\nX-Gmail-Labels: Trash\r\n");
+            }
+            text.append("\r\n");
+            for (int line = random.below(random.below(50) == 0 ? 20_000 : 12); line > 0; line--) {
+                text.append(LINES.get(random.below(LINES.size()))).append("\r\n");
+            }
+            if (random.below(20) == 0) {
+                text.append("a return \r within\r\r\n");
+            }
+            Set<String> flags = new TreeSet<>();
+            FLAGS.stream().filter(flag -> random.below(3) == 0).forEach(flags::add);
+            Instant date = Instant.ofEpochSecond(1_000_000_000L + random.below(700_000_000));
+            append(ANN, MAILBOXES.get(random.below(MAILBOXES.size())), text.toString(), flags, date);
+        }
+    }
+
+    @Test
+    void bringsRandomMailBackFromMaildirAndMbox() {
+        fill(RandomSource.seeded(7));
+        for (String form : List.of("--maildir", "--mbox")) {
+            node.write(new Command.DeleteAccount(BOB));
+            node.write(new Command.CreateAccount(BOB, "hash"));
+
+            assertThat(run("export", ANN, form, "out" + form)).as(command.err()).isZero();
+            assertThat(run("import", BOB, form, "out" + form)).as(command.err()).isZero();
+
+            assertThat(content(BOB)).isEqualTo(content(ANN));
+        }
+    }
+
+    @Test
+    void numbersMessagesInTheOrderOfTheFile() throws IOException {
+        // The first messages take longest to make ready, so those behind them could overtake.
+        StringBuilder mbox = new StringBuilder();
+        for (int number = 0; number < 1_000; number++) {
+            mbox.append("From ann Thu Jan  1 10:00:00 2026\nSubject: ")
+                    .append(number)
+                    .append('\n');
+            mbox.append("To: bob@example.org\n".repeat(number < 30 ? 1_000 : 1)).append("\ntext\n\n");
+        }
+        Files.writeString(home.resolve("many.mbox"), mbox);
+
+        assertThat(run("import", ANN, "--mbox", "many.mbox", "--into", "INBOX")).isZero();
+
+        AccountId account = account(ANN);
+        MailboxId inbox = node.mail.mailbox(account, "INBOX").orElseThrow().id();
+        List<Integer> subjects = new ArrayList<>();
+        node.mail.messages(account, inbox, UidSet.range(1, 1_000), row -> {
+            Summary summary =
+                    node.mail.summaries(account, List.of(row)).getFirst().orElseThrow();
+            return subjects.add(Integer.valueOf(summary.envelope().subject().orElseThrow()));
+        });
+        assertThat(subjects).hasSize(1_000).isSorted();
+    }
+
+    @Test
+    void storesNothingTwice() {
+        fill(RandomSource.seeded(8));
+        assertThat(run("export", ANN, "--maildir", "out")).isZero();
+        assertThat(run("import", BOB, "--maildir", "out")).isZero();
+        Map<String, List<String>> first = content(BOB);
+
+        assertThat(run("import", BOB, "--maildir", "out")).isZero();
+
+        assertThat(command.out()).contains("0 messages stored, 150 were there already");
+        assertThat(content(BOB)).isEqualTo(first);
+    }
+
+    @Test
+    void putsOneMessageFromGmailIntoAllItsMailboxes() throws IOException {
+        Files.writeString(home.resolve("All mail.mbox"), """
+                From 17@xxx Thu Jan 01 10:00:00 +0100 2026
+                X-GM-THRID: 17
+                X-Gmail-Labels: =?UTF-8?Q?Inbox,Unread,B=C3=BCro/Ablage,?=
+                 =?UTF-8?Q?"one, two",Starred,Category_Updates?=
+                Subject: hello
+
+                text
+                """);
+
+        assertThat(run("import", ANN, "--mbox", "All mail.mbox", "--into", "Gmail"))
+                .isZero();
+
+        String message = "2026-01-01T09:00:00Z [\\Flagged] Subject: hello\r\n\r\ntext\r\n";
+        assertThat(content(ANN))
+                .containsEntry("Gmail", List.of(message))
+                .containsEntry("Gmail/Büro/Ablage", List.of(message))
+                .containsEntry("Gmail/one, two", List.of(message));
+        AccountId account = account(ANN);
+        List<StoredEmail> emails =
+                node.store.read(reads -> reads.messages(account).from(new EmailId(1), 9));
+        assertThat(emails).hasSize(1);
+    }
+
+    @Test
+    void namesWhereAFileIsDamagedAndGoesOnBehindIt() throws IOException {
+        String from = "From a@b Thu Jan  1 10:00:00 2026\n";
+        Files.writeString(
+                home.resolve("mail"),
+                from + "Subject: one\n\n\n" + from + "\0\0\0\0\n\n" + from + "Subject: two\n\nunquoted\nFrom now on\n");
+
+        assertThat(run("import", ANN, "--mbox", "mail")).isEqualTo(ExitCode.FAILURE);
+
+        assertThat(content(ANN).get("INBOX"))
+                .containsExactly(
+                        "2026-01-01T10:00:00Z [] Subject: one\r\n\r\n",
+                        "2026-01-01T10:00:00Z [] Subject: two\r\n\r\nunquoted\r\nFrom now on\r\n");
+        assertThat(command.err()).contains("mail at offset " + (from.length() + 15), "1 left out");
+    }
+
+    @Test
+    void saysWhichArgumentsGoTogether() throws IOException {
+        Files.createDirectory(home.resolve("empty"));
+        String[][] wrong = {
+            {"import", ANN},
+            {"import", "somewhere", "--maildir", "x"},
+            {"import", ANN, "--maildir", "x", "--mbox", "y"},
+            {"import", "--maildir", "x"},
+            {"export", ANN},
+            {"export", "ann", "--mbox", "x"}
+        };
+        for (String[] arguments : wrong) {
+            assertThat(run(arguments)).as(String.join(" ", arguments)).isEqualTo(ExitCode.USAGE);
+        }
+        assertThat(run("import", ANN, "--maildir", "empty")).isEqualTo(ExitCode.FAILURE);
+        assertThat(command.err()).contains("is no Maildir");
+        assertThat(run("import", "eve@example.org", "--mbox", "empty/x")).isEqualTo(ExitCode.FAILURE);
+        assertThat(run("export", "eve@example.org", "--mbox", "new")).isEqualTo(ExitCode.FAILURE);
+        assertThat(command.err()).contains("there is no account 'eve@example.org'");
+    }
+}

@@ -1,0 +1,74 @@
+package dev.agora.core.node.replica;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.agora.core.membership.Member;
+import dev.agora.core.membership.MembershipView;
+import dev.agora.core.membership.NodeMetadata;
+import dev.agora.core.model.BootId;
+import dev.agora.core.model.DataId;
+import dev.agora.core.model.HostPort;
+import dev.agora.core.model.MemberState;
+import dev.agora.core.model.NodeId;
+import dev.agora.core.model.ReplicaKind;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** Whether new mail finds room on the disks of the cluster, seen from node 1. */
+class VoterRoomTest {
+    private static final NodeId ONE = new NodeId(1);
+    private static final NodeId TWO = new NodeId(2);
+    private static final NodeId THREE = new NodeId(3);
+    private static final Member ROOMY_ONE = member(ONE, MemberState.ALIVE, false);
+
+    @Test
+    void takesMailWhileAMajorityOfTheVotersHasRoom() {
+        assertThat(room(false, member(TWO, MemberState.ALIVE, false), member(THREE, MemberState.ALIVE, true))
+                        .refusal())
+                .isEmpty();
+    }
+
+    @Test
+    void refusesMailWhenItsOwnDiskIsShort() {
+        assertThat(room(true, member(TWO, MemberState.ALIVE, false), member(THREE, MemberState.ALIVE, false))
+                        .refusal())
+                .contains("the disk of node 1 is short of space");
+    }
+
+    @Test
+    void refusesMailWhenTheOthersDisksAreShort() {
+        assertThat(room(false, member(TWO, MemberState.ALIVE, true), member(THREE, MemberState.SUSPECT, true))
+                        .refusal())
+                .contains("the disks of nodes 2, 3 are short of space, and no majority of the voters has room");
+    }
+
+    @Test
+    void countsADeadVoterAsOneWithoutRoomButDoesNotBlameItsDisk() {
+        Member dead = member(THREE, MemberState.DOWN, false);
+
+        assertThat(room(false, member(TWO, MemberState.ALIVE, true), dead).refusal())
+                .contains("the disk of node 2 is short of space, and no majority of the voters has room");
+        assertThat(room(false, member(TWO, MemberState.DOWN, true), dead).refusal())
+                .isEmpty();
+    }
+
+    @Test
+    void knowsWhoMayLeadInItsPlace() {
+        VoterRoom room = room(true, member(TWO, MemberState.ALIVE, true), member(THREE, MemberState.ALIVE, false));
+
+        assertThat(room.voters().stream().filter(room::hasRoom)).containsExactly(THREE);
+    }
+
+    private static VoterRoom room(boolean isShort, Member two, Member three) {
+        return new VoterRoom(
+                ONE, isShort, List.of(ONE, TWO, THREE), new MembershipView(ROOMY_ONE, List.of(ROOMY_ONE, two, three)));
+    }
+
+    private static Member member(NodeId id, MemberState state, boolean isShort) {
+        HostPort address = new HostPort("10.0.0." + id, 7911);
+        NodeMetadata metadata = new NodeMetadata(
+                address, address, ReplicaKind.VOTER, Optional.empty(), new DataId(1, 1), List.of(), "", 1, 0, 0);
+        return new Member(id, new BootId(1, id.value()), state, metadata.withShortOfSpace(isShort));
+    }
+}

@@ -1,0 +1,91 @@
+package dev.agora.core.node.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.agora.core.bus.BusHealth;
+import dev.agora.core.event.ClusterEvent;
+import dev.agora.core.gossip.engine.Accusation;
+import dev.agora.core.gossip.engine.Silence;
+import dev.agora.core.membership.Member;
+import dev.agora.core.membership.MembershipEvent;
+import dev.agora.core.model.AccountId;
+import dev.agora.core.model.MemberState;
+import dev.agora.core.model.NodeId;
+import dev.agora.core.push.TestMembers;
+import dev.agora.core.runtime.WallClock;
+import dev.agora.spi.CoordinatorHealth;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** What a node remembers of the cluster, as this test tells it. */
+final class HappeningsTest {
+    private static final Instant NOW = Instant.parse("2026-12-21T10:00:00Z");
+    private static final Member MEMBER = new TestMembers(7).view().self();
+
+    private Optional<NodeId> leader = Optional.empty();
+    private CoordinatorHealth coordinator = new CoordinatorHealth.Down("not reached yet", NOW);
+    private final WallClock clock = () -> NOW;
+    private final Happenings happenings = new Happenings(() -> leader, () -> new BusHealth("Nats", coordinator), clock);
+
+    @AfterEach
+    void close() {
+        happenings.close();
+    }
+
+    private List<String> texts() {
+        return happenings
+                .json()
+                .valueStream()
+                .map(row -> row.path("text").asText())
+                .toList();
+    }
+
+    @Test
+    void tellsWhyANodeIsDownAndSinceWhen() {
+        happenings.moved(new MembershipEvent.Joined(MEMBER));
+        Accusation silence = new Accusation(
+                List.of(new NodeId(9)), Optional.of(new Silence(9.1, 3, true, Duration.ofMillis(2800), List.of(), 0)));
+        Member dead = new Member(MEMBER.id(), MEMBER.boot(), MemberState.DOWN, MEMBER.metadata());
+        happenings.moved(new MembershipEvent.StateMoved(dead, MemberState.SUSPECT, "phi 9.1", silence));
+
+        JsonNode latest = happenings.json().path(0);
+        assertThat(latest.path("node").asInt()).isEqualTo(7);
+        assertThat(latest.path("text").asText())
+                .isEqualTo("is down: nothing was heard of it for 2.8 s, and its connections broke");
+        assertThat(happenings.state(MEMBER.id()))
+                .hasValueSatisfying(state -> assertThat(state.reason())
+                        .hasValue("nothing was heard of it for 2.8 s, and its connections broke"));
+        assertThat(happenings.state(new NodeId(8))).isEmpty();
+    }
+
+    @Test
+    void tellsOfALeaderAndACoordinatorOnlyWhenTheyChange() {
+        happenings.look();
+        leader = Optional.of(new NodeId(7));
+        coordinator = new CoordinatorHealth.Up(NOW);
+        happenings.look();
+        happenings.look();
+        coordinator = new CoordinatorHealth.Down("no server answers", NOW);
+        happenings.look();
+
+        assertThat(texts())
+                .containsExactly(
+                        "the coordinator Nats is down: no server answers.", "the coordinator Nats is up.", "leads");
+    }
+
+    @Test
+    void leavesDailyBusinessOutAndKeepsAFewHundred() {
+        happenings.published(new ClusterEvent.CredentialRevoked(new AccountId(1)));
+        assertThat(texts()).isEmpty();
+
+        for (int block = 0; block < 1000; block++) {
+            happenings.published(new ClusterEvent.AddressUnblocked("192.0.2." + block % 250 + "/32", block));
+        }
+        assertThat(texts()).hasSize(300);
+    }
+}

@@ -1,0 +1,99 @@
+package dev.agora.core.raft.directory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.agora.core.model.ClusterId;
+import dev.agora.core.model.NodeId;
+import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.runtime.WallClock;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a data directory keeps of its identity. */
+class DataDirectoryTest {
+    private static final RandomSource RANDOM = RandomSource.secure();
+    private static final NodeId NODE = new NodeId(1);
+
+    @TempDir
+    private Path home = Path.of("");
+
+    @AfterEach
+    void clear() {
+        var _ = Thread.interrupted();
+    }
+
+    private DataDirectory open() throws IOException {
+        return DataDirectory.open(home, Optional.empty(), NODE, RANDOM);
+    }
+
+    @Test
+    void readsTheCopyWhenABitOfTheIdentityIsFlipped() throws IOException {
+        Identity before;
+        try (DataDirectory directory = open()) {
+            before = directory.identity();
+        }
+        Path file = home.resolve(DataDirectory.IDENTITY);
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[bytes.length / 2] ^= 1;
+        Files.write(file, bytes);
+
+        try (DataDirectory directory = open()) {
+            assertThat(directory.identity()).isEqualTo(before);
+        }
+        Files.delete(home.resolve("identity.copy"));
+        try (DataDirectory directory = open()) {
+            assertThat(directory.identity()).isEqualTo(before);
+        }
+    }
+
+    @Test
+    void setsItsReplicaAsideWhenThatWasOrdered() throws IOException {
+        ClusterId cluster = RANDOM.clusterId();
+        Identity before;
+        try (DataDirectory directory = open()) {
+            before = directory.change(empty -> empty.joined(new ClusterEpoch(RANDOM.clusterId(), 0)));
+        }
+        Files.createDirectories(home.resolve("store"));
+        Files.writeString(home.resolve("store").resolve("rows"), "mail");
+        Files.createDirectories(home.resolve("blobs").resolve("ab"));
+        Files.writeString(home.resolve("blobs").resolve("ab").resolve("cd"), "body");
+        SetAside.order(home, cluster, "a test", WallClock.system());
+
+        try (DataDirectory directory = open()) {
+            assertThat(directory.identity().node()).isEqualTo(before.node());
+            assertThat(directory.identity().data()).isNotEqualTo(before.data());
+            assertThat(directory.identity().cluster()).contains(cluster);
+        }
+        try (Stream<Path> folders = Files.list(home.resolve(SetAside.ASIDE))) {
+            assertThat(folders).singleElement().satisfies(folder -> {
+                assertThat(folder.resolve("store").resolve("rows")).hasContent("mail");
+                assertThat(folder.resolve("blobs").resolve("ab").resolve("cd")).hasContent("body");
+                assertThat(folder.resolve(DataDirectory.IDENTITY)).exists();
+            });
+        }
+        assertThat(home.resolve("store")).doesNotExist();
+        assertThat(home.resolve("blobs").resolve("ab").resolve("cd")).hasContent("body");
+    }
+
+    @Test
+    void writesAChangeWholeThoughTheCallThatAsksForItIsInterrupted() throws IOException {
+        ClusterId cluster = RANDOM.clusterId();
+        try (DataDirectory directory = open()) {
+            Thread.currentThread().interrupt();
+
+            directory.change(empty -> empty.joined(new ClusterEpoch(cluster, 0)));
+
+            assertThat(Thread.interrupted()).isTrue();
+            assertThat(directory.identity().cluster()).contains(cluster);
+        }
+        try (DataDirectory again = open()) {
+            assertThat(again.identity().cluster()).contains(cluster);
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package dev.agora.core.raft.directory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.agora.core.crypto.ClusterKey;
+import dev.agora.core.crypto.KeyRing;
+import dev.agora.core.crypto.TestKeys;
+import dev.agora.core.runtime.RandomSource;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The file that a node finds its keys in after a restart. */
+class KeyRingFileTest {
+    private static final ClusterKey OLD = TestKeys.named("the key of the first year");
+    private static final ClusterKey NEW = TestKeys.named("the key of the second year");
+
+    @TempDir
+    private Path directory = Path.of("");
+
+    @Test
+    void isOpenedByAnyKeyOfTheRingAndByNoOther() throws IOException {
+        KeyRingFile file = new KeyRingFile(directory, RandomSource.secure());
+        assertThat(file.read(OLD)).isEmpty();
+        KeyRing changed = KeyRing.of(OLD).add(NEW).use(NEW.fingerprint()).remove(OLD.fingerprint());
+
+        file.keep(changed);
+
+        assertThat(file.read(OLD)).contains(changed);
+        assertThat(file.read(NEW)).contains(changed);
+        assertThat(file.read(TestKeys.named("another key"))).isEmpty();
+        assertThat(Files.readString(directory.resolve("cluster.keys"), StandardCharsets.ISO_8859_1))
+                .doesNotContain(new String(NEW.toBytes(), StandardCharsets.ISO_8859_1));
+    }
+
+    @Test
+    void saysWhatToDoWhenItIsDamaged() throws IOException {
+        KeyRingFile file = new KeyRingFile(directory, RandomSource.secure());
+        file.keep(KeyRing.of(OLD).add(NEW));
+        Path path = directory.resolve("cluster.keys");
+        byte[] bytes = Files.readAllBytes(path);
+        bytes[9] ^= 1;
+        Files.write(path, bytes);
+
+        assertThatThrownBy(() -> file.read(OLD))
+                .hasMessageContaining("cluster.keys")
+                .hasMessageContaining("remove it");
+    }
+}

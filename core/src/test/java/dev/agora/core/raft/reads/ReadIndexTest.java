@@ -1,0 +1,107 @@
+package dev.agora.core.raft.reads;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import com.google.protobuf.ByteString;
+import dev.agora.core.model.HostPort;
+import dev.agora.core.model.NodeId;
+import dev.agora.core.rpc.NodeRpc;
+import dev.agora.core.wireformat.raft.TermAnswer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.junit.jupiter.api.Test;
+
+/** Whom a read asks, on a node without a replica, when one of three voters becomes slow. */
+class ReadIndexTest {
+    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final ByteString GROUP = ByteString.copyFromUtf8("group");
+    private static final List<String> VOTERS = List.of(1, 2, 3).stream()
+            .map(node -> node + "_" + "0".repeat(31) + node)
+            .toList();
+
+    private final Calls calls = new Calls();
+    private final ReadIndex reads = new ReadIndex(
+            () -> null,
+            () -> Optional.of(new ReadIndex.Group(
+                    GROUP, Set.copyOf(VOTERS.stream().map(RaftPeerId::valueOf).toList()))),
+            calls,
+            PATIENCE);
+
+    @Test
+    void doesNotWaitAgainForAVoterThatBecameSlow() {
+        CompletableFuture<OptionalLong> first = reads.ask();
+        calls.answer(1);
+        calls.answer(2);
+        assertThat(first).succeedsWithin(PATIENCE).isEqualTo(OptionalLong.of(40));
+
+        calls.open.clear();
+        CompletableFuture<OptionalLong> second = reads.ask();
+        assertThat(calls.open).containsOnlyKeys(new NodeId(1), new NodeId(2));
+        CompletableFuture<byte[]> late = calls.last(2);
+        calls.awaitInAll(3 + 2 + 3);
+        calls.answer(1);
+        calls.answer(3);
+        assertThat(second).succeedsWithin(PATIENCE).isEqualTo(OptionalLong.of(40));
+        late.complete(Calls.term(2));
+
+        calls.open.clear();
+        var _ = reads.ask();
+        assertThat(calls.open).containsOnlyKeys(new NodeId(1), new NodeId(3));
+    }
+
+    /** The last call of each node, open until it is answered. */
+    private static final class Calls implements NodeRpc {
+        private final Map<NodeId, CompletableFuture<byte[]>> open = new ConcurrentHashMap<>();
+        private final AtomicInteger made = new AtomicInteger();
+
+        static byte[] term(int node) {
+            TermAnswer.Builder answer = TermAnswer.newBuilder()
+                    .setPeer(VOTERS.get(node - 1))
+                    .setGroup(GROUP)
+                    .setTerm(7);
+            if (node == 1) {
+                answer.getLeadingBuilder().setCommitted(40).addAllVoters(VOTERS);
+            }
+            return answer.build().toByteArray();
+        }
+
+        void awaitInAll(int calls) {
+            await().atMost(PATIENCE).until(() -> made.get() == calls);
+        }
+
+        CompletableFuture<byte[]> last(int node) {
+            return Objects.requireNonNull(open.get(new NodeId(node)));
+        }
+
+        void answer(int node) {
+            last(node).complete(term(node));
+        }
+
+        @Override
+        public void serve(String method, Handler handler) {}
+
+        @Override
+        public CompletionStage<byte[]> call(NodeId node, String method, byte[] request, Duration timeout) {
+            CompletableFuture<byte[]> answer = new CompletableFuture<>();
+            open.put(node, answer);
+            made.incrementAndGet();
+            return answer;
+        }
+
+        @Override
+        public CompletionStage<byte[]> callAddress(HostPort address, String method, byte[] request, Duration timeout) {
+            throw new AssertionError("voters are called by their node ids");
+        }
+    }
+}

@@ -1,0 +1,177 @@
+package dev.agora.core.raft.replication;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.agora.core.config.RaftConfig;
+import dev.agora.core.model.HostPort;
+import dev.agora.core.runtime.Ticker;
+import dev.agora.spi.tck.TestContext;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import org.apache.ratis.RaftConfigKeys;
+import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesReplyProto.AppendResult;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
+import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
+import org.apache.ratis.protocol.RaftGroup;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.rpc.SupportedRpcType;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.storage.RaftStorage.StartupOption;
+import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A follower of Ratis with a real log, whose disk stalls when it is told to. The test plays the leader. */
+class DurableAppendsTest {
+    private static final Duration LONG = Duration.ofSeconds(60);
+    private static final Duration CALL_TIMEOUT = Duration.ofSeconds(1);
+    private static final RaftGroupId GROUP = RaftGroupId.randomId();
+    private static final RaftPeer LEADER =
+            RaftPeer.newBuilder().setId("leader").setAddress("127.0.0.1:1").build();
+    private static final RaftPeer FOLLOWER =
+            RaftPeer.newBuilder().setId("follower").setAddress("127.0.0.1:2").build();
+
+    private final Disk disk = new Disk();
+    private RaftServer ratis;
+    private RaftServer durable;
+
+    /** Ratis asks the state machine before it flushes or truncates, and waits for the answer. */
+    private static final class Disk extends BaseStateMachine {
+        private volatile CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
+
+        void stall() {
+            done = new CompletableFuture<>();
+        }
+
+        void resume() {
+            done.complete(null);
+        }
+
+        @Override
+        public CompletableFuture<Void> flush(long index) {
+            return done;
+        }
+
+        @Override
+        public CompletableFuture<Void> truncate(long index) {
+            return done;
+        }
+    }
+
+    @BeforeEach
+    void start(@TempDir Path folder) throws IOException {
+        RaftConfig settings = new RaftConfig(Duration.ofHours(1), LONG, 1, CALL_TIMEOUT);
+        RaftProperties properties =
+                RatisProperties.properties(settings, new HostPort("127.0.0.1", TestContext.freePort()), folder);
+        RaftConfigKeys.Rpc.setType(properties, SupportedRpcType.GRPC);
+        ratis = RaftServer.newBuilder()
+                .setServerId(FOLLOWER.getId())
+                .setGroup(RaftGroup.valueOf(GROUP, LEADER, FOLLOWER))
+                .setOption(StartupOption.FORMAT)
+                .setStateMachine(disk)
+                .setProperties(properties)
+                .build();
+        ratis.start();
+        durable = PeerServer.around(ratis, new IncomingSnapshots(Ticker.system()));
+        assertConfirms(durable.appendEntriesAsync(entry(1, 0)), 0);
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        disk.resume();
+        ratis.close();
+    }
+
+    /** When this fails, Ratis is mended and {@link DurableAppends} may be superfluous. */
+    @Test
+    void ratisByItselfConfirmsAnEntryThatComesAgainBeforeItIsOnDisk() throws IOException {
+        disk.stall();
+        CompletableFuture<AppendEntriesReplyProto> first = ratis.appendEntriesAsync(entry(1, 1));
+
+        assertConfirms(ratis.appendEntriesAsync(entry(1, 1)), 1);
+        assertThat(first).isNotDone();
+        assertThat(ratis.getDivision(GROUP).getRaftLog().getFlushIndex()).isZero();
+    }
+
+    @Test
+    void anEntryThatComesAgainIsConfirmedOnlyOnceItIsOnDisk() throws IOException {
+        disk.stall();
+        CompletableFuture<AppendEntriesReplyProto> first = durable.appendEntriesAsync(entry(1, 1));
+
+        assertGivesUp(durable.appendEntriesAsync(entry(1, 1)));
+        CompletableFuture<AppendEntriesReplyProto> again = durable.appendEntriesAsync(entry(1, 1));
+        disk.resume();
+        assertConfirms(first, 1);
+        assertConfirms(again, 1);
+    }
+
+    @Test
+    void theFlushOfAReplacedEntryDoesNotCountForTheOneInItsPlace() throws IOException {
+        assertConfirms(durable.appendEntriesAsync(entry(1, 1)), 1);
+        disk.stall();
+        CompletableFuture<AppendEntriesReplyProto> first = durable.appendEntriesAsync(entry(2, 1));
+
+        assertGivesUp(durable.appendEntriesAsync(entry(2, 1)));
+        assertThat(ratis.getDivision(GROUP).getRaftLog().getFlushIndex())
+                .as("still that of the old entry")
+                .isOne();
+        disk.resume();
+        assertConfirms(first, 1);
+        assertConfirms(durable.appendEntriesAsync(entry(2, 1)), 1);
+    }
+
+    @Test
+    void aRefusalDoesNotWaitForTheDisk() throws IOException {
+        disk.stall();
+
+        assertThat(durable.appendEntriesAsync(entry(1, 7)))
+                .succeedsWithin(LONG)
+                .extracting(AppendEntriesReplyProto::getResult)
+                .isEqualTo(AppendResult.INCONSISTENCY);
+    }
+
+    private static void assertConfirms(CompletableFuture<AppendEntriesReplyProto> reply, long index) {
+        assertThat(reply)
+                .succeedsWithin(LONG)
+                .extracting(AppendEntriesReplyProto::getResult, AppendEntriesReplyProto::getMatchIndex)
+                .containsExactly(AppendResult.SUCCESS, index);
+    }
+
+    private static void assertGivesUp(CompletableFuture<AppendEntriesReplyProto> reply) {
+        assertThat(reply)
+                .failsWithin(LONG)
+                .withThrowableThat()
+                .withMessageContaining("entry 1 is not on disk after 1000 ms");
+    }
+
+    /** One entry from the leader of {@code term}, behind one of term 1. */
+    private static AppendEntriesRequestProto entry(long term, long index) {
+        AppendEntriesRequestProto.Builder request = AppendEntriesRequestProto.newBuilder()
+                .setServerRequest(RaftRpcRequestProto.newBuilder()
+                        .setRequestorId(LEADER.getId().toByteString())
+                        .setReplyId(FOLLOWER.getId().toByteString())
+                        .setRaftGroupId(RaftGroupIdProto.newBuilder().setId(GROUP.toByteString())))
+                .setLeaderTerm(term)
+                .setLeaderCommit(-1)
+                .addEntries(LogEntryProto.newBuilder()
+                        .setTerm(term)
+                        .setIndex(index)
+                        .setStateMachineLogEntry(
+                                StateMachineLogEntryProto.newBuilder().setClientId(GROUP.toByteString())));
+        if (index > 0) {
+            request.setPreviousLog(TermIndex.valueOf(1, index - 1).toProto());
+        }
+        return request.build();
+    }
+}

@@ -1,0 +1,55 @@
+package dev.agora.core.store.write;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.agora.core.mail.SingleNodeMail;
+import dev.agora.core.model.CommitOutcome;
+import dev.agora.core.store.command.Command;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Who hears of a write to which the log gives no answer. */
+class OperationWriterTest {
+    private static final Command WRITE = new Command.PutSetting("key", new byte[] {1});
+
+    private final List<String> told = new ArrayList<>();
+    private SingleNodeMail node;
+
+    @BeforeEach
+    void start(@TempDir Path folder) {
+        node = new SingleNodeMail(folder, Duration.ofMillis(100));
+        node.writer.onCommitted(_ -> told.add("committed"));
+        node.writer.onUnknown(() -> told.add("unknown"));
+        node.log.outcomes.addAll(Collections.nCopies(1000, new CommitOutcome.Unknown<>("the leader is silent")));
+    }
+
+    @AfterEach
+    void close() {
+        node.close();
+    }
+
+    @Test
+    void tellsOfACommitThatOnlyTheReplicaShows() {
+        assertThat(node.writer.commit(WRITE)).isInstanceOf(CommitOutcome.Committed.class);
+
+        assertThat(told).containsExactly("committed");
+    }
+
+    @Test
+    void tellsOfAWriteThatItGivesUp(@TempDir Path folder) {
+        try (SingleNodeMail leader = new SingleNodeMail(folder)) {
+            node.log.leaveBehind(leader.store);
+
+            assertThat(node.writer.commit(WRITE)).isInstanceOf(CommitOutcome.Unknown.class);
+        }
+
+        assertThat(told).containsExactly("unknown");
+    }
+}
