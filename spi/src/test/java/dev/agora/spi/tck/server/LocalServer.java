@@ -145,10 +145,11 @@ final class LocalServer implements ServerProcess {
     }
 
     private Stream<ProcessHandle> descendants() {
-        return Stream.ofNullable(watchdog)
-                .flatMap(Process::children)
-                .filter(child -> child.pid() == pid)
-                .flatMap(ProcessHandle::descendants);
+        Process running = watchdog;
+        if (running == null) {
+            return Stream.empty();
+        }
+        return running.children().filter(child -> child.pid() == pid).flatMap(ProcessHandle::descendants);
     }
 
     /** Returns the exit code of {@code kill}, which is not 0 for a process that has ended meanwhile. */
