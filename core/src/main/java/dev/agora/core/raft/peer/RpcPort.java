@@ -6,7 +6,6 @@ import dev.agora.core.rpc.RpcDispatcher;
 import dev.agora.core.rpc.RpcException;
 import dev.agora.core.rpc.RpcMethods;
 import java.security.cert.X509Certificate;
-import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -35,11 +34,14 @@ import org.jspecify.annotations.Nullable;
  * names; calls without such a name are refused. Safe for all threads.
  */
 public final class RpcPort implements GrpcServices.Customizer {
+    /** A connection that brings nothing for so long is pinged; gRPC allows no shorter time. */
+    private static final long KEEP_ALIVE_SECONDS = 10;
+
     /**
-     * A connection that brings nothing for so long is pinged, and closed when the ping is not answered in the same time. The caller then opens another. Without that, a
-     * connection that has lost packets waits out TCP's back-off, up to two minutes, and gossip does not notice as long as small packets pass.
+     * A connection whose ping is not answered in time is closed, and its caller opens another. Else node calls on a connection that has lost packets wait out TCP's
+     * back-off, up to two minutes; gossip does not notice that while small packets pass.
      */
-    private static final Duration KEEP_ALIVE = Duration.ofSeconds(4);
+    private static final long PING_SECONDS = 4;
 
     private static final Executor RAFT_CALLS = Executors.newCachedThreadPool(
             Thread.ofPlatform().daemon().name("raft-call-", 0).factory());
@@ -60,8 +62,8 @@ public final class RpcPort implements GrpcServices.Customizer {
     @Override
     public NettyServerBuilder customize(NettyServerBuilder builder, EnumSet<GrpcServices.Type> types) {
         return builder.protocolNegotiator(tls.negotiator())
-                .keepAliveTime(KEEP_ALIVE.toMillis(), TimeUnit.MILLISECONDS)
-                .keepAliveTimeout(KEEP_ALIVE.toMillis(), TimeUnit.MILLISECONDS)
+                .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
+                .keepAliveTimeout(PING_SECONDS, TimeUnit.SECONDS)
                 .directExecutor()
                 .callExecutor(RpcPort::executor)
                 .fallbackHandlerRegistry(new Methods())
