@@ -108,6 +108,7 @@ public final class NodeAssembly {
     private final Ticker ticker = Ticker.system();
     private final WallClock clock = WallClock.system();
     private final RandomSource random = RandomSource.secure();
+    private final Sources sources = new Sources(clock, ticker, random);
     private final Closing closing = new Closing();
     private final ChangeRelay relay = new ChangeRelay();
     /** Lent to coordinators; closed after the bus has closed them. */
@@ -150,7 +151,6 @@ public final class NodeAssembly {
         GossipMembership membership = membership(identity, boot, secret, busAddress, alarms);
         gate(directory).pass(membership, alarms);
         RocksStore store = closing.add("store", openStore(disk, directory));
-        Sources sources = new Sources(clock, ticker, random);
         TlsMaterial first = tls.get();
         RaftNode.Surroundings around = new RaftNode.Surroundings(directory, check, first, membership, store, sources);
         RaftNode raft = closing.add("raft", RaftNode.start(RaftSetup.settings(config), around));
@@ -247,12 +247,12 @@ public final class NodeAssembly {
                 closing,
                 new MessageBlobs.Parts(
                         replication.node(), replication.store(), replication.served(), replication.raft(), writer),
-                new Sources(clock, ticker, random));
+                sources);
         MailServices services = services(replication, writer, bodies, security.authenticator());
         Listeners listeners = listeners(replication, writer, services, security, sessions);
         security.guard(listeners);
         security.answerMta(config, closing, random);
-        security.answerAcme(config, closing, new Sources(clock, ticker, random));
+        security.answerAcme(config, closing, sources);
         Administration.start(
                 config,
                 closing,
@@ -276,7 +276,7 @@ public final class NodeAssembly {
                                 () -> ports(replication, listeners, busAddress)),
                         roles(replication, writer, security),
                         node::ends),
-                new Sources(clock, ticker, random));
+                sources);
         return listeners;
     }
 
@@ -291,7 +291,7 @@ public final class NodeAssembly {
                 config,
                 closing,
                 security.tls(),
-                new Sources(replication.clock(), ticker, random),
+                clusterTime(replication),
                 new Listeners.Services(
                         services,
                         security.authenticator(),
@@ -341,7 +341,7 @@ public final class NodeAssembly {
                 config.cluster().replica() == ReplicaKind.NONE,
                 sessions::count,
                 () -> replication.raft().readiness().now().isolation().isEmpty());
-        History history = new History(parts, new Sources(clock, ticker, random));
+        History history = new History(parts, sources);
         bus.listen(history);
         relay.onPublished(history::published);
         return history;
@@ -368,7 +368,7 @@ public final class NodeAssembly {
                         writer,
                         bodies,
                         replication::noSpace,
-                        new Sources(replication.clock(), ticker, random),
+                        clusterTime(replication),
                         new MailServices.Around(
                                 replication.membership(),
                                 authenticator,
@@ -384,6 +384,11 @@ public final class NodeAssembly {
         ports.put("gossip", replication.membership().boundPort());
         ports.put("bus", busAddress.port());
         return ports;
+    }
+
+    /** The same sources with the cluster's clock in place of this machine's. */
+    private Sources clusterTime(Replication replication) {
+        return new Sources(replication.clock(), ticker, random);
     }
 
     private ClusterClock clusterClock(GossipMembership membership, RaftNode raft) {
@@ -410,7 +415,7 @@ public final class NodeAssembly {
                         replication.node(),
                         replication.served(),
                         times,
-                        new Sources(replication.clock(), ticker, random)));
+                        clusterTime(replication)));
         closing.add(
                 "log format",
                 new FormatKeeper(
@@ -421,8 +426,8 @@ public final class NodeAssembly {
     }
 
     private Roles roles(Replication replication, OperationWriter writer, NodeSecurity security) {
-        Sources sources = new Sources(replication.clock(), ticker, random);
-        Roles.Parts parts = new Roles.Parts(replication.membership(), replication.served(), writer, sources);
+        Roles.Parts parts =
+                new Roles.Parts(replication.membership(), replication.served(), writer, clusterTime(replication));
         Roles roles = closing.add("roles", new Roles(parts, config.cluster().roles()));
         roles.add(AccountPurge.ofObjects(replication.served()));
         roles.add(AccountPurge.ofChanges(replication.served()));
@@ -448,7 +453,7 @@ public final class NodeAssembly {
                 replication.secret(),
                 accounts,
                 sessions);
-        return NodeSecurity.start(config, closing, parts, relay, new Sources(replication.clock(), ticker, random));
+        return NodeSecurity.start(config, closing, parts, relay, clusterTime(replication));
     }
 
     private ClusterCoordinator useCoordinator(
@@ -459,7 +464,6 @@ public final class NodeAssembly {
                 replication.raft().log(),
                 config.cluster().replica() != ReplicaKind.NONE,
                 replication.raft().readiness());
-        Sources sources = new Sources(clock, ticker, random);
         ClusterCoordinator.Surroundings around = new ClusterCoordinator.Surroundings(
                 replication.membership(), replication.raft().rpc(), busAddress, tls, sources, threads);
         return ClusterCoordinator.start(config.coordinator(), around, bus, rows, replication.secrets(), closing);

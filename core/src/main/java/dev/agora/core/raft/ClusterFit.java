@@ -49,8 +49,7 @@ public final class ClusterFit {
     }
 
     private static List<Member> clusterMembers(MembershipView view) {
-        return view.live().stream()
-                .filter(member -> !member.id().equals(view.self().id()))
+        return view.livePeers().stream()
                 .filter(member -> member.metadata().cluster().isPresent())
                 .toList();
     }

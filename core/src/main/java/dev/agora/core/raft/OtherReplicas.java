@@ -30,8 +30,7 @@ final class OtherReplicas {
     }
 
     List<Member> in(MembershipView view) {
-        return view.live().stream()
-                .filter(member -> !member.id().equals(directory.identity().node()))
+        return view.livePeers().stream()
                 .filter(this::isOurs)
                 .filter(member -> member.metadata().replica() != ReplicaKind.NONE)
                 .toList();
