@@ -1,4 +1,7 @@
 package dev.agora.core.raft;
+import java.util.concurrent.CompletableFuture;
+import dev.agora.spi.tck.fault.TcpFaultProxy;
+import dev.agora.spi.tck.fault.Direction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -147,6 +150,30 @@ class NodeRpcIT {
                 await().atMost(LONG).until(() -> interrupted.getCount() == 0);
             }
             await().atMost(LONG).until(() -> gone.contains(SEVEN));
+        }
+    }
+
+    /** gRPC's own keep-alive left such a connection open, so that a follower lacked its entries until TCP tried again. */
+    @Test
+    void closesAConnectionThatBringsNothingWhileACallIsUnderWay() throws IOException {
+        Set<NodeId> gone = ConcurrentHashMap.newKeySet();
+        CountDownLatch called = new CountDownLatch(1);
+        try (TestCluster cluster = new TestCluster(home, 1000)) {
+            TestCluster.Running server = cluster.start(1, "n1", List.of());
+            server.node().watch(gone::add, dead -> {});
+            server.node().rpc().serveAsync("hang", (caller, request) -> {
+                called.countDown();
+                return new CompletableFuture<>();
+            });
+            int port = server.node().address("127.0.0.1").port();
+            try (TcpFaultProxy link = TcpFaultProxy.to(new InetSocketAddress("127.0.0.1", port), 1);
+                    GrpcNodeRpc rpc = caller("a key of the raft tests", new HostPort("127.0.0.1", link.address().getPort()))) {
+                var _ = rpc.call(ONE, "hang", new byte[1], Duration.ofHours(1));
+                await().atMost(LONG).until(() -> called.getCount() == 0);
+                link.swallow(Direction.TO_SERVER);
+
+                await().atMost(LONG).until(() -> gone.contains(SEVEN));
+            }
         }
     }
 

@@ -211,7 +211,7 @@ public final class PeerTls {
                     }
                     incoming.add(channel);
                     var _ = channel.closeFuture().addListener(_ -> incoming.remove(channel));
-                    context.pipeline().replace(this, null, handshake);
+                    context.pipeline().replace(this, null, handshake).addFirst(new SilenceLimit());
                     SslHandler ssl = channel.pipeline().get(SslHandler.class);
                     if (ssl != null) {
                         var _ = ssl.handshakeFuture().addListener(_ -> over.run());

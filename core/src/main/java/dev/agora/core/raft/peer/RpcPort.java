@@ -34,15 +34,6 @@ import org.jspecify.annotations.Nullable;
  * names; calls without such a name are refused. Safe for all threads.
  */
 public final class RpcPort implements GrpcServices.Customizer {
-    /** A connection that brings nothing for so long is pinged; gRPC allows no shorter time. */
-    private static final long KEEP_ALIVE_SECONDS = 10;
-
-    /**
-     * A connection whose ping is not answered in time is closed, and its caller opens another. Else node calls on a connection that has lost packets wait out TCP's
-     * back-off, up to two minutes; gossip does not notice that while small packets pass.
-     */
-    private static final long PING_SECONDS = 4;
-
     private static final Executor RAFT_CALLS = Executors.newCachedThreadPool(
             Thread.ofPlatform().daemon().name("raft-call-", 0).factory());
 
@@ -62,8 +53,7 @@ public final class RpcPort implements GrpcServices.Customizer {
     @Override
     public NettyServerBuilder customize(NettyServerBuilder builder, EnumSet<GrpcServices.Type> types) {
         return builder.protocolNegotiator(tls.negotiator())
-                .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
-                .keepAliveTimeout(PING_SECONDS, TimeUnit.SECONDS)
+                .keepAliveTime(SilenceLimit.PING_AFTER.toSeconds(), TimeUnit.SECONDS)
                 .directExecutor()
                 .callExecutor(RpcPort::executor)
                 .fallbackHandlerRegistry(new Methods())
