@@ -63,7 +63,7 @@ record RaftParts(GrpcNodeRpc rpc, PeerTls tls, NextEntry next, IncomingSnapshots
                         incoming,
                         new RpcPort(dispatcher, rpc::disconnected, peer, peerTls)))
                 .build();
-        RatisProperties.storage(server.getProperties(), storage);
+        RatisProperties.afterBuild(server.getProperties(), storage);
         RatisLog ratis = new RatisLog(server, settings.raft(), machines);
         incoming.serve(rpc, ratis);
         Replica.Parts replica = new Replica.Parts(ratis, new RatisGroup(ratis), mark, around.check());

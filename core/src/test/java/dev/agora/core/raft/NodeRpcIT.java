@@ -1,7 +1,4 @@
 package dev.agora.core.raft;
-import java.util.concurrent.CompletableFuture;
-import dev.agora.spi.tck.fault.TcpFaultProxy;
-import dev.agora.spi.tck.fault.Direction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -19,6 +16,8 @@ import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.rpc.RpcDispatcher;
 import dev.agora.core.rpc.RpcException;
 import dev.agora.core.runtime.RandomSource;
+import dev.agora.spi.tck.fault.Direction;
+import dev.agora.spi.tck.fault.TcpFaultProxy;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -31,6 +30,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
@@ -167,7 +167,9 @@ class NodeRpcIT {
             });
             int port = server.node().address("127.0.0.1").port();
             try (TcpFaultProxy link = TcpFaultProxy.to(new InetSocketAddress("127.0.0.1", port), 1);
-                    GrpcNodeRpc rpc = caller("a key of the raft tests", new HostPort("127.0.0.1", link.address().getPort()))) {
+                    GrpcNodeRpc rpc = caller(
+                            "a key of the raft tests",
+                            new HostPort("127.0.0.1", link.address().getPort()))) {
                 var _ = rpc.call(ONE, "hang", new byte[1], Duration.ofHours(1));
                 await().atMost(LONG).until(() -> called.getCount() == 0);
                 link.swallow(Direction.TO_SERVER);

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Node RPC between nodes of one process; nodes may be cut off. */
@@ -17,6 +18,9 @@ public final class InProcessNodes {
     public final Set<NodeId> cut = ConcurrentHashMap.newKeySet();
     /** Calls so far. */
     public final AtomicInteger calls = new AtomicInteger();
+
+    /** How long a call takes for each KiB that it carries, there and back. */
+    public volatile Duration eachKibibyte = Duration.ZERO;
 
     private final Map<String, NodeRpc.Handler> handlers = new ConcurrentHashMap<>();
 
@@ -41,7 +45,11 @@ public final class InProcessNodes {
                     return CompletableFuture.failedFuture(
                             new RpcException(RpcException.Kind.NOT_SENT, "node " + node + " is cut off", null));
                 }
-                return CompletableFuture.supplyAsync(() -> handler.handle(self, request));
+                CompletableFuture<byte[]> answer = carried(request).thenApplyAsync(_ -> handler.handle(self, request));
+                return eachKibibyte.isZero()
+                        ? answer
+                        : answer.thenCompose(InProcessNodes.this::carried)
+                                .orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS);
             }
 
             @Override
@@ -51,5 +59,12 @@ public final class InProcessNodes {
                         new RpcException(RpcException.Kind.NOT_SENT, "no node at " + address, null));
             }
         };
+    }
+
+    private CompletableFuture<byte[]> carried(byte[] bytes) {
+        long nanos = eachKibibyte.toNanos() * (bytes.length / 1024);
+        return nanos == 0
+                ? CompletableFuture.completedFuture(bytes)
+                : new CompletableFuture<byte[]>().completeOnTimeout(bytes, nanos, TimeUnit.NANOSECONDS);
     }
 }

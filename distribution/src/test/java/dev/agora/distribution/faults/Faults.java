@@ -27,6 +27,7 @@ final class Faults {
             new PacketsLost(Network.Loss.RANDOM, true),
             new PacketsLost(Network.Loss.LARGE, false),
             new PacketsLost(Network.Loss.LARGE, true),
+            new NarrowLinks(),
             new CutAtFirstStart(),
             new DiskWiped(),
             new CopyRestored(),

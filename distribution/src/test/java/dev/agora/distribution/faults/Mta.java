@@ -66,8 +66,12 @@ final class Mta implements AutoCloseable {
 
     /** Sends the next account a mail, and tries the next node first; also while the queue is held. Completes when the mail has left the queue. */
     CompletableFuture<Void> sendNext() {
+        return send(numbers.get() % LARGE_EACH == LARGE_EACH - 1 ? LARGE_CHARACTERS : 0);
+    }
+
+    /** The same with so many characters added to the body. */
+    CompletableFuture<Void> send(int filler) {
         int number = numbers.getAndIncrement();
-        int filler = number % LARGE_EACH == LARGE_EACH - 1 ? LARGE_CHARACTERS : 0;
         LedgerMail mail = new LedgerMail(name, number, recipients.get(number % recipients.size()), filler);
         ledger.offer(mail);
         return CompletableFuture.runAsync(() -> deliver(mail), threads);

@@ -26,6 +26,7 @@ final class NamespaceNetwork implements Network {
     private final String subnet;
     private final int nodes;
     private final List<Integer> hosts = new ArrayList<>();
+    private boolean isNarrow;
 
     private NamespaceNetwork(int nodes) {
         long process = ProcessHandle.current().pid();
@@ -137,9 +138,27 @@ final class NamespaceNetwork implements Network {
     }
 
     @Override
+    public void narrow(int megabits) throws IOException {
+        isNarrow = true;
+        queues("replace dev %s root tbf rate " + megabits + "mbit burst 32k latency 100ms");
+    }
+
+    /** Changes the queue at both ends of each node's link. */
+    private void queues(String change) throws IOException {
+        for (int node = 1; node <= nodes; node++) {
+            Tool.run(("tc -n " + space(node) + " qdisc " + change.formatted("eth0")).split(" "));
+            Tool.run(("tc -n " + hub() + " qdisc " + change.formatted("node" + node)).split(" "));
+        }
+    }
+
+    @Override
     public void heal() throws IOException {
         for (int node = 1; node <= nodes; node++) {
             rules(node, "flush chain inet faults input\n");
+        }
+        if (isNarrow) {
+            isNarrow = false;
+            queues("delete dev %s root");
         }
     }
 

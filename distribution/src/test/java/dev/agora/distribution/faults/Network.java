@@ -37,7 +37,10 @@ interface Network extends AutoCloseable {
     /** Drops some of what one node sends to another. @throws IOException also where the network has no packets */
     void lose(int from, int to, Loss loss) throws IOException;
 
-    /** Lets all nodes reach each other again. */
+    /** Lets each node send and receive so many megabits a second, no more. @throws IOException also where the network has no packets */
+    void narrow(int megabits) throws IOException;
+
+    /** Lets all nodes reach each other again, at full speed. */
     void heal() throws IOException;
 
     @Override

@@ -149,6 +149,11 @@ final class ProxyNetwork implements Network {
         throw new IOException("proxies cannot lose single packets: run this fault as root, with iproute2 and nftables");
     }
 
+    @Override
+    public void narrow(int megabits) throws IOException {
+        throw new IOException("proxies have no bandwidth: run this fault as root, with iproute2 and nftables");
+    }
+
     private Proxies proxies(int from, int to) {
         Proxies found = links.get(new Link(from, to));
         if (found == null) {

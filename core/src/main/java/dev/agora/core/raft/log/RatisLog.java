@@ -7,6 +7,7 @@ import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.directory.ClusterEpoch;
 import dev.agora.core.raft.peer.PeerNames;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -35,8 +36,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The replicated log on the local Ratis server. Safe for all threads. */
 public final class RatisLog {
+    /** Commit timeouts for which an entry is waited for. Writers have deadlines of their own; the next entry is held back meanwhile. */
+    private static final int PATIENCE_TIMES = 10;
+
     private final RaftServer server;
-    private final RaftConfig settings;
+    private final Duration patience;
     private final Machines machines;
     private final ClientId client = ClientId.randomId();
     private final AtomicLong calls = new AtomicLong();
@@ -50,7 +54,7 @@ public final class RatisLog {
     /** Without a group until {@link RatisGroup#open} has opened one. */
     public RatisLog(RaftServer server, RaftConfig settings, Machines machines) {
         this.server = server;
-        this.settings = settings;
+        this.patience = settings.commitTimeout().multipliedBy(PATIENCE_TIMES);
         this.machines = machines;
     }
 
@@ -90,8 +94,7 @@ public final class RatisLog {
             // The server would hand the request to another thread and wait for that one.
             RaftClientAsynchronousProtocol group =
                     division() instanceof RaftClientAsynchronousProtocol own ? own : server;
-            return group.submitClientRequestAsync(request)
-                    .orTimeout(settings.commitTimeout().toNanos(), TimeUnit.NANOSECONDS);
+            return group.submitClientRequestAsync(request).orTimeout(patience.toNanos(), TimeUnit.NANOSECONDS);
         } catch (IOException closed) {
             return CompletableFuture.failedFuture(closed);
         }
@@ -113,7 +116,7 @@ public final class RatisLog {
             // Appended by a leader that lost its office or its majority: a later leader may still commit it.
             return new CommitOutcome.Unknown<>(
                     cause instanceof TimeoutException
-                            ? "no majority confirmed within " + settings.commitTimeout()
+                            ? "no majority confirmed within " + patience
                             : String.valueOf(cause.getMessage()));
         }
         if (cause instanceof NotLeaderException other) {

@@ -26,7 +26,10 @@ final class SilenceLimit extends IdleStateHandler {
 
     @Override
     protected void channelIdle(ChannelHandlerContext context, IdleStateEvent silence) {
-        log.debug("the connection of {} is closed: silent for {}", context.channel().remoteAddress(), LIMIT);
+        log.debug(
+                "the connection of {} is closed: silent for {}",
+                context.channel().remoteAddress(),
+                LIMIT);
         var _ = context.close();
     }
 }

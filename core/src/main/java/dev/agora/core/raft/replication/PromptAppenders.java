@@ -117,6 +117,12 @@ public final class PromptAppenders implements RpcType {
             return Math.min(getRaftLog().getLastCommittedIndex(), getFollower().getMatchIndex());
         }
 
+        /** Entries wait while others are under way. Else Ratis would send one heartbeat after another in their place. */
+        @Override
+        public boolean hasAppendEntries() {
+            return super.hasAppendEntries() && !hasPendingDataRequests();
+        }
+
         /** Whether there is news of a commit that no entry is sure to carry. */
         private boolean owesNews() {
             return news() > told && !hasAppendEntries() && !hasPendingDataRequests() && !next.isWaiting();

@@ -29,9 +29,12 @@ public final class RatisProperties {
     /** Pauses between failed appends to a follower: Ratis' own go up to 5 s, which a returning node would wait for. */
     private static final String APPEND_RETRIES = "1ms,10, 200ms," + Integer.MAX_VALUE / 2;
 
+    /** After this time entries are sent again, although their connection has not broken. The largest append needs it at 2.5 Mbit/s. */
+    private static final TimeDuration APPEND_TIMEOUT = TimeDuration.valueOf(30, TimeUnit.SECONDS);
+
     private RatisProperties() {}
 
-    /** Settings of a server that opens no group by itself; {@link #storage} says where the groups are that it is told to open. */
+    /** Settings of a server that opens no group by itself; {@link #afterBuild} says where the groups are that it is told to open. */
     public static RaftProperties properties(RaftConfig settings, HostPort listen, Path storage) {
         RaftProperties to = new RaftProperties();
         RaftServerConfigKeys.setStorageDir(to, List.of(storage.resolve("none").toFile()));
@@ -52,8 +55,9 @@ public final class RatisProperties {
         return to;
     }
 
-    /** To be called once the server is built: it opens each group that it finds at that moment. */
-    public static void storage(RaftProperties to, Path storage) {
+    /** To be called once the server is built: it opens each group that it finds at that moment, and takes the timeout of votes from the setting that is that of appends too. */
+    public static void afterBuild(RaftProperties to, Path storage) {
+        RaftServerConfigKeys.Rpc.setRequestTimeout(to, APPEND_TIMEOUT);
         RaftServerConfigKeys.setStorageDir(to, List.of(storage.toFile()));
     }
 
@@ -75,6 +79,8 @@ public final class RatisProperties {
         long append = Math.min(Math.max(settings.batchMaxBytes(), ReplicatedLog.MAX_ENTRY_BYTES + MIB), 32L * MIB);
         RaftServerConfigKeys.Log.Appender.setBufferByteLimit(to, SizeInBytes.valueOf(append));
         RaftServerConfigKeys.Log.Appender.setRetryPolicy(to, APPEND_RETRIES);
+        // A second append would wait for the link to take the first, and the heartbeats would wait with it.
+        GrpcConfigKeys.Server.setLeaderOutstandingAppendsMax(to, 1);
         // By itself the leader sleeps a millisecond between two messages to a follower.
         RaftServerConfigKeys.Log.Appender.setWaitTimeMin(to, TimeDuration.ZERO);
         RaftServerConfigKeys.Log.setWriteBufferSize(to, SizeInBytes.valueOf(append + MIB));
@@ -104,7 +110,8 @@ public final class RatisProperties {
         // A follower that is a moment behind must not need the snapshot.
         RaftServerConfigKeys.Log.setPurgePreservationLogNum(to, settings.snapshotEntries() / ENTRIES_FOR_ONE_KEPT);
         RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(to, true);
-        RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(to, SizeInBytes.valueOf(4L * MIB));
+        // During a copy its chunks take the place of heartbeats.
+        RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(to, SizeInBytes.valueOf(MIB / 4));
     }
 
     /** The objects that Ratis hands to {@link PromptAppenders}, and the customizer of its port. */

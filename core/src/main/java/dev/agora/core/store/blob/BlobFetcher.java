@@ -295,9 +295,9 @@ final class BlobFetcher {
         }
     }
 
-    /** The answer; null when there was none in time. */
+    /** The answer; null when there was none in time. The first chunk is small, and shows whether the node answers at all; the others may take long on a narrow link. */
     private @Nullable Answer read(NodeId holder, BlobCodec.Wanted wanted) {
-        Duration timeout = settings.callTimeout();
+        Duration timeout = wanted.offset() == 0 ? settings.callTimeout() : settings.silence();
         try {
             byte[] answer = peers.rpc()
                     .call(holder, BlobServer.READ, BlobCodec.read(wanted), timeout)

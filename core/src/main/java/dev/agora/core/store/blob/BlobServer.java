@@ -34,6 +34,9 @@ final class BlobServer {
     static final String WRITE = "blob-write";
     static final String READ = "blob-read";
 
+    /** So few that a reader can tell a narrow link from a node that is gone. */
+    private static final int FIRST_READ_BYTES = 16 * 1024;
+
     private static final Logger log = LoggerFactory.getLogger(BlobServer.class);
 
     private final BlobFiles files;
@@ -65,7 +68,8 @@ final class BlobServer {
         if (!files.has(wanted.blob(), wanted.octets())) {
             return Optional.empty();
         }
-        ByteBuffer data = ByteBuffer.allocate((int) Math.min(BlobCodec.CHUNK_BYTES, wanted.octets() - wanted.offset()));
+        int most = wanted.offset() == 0 ? FIRST_READ_BYTES : BlobCodec.CHUNK_BYTES;
+        ByteBuffer data = ByteBuffer.allocate((int) Math.min(most, wanted.octets() - wanted.offset()));
         try (FileChannel channel = files.read(wanted.blob())) {
             readFully(channel, data, wanted.offset());
         } catch (NoSuchFileException removed) {

@@ -12,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
@@ -113,6 +114,7 @@ final class BlobUpload {
 
     private boolean send(NodeId voter, Source source, Ballot ballot) {
         boolean isLate = false;
+        @Nullable Call call = null;
         try {
             long offset = 0;
             int restarts = 0;
@@ -125,8 +127,10 @@ final class BlobUpload {
                         return false;
                     }
                 }
-                Chunk chunk = source.chunk(offset);
-                @Nullable WriteState state = call(voter, chunk);
+                if (call == null || call.answer.isCompletedExceptionally()) {
+                    call = begin(voter, source.chunk(offset));
+                }
+                @Nullable WriteState state = await(voter, call);
                 if (state == null) {
                     if (ticker.nanos() - heard > settings.silence().toNanos()) {
                         return false;
@@ -137,14 +141,12 @@ final class BlobUpload {
                 heard = ticker.nanos();
                 switch (state) {
                     case MORE -> {
-                        offset += chunk.data().remaining();
+                        offset += call.chunk.data().remaining();
                         came = heard;
                     }
                     case CHECKING -> {
                         offset = source.octets();
-                        if (heard - came > LONGEST_CHECK.toNanos()) {
-                            log.warn(
-                                    "node {} has not checked a blob within {}: look at its disk", voter, LONGEST_CHECK);
+                        if (checksTooLong(voter, heard - came)) {
                             return false;
                         }
                     }
@@ -158,31 +160,55 @@ final class BlobUpload {
                         }
                     }
                 }
+                call = null;
             }
             return false;
         } finally {
+            if (call != null) {
+                call.answer.cancel(false);
+            }
             if (isLate) {
                 late.release();
             }
         }
     }
 
-    /** The answer; null when there was none in time. */
-    private @Nullable WriteState call(NodeId voter, Chunk chunk) {
-        Duration timeout = settings.callTimeout();
+    private static boolean checksTooLong(NodeId voter, long nanos) {
+        boolean isTooLong = nanos > LONGEST_CHECK.toNanos();
+        if (isTooLong) {
+            log.warn("node {} has not checked a blob within {}: look at its disk", voter, LONGEST_CHECK);
+        }
+        return isTooLong;
+    }
+
+    /** A chunk has all the time for which a node may be silent: on a narrow link a second copy would only wait behind the first. */
+    private Call begin(NodeId voter, Chunk chunk) {
+        return new Call(
+                chunk,
+                rpc.call(voter, BlobServer.WRITE, BlobCodec.write(chunk), settings.silence())
+                        .toCompletableFuture());
+    }
+
+    /** The answer; null when the call failed, or is still under way after the time of a usual one. */
+    private @Nullable WriteState await(NodeId voter, Call call) {
         try {
-            byte[] answer = rpc.call(voter, BlobServer.WRITE, BlobCodec.write(chunk), timeout)
-                    .toCompletableFuture()
-                    .get(2 * timeout.toNanos(), TimeUnit.NANOSECONDS);
-            return BlobCodec.writeReply(answer);
+            return BlobCodec.writeReply(call.answer.get(settings.callTimeout().toNanos(), TimeUnit.NANOSECONDS));
         } catch (ExecutionException | TimeoutException failed) {
-            log.debug("blob {}: no answer of node {} to the chunk at {}", chunk.blob(), voter, chunk.offset(), failed);
+            log.debug(
+                    "blob {}: no answer of node {} to the chunk at {}",
+                    call.chunk.blob(),
+                    voter,
+                    call.chunk.offset(),
+                    failed);
             return null;
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return null;
         }
     }
+
+    /** A chunk on its way. */
+    private record Call(Chunk chunk, CompletableFuture<byte[]> answer) {}
 
     /** The log, which lists the voters, and the RPC that reaches them. */
     record Peers(ReplicatedLog log, NodeRpc rpc) {}

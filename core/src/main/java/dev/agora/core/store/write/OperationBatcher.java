@@ -1,6 +1,7 @@
 package dev.agora.core.store.write;
 
 import dev.agora.core.model.CommitOutcome;
+import dev.agora.core.model.OperationId;
 import dev.agora.core.model.Position;
 import dev.agora.core.raft.log.ReplicatedLog;
 import dev.agora.core.runtime.Lane;
@@ -13,7 +14,9 @@ import dev.agora.core.wireformat.store.OperationRecord;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -28,6 +31,9 @@ final class OperationBatcher {
     static final int MAX_WAITING = 10_000;
     /** Bytes of operations that may wait. */
     static final long MAX_WAITING_BYTES = 64L * 1024 * 1024;
+    /** Bytes that a batch of several operations may have. A narrow link must carry it before a forwarded call times out. */
+    static final int MAX_BATCH_BYTES = 1024 * 1024;
+
     /** Room for the version byte and field headers. */
     static final int OVERHEAD_BYTES = 64;
 
@@ -36,6 +42,9 @@ final class OperationBatcher {
     private final Ticker ticker;
     private final CommitDelay delay = new CommitDelay();
     private final ArrayDeque<Waiting> queue = new ArrayDeque<>();
+    /** What waits or is under way. An operation that is tried again joins itself here: a second copy would make a slow disk or link slower still. */
+    private final Map<OperationId, Waiting> unanswered = new HashMap<>();
+
     private long queuedBytes;
     private boolean isUnderWay;
 
@@ -72,7 +81,8 @@ final class OperationBatcher {
         for (Operation operation : operations) {
             OperationRecord record = CommandCodec.record(operation);
             outcomes.add(new CompletableFuture<>());
-            arrived.add(new Waiting(record, record.getSerializedSize() + OVERHEAD_BYTES, outcomes.getLast()));
+            arrived.add(new Waiting(
+                    operation.id(), record, record.getSerializedSize() + OVERHEAD_BYTES, outcomes.getLast()));
         }
         lane.runHereOrExecute(() -> {
             arrived.forEach(this::enqueue);
@@ -86,13 +96,17 @@ final class OperationBatcher {
     }
 
     private void enqueue(Waiting waiting) {
-        if (waiting.bytes > ReplicatedLog.MAX_ENTRY_BYTES) {
+        Waiting first = unanswered.get(waiting.id);
+        if (first != null) {
+            var _ = first.outcome.thenAccept(waiting.outcome::complete);
+        } else if (waiting.bytes > ReplicatedLog.MAX_ENTRY_BYTES) {
             waiting.outcome.complete(new CommitOutcome.Rejected<>("an operation of " + waiting.bytes
                     + " bytes does not fit into a log entry of " + ReplicatedLog.MAX_ENTRY_BYTES));
         } else if (queue.size() >= MAX_WAITING || queuedBytes + waiting.bytes > MAX_WAITING_BYTES) {
             waiting.outcome.complete(new CommitOutcome.NotLeader<>(Optional.empty()));
         } else {
             queue.add(waiting);
+            unanswered.put(waiting.id, waiting);
             queuedBytes += waiting.bytes;
         }
     }
@@ -146,6 +160,7 @@ final class OperationBatcher {
 
     private void landed(List<Waiting> batch, long begunNanos) {
         isUnderWay = false;
+        batch.forEach(waiting -> unanswered.remove(waiting.id));
         long deliveries = batch.stream().filter(Waiting::isDelivery).count();
         delay.ended((int) deliveries, queue.size(), begunNanos, ticker.nanos());
         plan();
@@ -155,7 +170,7 @@ final class OperationBatcher {
         List<Waiting> batch = new ArrayList<>();
         long bytes = 0;
         for (Waiting next = queue.peek(); next != null; next = queue.peek()) {
-            boolean fits = bytes + next.bytes <= ReplicatedLog.MAX_ENTRY_BYTES;
+            boolean fits = batch.isEmpty() || bytes + next.bytes <= MAX_BATCH_BYTES;
             if (!fits || batch.size() == Position.OPERATIONS_PER_ENTRY) {
                 break;
             }
@@ -167,7 +182,8 @@ final class OperationBatcher {
     }
 
     /** A queued operation and the future of its outcome. */
-    private record Waiting(OperationRecord operation, int bytes, CompletableFuture<CommitOutcome<Applied>> outcome) {
+    private record Waiting(
+            OperationId id, OperationRecord operation, int bytes, CompletableFuture<CommitOutcome<Applied>> outcome) {
         boolean isDelivery() {
             return operation.hasDeliver();
         }

@@ -239,7 +239,12 @@ public final class OperationWriter implements AutoCloseable {
         long end = deadline;
         CommitOutcome<Applied> last = new CommitOutcome.NotLeader<>(Optional.empty());
         while (remaining(end) > 0 && !Thread.currentThread().isInterrupted()) {
+            Optional<NodeId> leader = log.status().leader();
             last = attempt(operation, Math.min(end, deadline()));
+            if (last instanceof CommitOutcome.Unknown<Applied>
+                    && log.status().leader().equals(leader)) {
+                last = fate(operation.id()); // The leader is slow, not gone, and may have done it meanwhile.
+            }
             if (isFinal(last)) {
                 return last;
             }

@@ -58,8 +58,12 @@ class BlobsTest {
 
     @BeforeEach
     void open() throws IOException {
+        open(Duration.ofSeconds(5), Duration.ofMillis(500));
+    }
+
+    private void open(Duration callTimeout, Duration silence) throws IOException {
         for (int number = 1; number <= 3; number++) {
-            nodes.add(new Node(new NodeId(number)));
+            nodes.add(new Node(new NodeId(number), callTimeout, silence));
         }
     }
 
@@ -77,6 +81,21 @@ class BlobsTest {
 
         wire.cut.add(new NodeId(2));
         assertThat(nodes.get(0).keep(RandomSource.seeded(6).bytes(OCTETS))).isFalse();
+    }
+
+    @Test
+    void sendsAndFetchesOverALinkOnWhichAChunkTakesLongerThanACallMay() throws IOException {
+        close();
+        nodes.clear();
+        open(Duration.ofMillis(300), Duration.ofSeconds(10));
+        wire.eachKibibyte = Duration.ofMillis(2);
+        wire.cut.add(new NodeId(3));
+
+        assertThat(nodes.get(0).keep(bytes)).isTrue();
+
+        nodes.get(2).name(blob(bytes));
+        wire.cut.clear();
+        assertThat(nodes.get(2).blobs.open(blob(bytes))).contains(ByteBuffer.wrap(bytes));
     }
 
     @Test
@@ -262,15 +281,15 @@ class BlobsTest {
         private final OperationWriter writer;
         private final Blobs blobs;
 
-        Node(NodeId self) throws IOException {
+        Node(NodeId self, Duration callTimeout, Duration silence) throws IOException {
             this.store = RocksStore.open(directory.resolve("store-" + self), (account, types, position) -> {});
             this.files = BlobFiles.open(directory.resolve("blobs-" + self), Ticker.system());
             Sources sources = Sources.system();
             OperationWriter.Times times = new OperationWriter.Times(Duration.ofSeconds(1), Duration.ofSeconds(1));
             this.writer = new OperationWriter(this, wire.of(self), self, store, times, sources);
             BlobSettings settings = new BlobSettings(
-                    Duration.ofSeconds(5),
-                    Duration.ofMillis(500),
+                    callTimeout,
+                    silence,
                     self.value() == 1 ? Duration.ofMillis(100) : Duration.ofSeconds(20),
                     Duration.ofHours(1),
                     Duration.ofHours(1),
