@@ -40,6 +40,15 @@ public final class DurableFiles {
         syncParent(file);
     }
 
+    /** Makes a directory that only its owner may enter, unless it exists; those above it are made as usual. It lasts once it is synced. */
+    public static void createPrivateDirectory(Path directory) throws IOException {
+        if (!Files.isDirectory(directory)) {
+            Files.createDirectories(directory.toAbsolutePath().getParent());
+            Files.createDirectory(
+                    directory, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        }
+    }
+
     /** Where {@link #replace} writes before the new content takes the place of the old. */
     public static Path fresh(Path file) {
         return file.resolveSibling(file.getFileName() + ".new");

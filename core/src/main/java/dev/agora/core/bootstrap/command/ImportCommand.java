@@ -41,7 +41,7 @@ final class ImportCommand extends NodeCommand implements Runnable {
     @Option(
             names = "--mbox",
             paramLabel = "FILE",
-            description = "An mbox file, also Google Takeout's; or a directory of files NAME.mbox, one a mailbox.")
+            description = "An mbox file, also Google Takeout's; or a directory of such files, one a mailbox.")
     private String mbox = "";
 
     @Option(names = "--into", paramLabel = "MAILBOX", description = "Takes the place of INBOX; folders go below it.")

@@ -18,6 +18,8 @@ final class GmailLabels {
             "Sent",
             "Drafts",
             "Drafts",
+            "Draft",
+            "Drafts",
             "Trash",
             "Trash",
             "Spam",
@@ -28,6 +30,8 @@ final class GmailLabels {
     private static final Set<String> OTHERS = Set.of("Unread", "Opened", "Starred", "Important", "Chat");
 
     private static final String TAB = "Category ";
+    /** Begins a keyword that a mail program has set. */
+    private static final String KEYWORD = "IMAP_";
 
     private final List<String> labels = new ArrayList<>();
 
@@ -52,7 +56,7 @@ final class GmailLabels {
     /** Where the message is; the archive when no label names a mailbox. */
     List<String> mailboxes() {
         List<String> mailboxes = labels.stream()
-                .filter(label -> !OTHERS.contains(label) && !label.startsWith(TAB))
+                .filter(label -> !OTHERS.contains(label) && !label.startsWith(TAB) && !label.startsWith(KEYWORD))
                 .map(label -> MAILBOXES.getOrDefault(label, label))
                 .distinct()
                 .toList();
@@ -68,12 +72,15 @@ final class GmailLabels {
         if (labels.contains("Starred")) {
             flags.add("\\Flagged");
         }
-        if (labels.contains("Drafts")) {
+        if (labels.contains("Drafts") || labels.contains("Draft")) {
             flags.add("\\Draft");
         }
         if (labels.contains("Important")) {
             flags.add("$Important");
         }
+        labels.stream()
+                .filter(label -> label.startsWith(KEYWORD))
+                .forEach(label -> flags.add(label.substring(KEYWORD.length())));
         return flags;
     }
 }

@@ -19,7 +19,7 @@ public interface MailSource {
         return new MaildirSource(directory);
     }
 
-    /** An mbox file, or a directory of files {@code NAME.mbox}. @throws IOException when there is none */
+    /** An mbox file, or a directory of such files. @throws IOException when there is none */
     static MailSource mbox(Path place) throws IOException {
         return new MboxSource(place);
     }

@@ -1,5 +1,6 @@
 package dev.agora.core.bootstrap.files;
 
+import dev.agora.core.runtime.DurableFiles;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -12,20 +13,18 @@ import java.util.List;
 public interface MailTarget extends AutoCloseable {
     /** A new Maildir in a directory that is absent or empty. */
     static MailTarget maildir(Path directory) throws IOException {
-        requireEmpty(directory);
+        prepare(directory);
         return new MaildirTarget(directory);
     }
 
     /** New files {@code NAME.mbox} in a directory that is absent or empty. */
     static MailTarget mbox(Path directory) throws IOException {
-        requireEmpty(directory);
+        prepare(directory);
         return new MboxTarget(directory);
     }
 
-    private static void requireEmpty(Path directory) throws IOException {
-        if (!Files.exists(directory)) {
-            return;
-        }
+    private static void prepare(Path directory) throws IOException {
+        DurableFiles.createPrivateDirectory(directory);
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
             if (entries.iterator().hasNext()) {
                 throw new IOException(directory + " is not empty; name a new directory, so that nothing is mixed up");

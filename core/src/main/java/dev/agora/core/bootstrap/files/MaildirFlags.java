@@ -29,8 +29,14 @@ final class MaildirFlags {
         return new MaildirFlags(new ArrayList<>());
     }
 
-    /** Those of a folder, whose lines are {@code NUMBER KEYWORD}. */
-    static MaildirFlags read(Path folder) throws IOException {
+    /** Those of a folder, whose lines are {@code NUMBER KEYWORD}. The reader is told of keywords in Courier's form, which are not read. */
+    static MaildirFlags read(Path folder, MailSource.Reader reader) throws IOException {
+        Path courier = folder.resolve("courierimapkeywords/:list");
+        if (Files.exists(courier) && Files.size(courier) > 1 && !Files.exists(folder.resolve(FILE))) {
+            reader.leftOut(
+                    courier.toString(),
+                    "Courier's keywords are not read; Dovecot's courier-dovecot-migrate.pl converts them before the first import");
+        }
         List<String> keywords = new ArrayList<>();
         Path file = folder.resolve(FILE);
         if (Files.exists(file)) {

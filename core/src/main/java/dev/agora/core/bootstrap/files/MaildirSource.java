@@ -2,37 +2,48 @@ package dev.agora.core.bootstrap.files;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.file.AccessMode;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 
 /**
- * A Maildir: the inbox in {@code cur} and {@code new}, further folders in {@code .NAME}, whose levels dots part (Maildir++). Its units are messages.
+ * A Maildir: the inbox in {@code cur} and {@code new}, or in a folder {@code INBOX}. Further folders are {@code .NAME}, whose levels dots part (Maildir++), or
+ * directories within directories (mbsync, offlineimap, Dovecot's {@code LAYOUT=fs}). Its units are messages.
  * The names of one folder's files are in memory, so that messages come in the order of their names, which begin with the time.
  */
 final class MaildirSource implements MailSource {
     private static final int CHUNK_BYTES = 64 * 1024;
+    /** In the order in which a server moves a message, so that it cannot slip between two listings. */
+    private static final List<String> PARTS = List.of("new", "cur");
 
-    private final List<Path> folders = new ArrayList<>();
+    private final Path root;
+    private final FileTree tree;
+    private final List<Path> folders;
     private final long messages;
     private final byte[] chunk = new byte[CHUNK_BYTES];
     private long reached;
 
     MaildirSource(Path directory) throws IOException {
-        if (!isFolder(directory)) {
-            throw new IOException(directory + " is no Maildir: it has no directory 'cur'");
+        // Without an inbox it may be the directory of all users, whose mail must not go into one account.
+        if (Stream.of("", "INBOX", "Inbox", "inbox").map(directory::resolve).noneMatch(MaildirSource::isFolder)) {
+            // Says so when it is absent, or closed to this user.
+            directory.getFileSystem().provider().checkAccess(directory, AccessMode.READ);
+            throw new IOException(directory + " is no Maildir: it has no directory 'cur', 'new' or 'INBOX/cur'");
         }
-        folders.add(directory);
-        try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory, ".*")) {
-            List<Path> found = new ArrayList<>();
-            entries.forEach(found::add);
-            found.stream().filter(MaildirSource::isFolder).sorted().forEach(folders::add);
-        }
+        root = directory;
+        tree = new FileTree(directory, MaildirSource::isPart);
+        folders = tree.find(MaildirSource::isFolder);
         long count = 0;
         for (Path folder : folders) {
             count += files(folder).size();
@@ -40,22 +51,29 @@ final class MaildirSource implements MailSource {
         messages = count;
     }
 
+    /** One part is enough: some archives drop empty directories. */
     private static boolean isFolder(Path directory) {
-        return Files.isDirectory(directory.resolve("cur"));
+        return PARTS.stream().map(directory::resolve).anyMatch(MaildirSource::isPart);
+    }
+
+    /** Whether a directory holds messages, and is not a folder that its user has called "new". */
+    private static boolean isPart(Path directory) {
+        return PARTS.stream().anyMatch(directory::endsWith)
+                && Files.isDirectory(directory)
+                && !Files.isDirectory(directory.resolve("cur"));
     }
 
     private static List<Path> files(Path folder) throws IOException {
         List<Path> files = new ArrayList<>();
-        for (String part : List.of("cur", "new")) {
+        for (String part : PARTS) {
             Path directory = folder.resolve(part);
-            if (Files.isDirectory(directory)) {
+            if (isPart(directory) && Files.isReadable(directory)) { // The tree tells of one that is not.
                 try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory, "[!.]*")) {
                     entries.forEach(files::add);
                 }
             }
         }
-        files.sort((one, other) ->
-                one.getFileName().toString().compareTo(other.getFileName().toString()));
+        files.sort(Comparator.comparing(Path::getFileName));
         return files;
     }
 
@@ -66,12 +84,16 @@ final class MaildirSource implements MailSource {
 
     @Override
     public void read(Reader reader) throws IOException {
+        tree.tellUnreadable(reader);
         for (Path folder : folders) {
-            String mailbox = folder.equals(folders.getFirst())
-                    ? "INBOX"
-                    : FolderNames.decode(folder.getFileName().toString().substring(1), '.');
+            if (!Files.exists(folder)) {
+                reader.leftOut(folder.toString(), MailFile.reason(new NoSuchFileException(folder.toString())));
+                continue;
+            }
+            String mailbox = FolderNames.decode(FolderNames.below(root, folder).stream()
+                    .flatMap(name -> name.startsWith(".") ? Stream.of(name.split("\\.", -1)) : Stream.of(name)));
             reader.mailbox(mailbox);
-            MaildirFlags flags = MaildirFlags.read(folder);
+            MaildirFlags flags = MaildirFlags.read(folder, reader);
             for (Path file : files(folder)) {
                 read(file, mailbox, flags, reader);
                 reader.reached(++reached);
@@ -81,19 +103,21 @@ final class MaildirSource implements MailSource {
 
     private void read(Path file, String mailbox, MaildirFlags flags, Reader reader) throws IOException {
         InputStream opened;
-        Instant received;
+        BasicFileAttributes attributes;
         try {
-            received = Files.getLastModifiedTime(file).toInstant();
-            opened = Files.newInputStream(file);
-        } catch (NoSuchFileException moved) {
-            reader.leftOut(file.toString(), "it was moved or removed meanwhile: run the import again");
-            return;
+            attributes = Files.readAttributes(file, BasicFileAttributes.class);
+            if (!attributes.isRegularFile() || attributes.size() == 0) {
+                reader.leftOut(file.toString(), attributes.isRegularFile() ? "it is empty" : "it is no file");
+                return;
+            }
+            opened = openWhole(file);
         } catch (IOException unreadable) {
-            reader.leftOut(file.toString(), "it cannot be read (" + unreadable + ")");
+            reader.leftOut(file.toString(), MailFile.reason(unreadable));
             return;
         }
         try (opened) {
             List<String> found = flags.of(file.getFileName().toString());
+            Instant received = attributes.lastModifiedTime().toInstant();
             reader.begin(new Found(List.of(mailbox), found, Optional.of(received), file.toString()));
             CrlfLines lines = new CrlfLines(reader);
             for (int count = opened.read(chunk); count >= 0; count = opened.read(chunk)) {
@@ -101,5 +125,17 @@ final class MaildirSource implements MailSource {
             }
             reader.end();
         }
+    }
+
+    /** Reads a compressed file to its checksum first: a message that was begun cannot be taken back. */
+    private static InputStream openWhole(Path file) throws IOException {
+        InputStream opened = MailFile.open(file);
+        if (!(opened instanceof GZIPInputStream)) {
+            return opened;
+        }
+        try (opened) {
+            opened.transferTo(OutputStream.nullOutputStream());
+        }
+        return MailFile.open(file);
     }
 }

@@ -36,7 +36,7 @@ final class MaildirTarget implements MailTarget {
     public void mailbox(String name) throws IOException {
         flags.write(folder);
         flags = MaildirFlags.none();
-        folder = name.equals("INBOX") ? root : root.resolve("." + FolderNames.encode(name, "."));
+        folder = name.equals("INBOX") ? root : root.resolve(FolderNames.ofMaildir(name));
         create(folder);
         if (!folder.equals(root)) {
             Files.writeString(folder.resolve("maildirfolder"), "");

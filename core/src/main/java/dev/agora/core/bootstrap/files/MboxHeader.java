@@ -8,34 +8,53 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
- * The header of a message in an mbox. Its first {@code Status}, {@code X-Status}, {@code X-Keywords} and {@code X-Mozilla-Status} belong to the file
- * and not to the message, and so do {@code X-GM-THRID} and {@code X-Gmail-Labels}, where they come before all others.
+ * The header of a message in an mbox. Some fields belong to the file and not to the message, each where it stands first: in Gmail's files and in those of
+ * {@code agora export} the fields that they begin with, and in other files those by which mail programs keep flags, UIDs and the length.
  */
 final class MboxHeader {
-    private static final Set<String> OF_FILES =
-            Set.of("status", "x-status", "x-keywords", "x-mozilla-status", "x-mozilla-status2", "x-mozilla-keys");
+    /** What {@link #lines} writes. */
+    private static final Pattern EXPORTED = Pattern.compile("Status: R?O\nX-Status: [ADFT]*\nX-Keywords: .*\n");
+
+    private static final Set<String> OF_EXPORT = Set.of("status", "x-status", "x-keywords");
+    private static final Set<String> OF_PROGRAMS = Set.of(
+            "status",
+            "x-status",
+            "x-keywords",
+            "x-mozilla-status",
+            "x-mozilla-status2",
+            "x-mozilla-keys",
+            "x-imap",
+            "x-imapbase",
+            "x-uid",
+            "content-length");
     private static final Set<String> OF_GMAIL = Set.of("x-gm-thrid", "x-gmail-labels");
+    private static final Set<String> OF_MAIL =
+            Set.of("return-path", "received", "message-id", "from", "date", "x-mozilla-status");
 
     private final Map<String, String> own = new HashMap<>();
     private final StringBuilder kept = new StringBuilder();
 
     /** Reads it; a character for each octet. */
     MboxHeader(String text) {
-        boolean isFirst = true;
+        Set<String> ofFile = OF_PROGRAMS;
+        if (EXPORTED.matcher(text).lookingAt()) {
+            ofFile = OF_EXPORT;
+        } else if (OF_GMAIL.contains(name(text))) {
+            ofFile = OF_GMAIL;
+        }
         int at = 0;
         while (at < text.length()) {
             int end = endOfField(text, at);
             String field = text.substring(at, end);
             String name = name(field);
-            boolean isOwn = (OF_FILES.contains(name) || (isFirst && OF_GMAIL.contains(name))) && !own.containsKey(name);
-            if (isOwn) {
+            if (ofFile.contains(name) && !own.containsKey(name)) {
                 own.put(name, field.substring(field.indexOf(':') + 1));
             } else {
                 kept.append(field);
             }
-            isFirst = isFirst && OF_GMAIL.contains(name);
             at = end;
         }
     }
@@ -43,6 +62,14 @@ final class MboxHeader {
     /** Whether a line can begin a header. */
     static boolean isField(String line) {
         return !name(line).isEmpty();
+    }
+
+    /** Whether a text begins with a header: nothing but fields, up to one that mail has and prose has not. */
+    static boolean begins(String text) {
+        return text.lines()
+                .takeWhile(line -> isField(line) || line.startsWith(" ") || line.startsWith("\t"))
+                .map(MboxHeader::name)
+                .anyMatch(OF_MAIL::contains);
     }
 
     private static String name(String field) {
@@ -65,6 +92,19 @@ final class MboxHeader {
     /** What belongs to the message. */
     byte[] kept() {
         return kept.toString().getBytes(StandardCharsets.ISO_8859_1);
+    }
+
+    /** How many octets of the file the body claims to take. */
+    Optional<Long> length() {
+        return Optional.ofNullable(own.get("content-length"))
+                .map(String::strip)
+                .filter(number -> number.matches("\\d{1,18}"))
+                .map(Long::valueOf);
+    }
+
+    /** Whether this is no mail, but the note in which Dovecot, UW IMAP or Alpine keep a mailbox's UIDs. */
+    boolean isInternal() {
+        return own.containsKey("x-imap") && kept.indexOf("FOLDER INTERNAL DATA") >= 0;
     }
 
     /** The labels that Gmail gave the message; empty when the file is not Gmail's. */

@@ -7,14 +7,21 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * The messages of one mbox file. Each begins with a line {@code From SENDER DATE} and ends with an empty line; a line of the message that begins
- * with {@code From} has a {@code >} before it, which is taken away, as is one of several. What is no message is told with its offset.
+ * with {@code From} has a {@code >} before it, which is taken away, as is one of several. A body whose {@code Content-Length} leads to the next
+ * message is taken as it stands: Dovecot quotes nothing. What is no message is told with its offset.
  */
 final class MboxMessages {
     private static final int MOST_HEADER = 1024 * 1024;
     private static final byte[] LINE_END = {'\n'};
+    /** How much of a header is looked at, behind a line {@code From} without a date. */
+    private static final int HEADER_AHEAD = 8 * 1024;
+
+    private static final Pattern BEHIND_BODY = Pattern.compile("(?s)\r?\n?(From .*)?");
+    private static final int BEHIND_BODY_BYTES = "\r\nFrom ".length();
 
     private final Path file;
     private final String mailbox;
@@ -28,6 +35,10 @@ final class MboxMessages {
     private CrlfLines body;
     /** An empty line that is the last one of the message, unless another one follows. */
     private boolean isLineHeld;
+    /** Up to this offset the file holds a body of known length. */
+    private long bodyEnd;
+    /** Whether the reader was told of a message, or of damage. */
+    private boolean hasTold;
 
     /** Of {@code file}; {@code before} octets of other files were read. */
     MboxMessages(Path file, String mailbox, Reader reader, long before) {
@@ -47,12 +58,12 @@ final class MboxMessages {
         /** A message whose header is complete. */
         BODY,
         /** Something that is left out. */
-        DAMAGE
+        PASSED
     }
 
     void read(LinePieces lines) throws IOException {
         while (lines.next()) {
-            if (lines.startsWith(MboxSeparator.FROM, 0) && MboxSeparator.is(lines.text())) {
+            if (isSeparator(lines)) {
                 finish();
                 state = State.HEADER;
                 begin = lines.offset();
@@ -62,7 +73,22 @@ final class MboxMessages {
             }
         }
         finish();
+        lines.failure().ifPresent(failure -> leaveOut(lines.offset(), "from here on " + MailFile.reason(failure)));
+        if (!hasTold) {
+            reader.mailbox(mailbox);
+        }
         reader.reached(before + lines.offset());
+    }
+
+    /** Some programs write the date in another form, or none: then the header behind the line shows that a message begins. */
+    private boolean isSeparator(LinePieces lines) {
+        return lines.offset() >= bodyEnd
+                && lines.startsWith(MboxSeparator.FROM, 0)
+                && (MboxSeparator.is(lines.text())
+                        || (state != State.HEADER
+                                && lines.ahead(0, HEADER_AHEAD)
+                                        .filter(MboxHeader::begins)
+                                        .isPresent()));
     }
 
     private void take(LinePieces lines) throws IOException {
@@ -74,15 +100,23 @@ final class MboxMessages {
             }
             case HEADER -> takeHeader(lines);
             case BODY -> takeBody(lines);
-            case DAMAGE -> {}
+            case PASSED -> {}
         }
     }
 
     private void takeHeader(LinePieces lines) throws IOException {
+        if (header.isEmpty() && lines.startsWith(">" + MboxSeparator.FROM, 0)) {
+            return; // The separator of an mbox that the message was in before.
+        }
         if (header.isEmpty() && !(lines.isEnd() && MboxHeader.isField(lines.text()))) {
             leaveOut(begin, "the message has no header");
         } else if (lines.isBlank()) {
-            beginMessage();
+            beginMessage()
+                    .length()
+                    .filter(length -> lines.ahead(length, BEHIND_BODY_BYTES)
+                            .filter(BEHIND_BODY.asMatchPredicate())
+                            .isPresent())
+                    .ifPresent(length -> bodyEnd = lines.offset() + lines.length() + length);
             isLineHeld = true;
         } else {
             header.append(lines.text(), quoted(lines), lines.length());
@@ -98,7 +132,7 @@ final class MboxMessages {
         }
         isLineHeld = lines.isBlank();
         if (!isLineHeld) {
-            int quoted = quoted(lines);
+            int quoted = lines.offset() < bodyEnd ? 0 : quoted(lines);
             body.write(lines.bytes(), lines.from() + quoted, lines.length() - quoted);
         }
     }
@@ -110,12 +144,18 @@ final class MboxMessages {
     }
 
     private void leaveOut(long offset, String reason) {
-        state = State.DAMAGE;
+        state = State.PASSED;
+        hasTold = true;
         reader.leftOut(file + " at offset " + offset, reason);
     }
 
-    private void beginMessage() throws IOException {
+    private MboxHeader beginMessage() throws IOException {
         MboxHeader read = new MboxHeader(header.toString());
+        header.setLength(0);
+        if (read.isInternal()) {
+            state = State.PASSED;
+            return read;
+        }
         Optional<GmailLabels> labels = read.labels();
         List<String> mailboxes = labels.map(GmailLabels::mailboxes).orElse(List.of(mailbox));
         List<String> flags = labels.map(GmailLabels::flags).orElseGet(read::flags);
@@ -123,8 +163,9 @@ final class MboxMessages {
         body = new CrlfLines(reader);
         byte[] kept = read.kept();
         body.write(kept, 0, kept.length);
-        header.setLength(0);
         state = State.BODY;
+        hasTold = true;
+        return read;
     }
 
     private void finish() throws IOException {

@@ -21,8 +21,8 @@ final class MboxSeparator {
     private static final Pattern LINE = Pattern.compile("From .{0,400}?\\b(" + String.join("|", MONTHS)
             + ") +(\\d{1,2}) +(\\d{1,2}):(\\d{2})(?::(\\d{2}))?(?: +[A-Z]{2,5})?(?: +([+-]\\d{4}))?(?: +[A-Z]{2,5})?"
             + " +(\\d{4})(?: +([+-]\\d{4}))?\\b.*\\R?");
-    private static final DateTimeFormatter DATE =
-            DateTimeFormatter.ofPattern("EEE MMM d HH:mm:ss yyyy", Locale.ROOT).withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("EEE MMM ppd HH:mm:ss yyyy", Locale.ROOT)
+            .withZone(ZoneOffset.UTC);
 
     private MboxSeparator() {}
 

@@ -2,35 +2,39 @@ package dev.agora.core.bootstrap.files;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Objects;
+import java.util.regex.Pattern;
 
-/** Mbox files. Its units are octets. */
+/**
+ * Mbox files: one, or a directory as {@code agora export}, Dovecot, Thunderbird ({@code NAME.sbd}) or Apple Mail ({@code NAME.mbox/mbox}) writes it. Its units are
+ * octets.
+ */
 final class MboxSource implements MailSource {
-    private static final String SUFFIX = ".mbox";
+    /** Ends of the names of files and directories that are no part of a mailbox's name. */
+    private static final Pattern SUFFIX = Pattern.compile("(\\.mbox|\\.sbd)?(\\.gz)?$");
+    /** What mail programs keep beside their mailboxes. */
+    private static final Pattern INDEX = Pattern.compile("\\..*|.*\\.(msf|dat|html|json|plist)|table_of_contents");
 
     private final Path root;
+    private final FileTree tree;
     private final List<Path> files;
     private final long octets;
 
-    /** One file, or all files {@code NAME.mbox} below a directory. */
+    /** One file or pipe, or all files below a directory. */
     MboxSource(Path place) throws IOException {
+        // Says so when it is absent, or closed to this user.
+        place.getFileSystem().provider().checkAccess(place, AccessMode.READ);
         root = place;
-        if (Files.isDirectory(place)) {
-            try (Stream<Path> below = Files.walk(place)) {
-                files = below.filter(file -> file.toString().endsWith(SUFFIX) && Files.isRegularFile(file))
-                        .sorted()
-                        .toList();
-            }
-            if (files.isEmpty()) {
-                throw new IOException(place + " holds no file whose name ends with " + SUFFIX);
-            }
-        } else if (Files.exists(place)) {
-            files = List.of(place);
-        } else {
-            throw new IOException(place + " does not exist");
+        boolean isDirectory = Files.isDirectory(place);
+        tree = new FileTree(place, folder -> folder.endsWith(".imap")); // Dovecot's indexes.
+        files = isDirectory ? tree.find(file -> Files.isRegularFile(file) && !isIndex(file)) : List.of(place);
+        if (isDirectory && files.stream().noneMatch(file -> file.toString().endsWith(".mbox") || isMbox(file))) {
+            throw new IOException(place + " holds no mbox file: none begins with 'From '");
         }
         long sum = 0;
         for (Path file : files) {
@@ -39,25 +43,51 @@ final class MboxSource implements MailSource {
         octets = sum;
     }
 
+    private static boolean isIndex(Path file) {
+        return INDEX.matcher(file.getFileName().toString()).matches() && !isMbox(file);
+    }
+
+    /** One that cannot be read may be an mbox; {@link #read} tells of it. */
+    private static boolean isMbox(Path file) {
+        try (InputStream input = MailFile.open(file)) {
+            return new String(input.readNBytes(MboxSeparator.FROM.length()), StandardCharsets.ISO_8859_1)
+                    .equals(MboxSeparator.FROM);
+        } catch (IOException unreadable) {
+            return true;
+        }
+    }
+
     @Override
     public long units() {
-        return octets;
+        // How much a compressed file holds is not known before its end.
+        return files.stream().anyMatch(file -> file.toString().endsWith(".gz")) ? 0 : octets;
     }
 
     @Override
     public void read(Reader reader) throws IOException {
+        tree.tellUnreadable(reader);
         long before = 0;
         for (Path file : files) {
-            String mailbox = "INBOX";
-            if (!file.equals(root)) {
-                String name = root.relativize(file).toString();
-                mailbox = FolderNames.decode(name.substring(0, name.length() - SUFFIX.length()), '/');
-                reader.mailbox(mailbox);
+            InputStream opened;
+            try {
+                opened = MailFile.open(file);
+            } catch (IOException unreadable) {
+                reader.leftOut(file.toString(), MailFile.reason(unreadable));
+                continue;
             }
-            try (InputStream input = Files.newInputStream(file)) {
-                new MboxMessages(file, mailbox, reader, before).read(new LinePieces(input));
+            try (opened) {
+                LinePieces lines = new LinePieces(opened);
+                new MboxMessages(file, mailbox(file), reader, before).read(lines);
+                before += lines.offset();
             }
-            before += Files.size(file);
         }
+    }
+
+    private String mailbox(Path file) {
+        Path folder = Objects.requireNonNullElse(file.getParent(), root);
+        boolean isApples =
+                !file.equals(root) && file.endsWith("mbox") && folder.toString().endsWith(".mbox");
+        return FolderNames.decode(FolderNames.below(root, isApples ? folder : file).stream()
+                .map(name -> SUFFIX.matcher(name).replaceFirst("")));
     }
 }

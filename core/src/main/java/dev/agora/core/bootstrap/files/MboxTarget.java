@@ -18,15 +18,14 @@ final class MboxTarget implements MailTarget {
     private Quoting quoting = new Quoting(out);
     private LineFeeds lines = new LineFeeds(quoting, false);
 
-    MboxTarget(Path root) throws IOException {
+    MboxTarget(Path root) {
         this.root = root;
-        Files.createDirectories(root);
     }
 
     @Override
     public void mailbox(String name) throws IOException {
         out.close();
-        Path file = root.resolve(FolderNames.encode(name, "/") + ".mbox");
+        Path file = root.resolve(FolderNames.ofMbox(name));
         Files.createDirectories(file.toAbsolutePath().getParent());
         out = new BufferedOutputStream(Files.newOutputStream(file));
     }

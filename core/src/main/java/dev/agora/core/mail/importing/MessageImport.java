@@ -47,17 +47,14 @@ public final class MessageImport implements AutoCloseable {
     /**
      * A message that comes in.
      *
-     * @param flags those that are not allowed are dropped
+     * @param flags those that are not allowed are dropped, and told as left out
      * @param received empty for the date that it says it was sent
      * @param source names it to the operator
      */
     public record Incoming(Spool spool, List<String> flags, Optional<Instant> received, String source) {
         /** Copies the list. */
         public Incoming {
-            flags = flags.stream()
-                    .filter(flag -> Flags.areAllowed(List.of(flag)))
-                    .limit(Flags.MAX_FLAGS)
-                    .toList();
+            flags = List.copyOf(flags);
         }
     }
 
@@ -109,8 +106,11 @@ public final class MessageImport implements AutoCloseable {
         @Override
         public Optional<Arrival> arrival() throws IOException {
             BlobId blob = message.spool.digest();
-            byte[] fingerprint = DeliveryFingerprint.of(List.of("import", account.toString(), into.toString()), blob);
-            if (isPresent(blob, fingerprint)) {
+            // A copy that waits to be expunged must not stand in for one that is to stay.
+            boolean isDeleted = message.flags.contains(Flags.DELETED);
+            byte[] fingerprint = DeliveryFingerprint.of(
+                    List.of(isDeleted ? "import deleted" : "import", account.toString(), into.toString()), blob);
+            if (isPresent(blob, fingerprint, isDeleted)) {
                 progress.done(0, 1);
                 return Optional.empty();
             }
@@ -118,13 +118,27 @@ public final class MessageImport implements AutoCloseable {
             Instant received = message.received
                     .or(() -> Summary.decode(taken.summary()).envelope().date().flatMap(SentDate::instant))
                     .orElse(Instant.EPOCH);
-            return Optional.of(new Arrival(taken, message.flags, received, new byte[0], fingerprint));
+            return Optional.of(new Arrival(taken, allowedFlags(), received, new byte[0], fingerprint));
         }
 
-        private boolean isPresent(BlobId blob, byte[] fingerprint) {
+        private List<String> allowedFlags() {
+            List<String> allowed = message.flags.stream()
+                    .filter(flag -> Flags.areAllowed(List.of(flag)))
+                    .limit(Flags.MAX_FLAGS)
+                    .toList();
+            if (allowed.size() < message.flags.size()) {
+                progress.leftOut(
+                        message.source,
+                        "only keywords that IMAP does not allow; the message is stored with " + allowed);
+            }
+            return allowed;
+        }
+
+        private boolean isPresent(BlobId blob, byte[] fingerprint, boolean isDeleted) {
             return target.store.read(reads -> reads.isRemembered(fingerprint)
                     || reads.messages(account).of(blob).stream()
-                            .anyMatch(email -> email.mailboxes().keySet().containsAll(into)));
+                            .anyMatch(email ->
+                                    email.mailboxes().keySet().containsAll(into) && (isDeleted || email.isVisible())));
         }
 
         @Override

@@ -26,6 +26,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -122,7 +123,7 @@ class MailTransferTest {
         for (int number = 0; number < 150; number++) {
             StringBuilder text = new StringBuilder("Subject: " + number + "\r\n");
             if (random.below(5) == 0) {
-                text.append("Status: of the sender\r\nX-Gmail-Labels: Trash\r\n");
+                text.append("Status: of the sender\r\nX-Gmail-Labels: Trash\r\nX-Mozilla-Status: 0009\r\nX-UID: 1\r\n");
             }
             text.append("\r\n");
             for (int line = random.below(random.below(50) == 0 ? 20_000 : 12); line > 0; line--) {
@@ -139,7 +140,7 @@ class MailTransferTest {
     }
 
     @Test
-    void bringsRandomMailBackFromMaildirAndMbox() {
+    void bringsRandomMailBackFromMaildirAndMbox() throws IOException {
         fill(RandomSource.seeded(7));
         for (String form : List.of("--maildir", "--mbox")) {
             node.write(new Command.DeleteAccount(BOB));
@@ -149,6 +150,8 @@ class MailTransferTest {
             assertThat(run("import", BOB, form, "out" + form)).as(command.err()).isZero();
 
             assertThat(content(BOB)).isEqualTo(content(ANN));
+            assertThat(Files.getPosixFilePermissions(home.resolve("out" + form)))
+                    .isEqualTo(PosixFilePermissions.fromString("rwx------"));
         }
     }
 
@@ -188,6 +191,28 @@ class MailTransferTest {
 
         assertThat(command.out()).contains("0 messages stored, 150 were there already");
         assertThat(content(BOB)).isEqualTo(first);
+    }
+
+    @Test
+    void keepsAMessageWhoseEarlierCopyWasDeleted() throws IOException {
+        // Thunderbird leaves this when a message is moved away and back.
+        String message = "From - Thu Jan  1 10:00:00 2026\nX-Mozilla-Status: %s\nSubject: a\n\ntext\n\n";
+        Files.writeString(home.resolve("mail"), message.formatted("0008") + message.formatted("0000"));
+
+        assertThat(run("import", ANN, "--mbox", "mail")).isZero();
+        assertThat(run("import", ANN, "--mbox", "mail")).isZero();
+
+        assertThat(content(ANN).get("INBOX")).hasSize(2).anyMatch(stored -> stored.contains(" [] "));
+    }
+
+    @Test
+    void tellsOfKeywordsThatImapDoesNotAllow() throws IOException {
+        Files.writeString(home.resolve("mail"), "From - Thu Jan  1 10:00:00 2026\nX-Keywords: Büro work\nA: b\n");
+
+        assertThat(run("import", ANN, "--mbox", "mail")).isEqualTo(ExitCode.FAILURE);
+
+        assertThat(command.err()).contains("mail at offset 0: only keywords");
+        assertThat(content(ANN).get("INBOX")).containsExactly("2026-01-01T10:00:00Z [work] A: b\r\n");
     }
 
     @Test

@@ -1,0 +1,67 @@
+package dev.agora.core.bootstrap.files;
+
+import java.io.IOException;
+import java.nio.file.FileSystemLoopException;
+import java.nio.file.FileVisitOption;
+import java.nio.file.FileVisitResult;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.SimpleFileVisitor;
+import java.nio.file.attribute.BasicFileAttributes;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+
+/** A directory with all that is below it, and what of that cannot be read. Links are followed, except those that lead upwards. */
+final class FileTree {
+    private final SortedSet<Path> paths = new TreeSet<>();
+    private final Map<Path, String> unreadable = new TreeMap<>();
+
+    /** Looks through {@code root}, but not into the directories that are passed over. */
+    FileTree(Path root, Predicate<Path> isPassedOver) throws IOException {
+        Path real = Files.isDirectory(root) ? root.toRealPath() : root; // A pipe has no real path.
+        Files.walkFileTree(root, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, new SimpleFileVisitor<>() {
+            @Override
+            public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) throws IOException {
+                // Above the root lies the mail of other people.
+                if (!folder.equals(root) && (isPassedOver.test(folder) || real.startsWith(folder.toRealPath()))) {
+                    return FileVisitResult.SKIP_SUBTREE;
+                }
+                paths.add(folder);
+                return FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+                if (attributes.isSymbolicLink()) {
+                    unreadable.put(file, "it is a link that leads nowhere");
+                } else {
+                    paths.add(file);
+                }
+                return FileVisitResult.CONTINUE;
+            }
+
+            @Override
+            public FileVisitResult visitFileFailed(Path file, IOException failure) {
+                if (!(failure instanceof FileSystemLoopException)) {
+                    unreadable.put(file, MailFile.reason(failure));
+                }
+                return FileVisitResult.CONTINUE;
+            }
+        });
+    }
+
+    /** The files and directories that are wanted, sorted. */
+    List<Path> find(Predicate<Path> isWanted) {
+        return paths.stream().filter(isWanted).toList();
+    }
+
+    /** Tells a reader of all that could not be looked at: it may hold mail. */
+    void tellUnreadable(MailSource.Reader reader) {
+        unreadable.forEach((path, reason) -> reader.leftOut(path.toString(), reason));
+    }
+}

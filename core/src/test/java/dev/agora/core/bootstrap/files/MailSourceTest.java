@@ -1,0 +1,315 @@
+package dev.agora.core.bootstrap.files;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Files that other software wrote. */
+class MailSourceTest {
+    private static final String FROM = "From a@b Thu Jan  1 10:00:00 2026\n";
+    private static final String DATED = " [] 2026-01-01T10:00:00Z ";
+    private static final String EARLY = " [] 1970-01-01T00:00:01Z ";
+
+    @TempDir
+    private Path home = Path.of("");
+
+    /** Notes what a source holds, a line each. */
+    private static final class Notes implements MailSource.Reader {
+        private final List<String> lines = new ArrayList<>();
+        private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        private String head = "";
+
+        @Override
+        public void mailbox(String name) {
+            lines.add("mailbox " + name);
+        }
+
+        @Override
+        public void begin(MailSource.Found message) {
+            head = message.mailboxes() + " " + message.flags() + " "
+                    + message.received().map(Instant::toString).orElse("no date") + " ";
+            bytes.reset();
+        }
+
+        @Override
+        public void write(byte[] more, int offset, int count) {
+            bytes.write(more, offset, count);
+        }
+
+        @Override
+        public void end() {
+            lines.add(head + bytes.toString(StandardCharsets.ISO_8859_1));
+        }
+
+        @Override
+        public void leftOut(String source, String reason) {
+            lines.add("left out: " + reason);
+        }
+
+        @Override
+        public void reached(long units) {
+            assertThat(units).isNotNegative();
+        }
+    }
+
+    private static List<String> read(MailSource source) throws IOException {
+        Notes notes = new Notes();
+        source.read(notes);
+        return notes.lines;
+    }
+
+    private List<String> mbox(String text) throws IOException {
+        Path file = Files.writeString(home.resolve("mail"), text, StandardCharsets.ISO_8859_1);
+        return read(MailSource.mbox(file));
+    }
+
+    @Test
+    void readsFlagsOfMuttDovecotAndThunderbird() throws IOException {
+        assertThat(mbox("""
+                        From ann@example.org Thu Jan  1 10:00:00 2026
+                        Subject: mutt
+                        Status: RO
+                        X-Status: AF
+                        X-Keywords: one two                 \s
+
+                        a
+                        From - Thu Jan  1 10:00:00 2026
+                        X-Mozilla-Status: 1005
+                        X-Mozilla-Status2: 00000000
+                        Subject: Thunderbird
+                        """))
+                .containsExactly(
+                        "[INBOX] [\\Seen, \\Answered, \\Flagged, one, two] 2026-01-01T10:00:00Z Subject: mutt\r\n\r\na\r\n",
+                        "[INBOX] [\\Seen, \\Flagged, $Forwarded] 2026-01-01T10:00:00Z Subject: Thunderbird\r\n");
+    }
+
+    @Test
+    void readsLinesLongerThanAnyBufferAndBothLineEnds() throws IOException {
+        String line = "x".repeat(200_000);
+        String from = "From a@b Thu Jan  1 10:00:00 2026";
+
+        List<String> read =
+                mbox(from + "\r\nSubject: a\r\n\r\n" + line + "\r\n\r\n" + from + "\nSubject: b\n\n" + line);
+
+        assertThat(read)
+                .containsExactly(
+                        "[INBOX] [] 2026-01-01T10:00:00Z Subject: a\r\n\r\n" + line + "\r\n",
+                        "[INBOX] [] 2026-01-01T10:00:00Z Subject: b\r\n\r\n" + line);
+    }
+
+    @Test
+    void tellsOfWhatIsNoMessage() throws IOException {
+        assertThat(mbox("")).containsExactly("mailbox INBOX");
+        assertThat(mbox("just text\n")).containsExactly("left out: no line 'From SENDER DATE' begins a message here");
+        assertThat(mbox("From a@b Thu Feb 31 10:00:00 2026\nSubject: a\n"))
+                .containsExactly("[INBOX] [] no date Subject: a\r\n");
+        assertThat(mbox("From a@b Thu Jan  1 10:00:00 2026\n")).containsExactly("left out: the message is empty");
+    }
+
+    @Test
+    void readsFoldersKeywordsAndNamesOfAMaildir() throws IOException {
+        Path folder = home.resolve("Maildir/.B&APw-ro.Ablage");
+        Files.createDirectories(home.resolve("Maildir/cur"));
+        Files.createDirectories(home.resolve("Maildir/new"));
+        Files.createDirectories(folder.resolve("cur"));
+        Files.writeString(folder.resolve("dovecot-keywords"), "0 $Junk\n2 later\n");
+        Files.writeString(folder.resolve("cur/2.x:2,FSac"), "Subject: b\n");
+        Files.writeString(home.resolve("Maildir/new/1.x"), "Subject: a\n");
+        for (String file : List.of("Maildir/.B&APw-ro.Ablage/cur/2.x:2,FSac", "Maildir/new/1.x")) {
+            Files.setLastModifiedTime(home.resolve(file), FileTime.from(Instant.ofEpochSecond(1)));
+        }
+
+        assertThat(read(MailSource.maildir(home.resolve("Maildir"))))
+                .containsExactly(
+                        "mailbox INBOX",
+                        "[INBOX] [] 1970-01-01T00:00:01Z Subject: a\r\n",
+                        "mailbox Büro/Ablage",
+                        "[Büro/Ablage] [\\Flagged, \\Seen, $Junk, later] 1970-01-01T00:00:01Z Subject: b\r\n");
+    }
+
+    @Test
+    void writesNamesAndDatesThatOtherProgramsRead() {
+        assertThat(FolderNames.ofMaildir("a.b/ü")).isEqualTo(".a\\2eb.&APw-");
+        assertThat(FolderNames.ofMbox("../a.b/c.sbd")).isEqualTo("&AC4-./a.b/c&AC4-sbd.mbox");
+        assertThat(MboxSeparator.line(Instant.EPOCH)).isEqualTo("From MAILER-DAEMON Thu Jan  1 00:00:00 1970\n");
+    }
+
+    private void put(String name, String text) throws IOException {
+        put(name, text.getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    /** The name is a URI's path, so that it can have any bytes in any locale. */
+    private void put(String name, byte[] bytes) throws IOException {
+        Path file = Path.of(URI.create(home.toUri() + name));
+        Files.createDirectories(file.getParent());
+        Files.setLastModifiedTime(Files.write(file, bytes), FileTime.fromMillis(1000));
+    }
+
+    private static byte[] gzip(String text) throws IOException {
+        ByteArrayOutputStream packed = new ByteArrayOutputStream();
+        try (GZIPOutputStream out = new GZIPOutputStream(packed)) {
+            out.write(text.getBytes(StandardCharsets.ISO_8859_1));
+        }
+        return packed.toByteArray();
+    }
+
+    private static byte[] cut(byte[] bytes) {
+        return Arrays.copyOf(bytes, bytes.length - 4);
+    }
+
+    private List<String> maildir() throws IOException {
+        return read(MailSource.maildir(home.resolve("M"))).stream()
+                .filter(line -> !line.startsWith("mailbox "))
+                .toList();
+    }
+
+    @Test
+    void readsFoldersWithinFolders() throws IOException {
+        for (String folder : List.of("Inbox/cur", "v1.2/cur", "a/b/new", "a/new/cur", "a/.c/cur", ".x%5C2ey/cur")) {
+            put("M/" + folder + "/1", "A: b");
+        }
+
+        assertThat(maildir())
+                .map(line -> line.replace(EARLY + "A: b", ""))
+                .containsExactlyInAnyOrder("[INBOX]", "[v1.2]", "[a/b]", "[a/new]", "[a/c]", "[x.y]");
+        assertThatThrownBy(() -> MailSource.maildir(home)).hasMessageContaining("is no Maildir");
+    }
+
+    @Test
+    void readsNamesOfFoldersInAnyEncoding() throws IOException {
+        for (String folder : List.of("", ".B%C3%BCro+1/", ".Entw%FCrfe/", ".Cafe%CC%81/")) {
+            put("M/" + folder + "cur/1", "A: b");
+        }
+
+        assertThat(maildir())
+                .map(line -> line.replace(EARLY + "A: b", ""))
+                .containsExactlyInAnyOrder("[INBOX]", "[Büro+1]", "[Entwürfe]", "[Café]");
+    }
+
+    @Test
+    void unpacksGzipAndTellsOfEachFileThatIsNoMail() throws IOException {
+        put("M/cur/1,S=5,W=6!2,S", gzip("A: b\n"));
+        put("M/cur/2", cut(gzip("A: b\n")));
+        put("M/cur/3", "(\u00b5/\u00fd and so on");
+        put("M/cur/4", "");
+        put("M/cur/5/directory", "");
+        put("M/cur/6", "A: c");
+        put("M/courierimapkeywords/:list", "work\n\n6:0\n");
+
+        assertThat(maildir())
+                .satisfiesExactly(
+                        line -> assertThat(line).startsWith("left out: Courier's keywords"),
+                        line -> assertThat(line).isEqualTo("[INBOX] [\\Seen] 1970-01-01T00:00:01Z A: b\r\n"),
+                        line -> assertThat(line).startsWith("left out: it cannot be read"),
+                        line -> assertThat(line).contains("left out", "zstd", "doveadm backup"),
+                        line -> assertThat(line).isEqualTo("left out: it is empty"),
+                        line -> assertThat(line).isEqualTo("left out: it is no file"),
+                        line -> assertThat(line).endsWith("A: c"));
+    }
+
+    @Test
+    void followsLinksButNeverUpwards() throws IOException {
+        put("M/cur/1", "A: own");
+        put("archive/cur/1", "A: linked");
+        put("neighbour/cur/1", "A: private");
+        Files.createSymbolicLink(home.resolve("M/.Old"), home.resolve("archive"));
+        Files.createSymbolicLink(home.resolve("M/.INBOX"), Path.of("."));
+        Files.createSymbolicLink(home.resolve("M/up"), Path.of(".."));
+        Files.createSymbolicLink(home.resolve("M/.Unmounted"), home.resolve("nowhere"));
+
+        assertThat(maildir())
+                .containsExactly(
+                        "left out: it is a link that leads nowhere",
+                        "[INBOX]" + EARLY + "A: own",
+                        "[Old]" + EARLY + "A: linked");
+    }
+
+    @Test
+    void takesABodyOfKnownLengthAsItStands() throws IOException {
+        String body = "x".repeat(200_000) + "\n>From me\n\n" + FROM + "Date: inner\n";
+        String message = FROM + "A: b\nX-IMAPbase: 1 2\nX-UID: 1\nContent-Length: " + body.length() + "\n\n" + body;
+
+        assertThat(mbox(message + "\n" + message))
+                .hasSize(2)
+                .containsOnly("[INBOX]" + DATED + ("A: b\n\n" + body).replace("\n", "\r\n"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"3", "20", "5000", "99999999999", "-1"})
+    void ignoresALengthThatLeadsToNoMessage(String length) throws IOException {
+        assertThat(mbox(FROM + "A: b\nContent-Length: " + length + "\n\n>From me\n\n" + FROM + "A: c\n"))
+                .containsExactly("[INBOX]" + DATED + "A: b\r\n\r\nFrom me\r\n", "[INBOX]" + DATED + "A: c\r\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"From ", "From - ", "From a@b Thu, 1 Jan 2026 10:00:00 +0000", "From a@b 2026-01-01"})
+    void findsMessagesBehindSeparatorsWithOtherDates(String separator) throws IOException {
+        String message = "To: a\n b\nDate: c\n\nFrom here on\nNote: prose\n";
+
+        assertThat(mbox(separator + "\n" + message + "\n" + separator + "\n" + message))
+                .hasSize(2)
+                .containsOnly("[INBOX] [] no date " + message.replace("\n", "\r\n"));
+    }
+
+    @Test
+    void passesOverWhatBelongsToTheFile() throws IOException {
+        String internal = FROM + "Subject: DON'T DELETE THIS MESSAGE -- FOLDER INTERNAL DATA\nX-IMAP: 1 2\n\ntext\n\n";
+
+        assertThat(mbox("\u00ef\u00bb\u00bf" + internal + FROM + ">" + FROM + "A: b\n"))
+                .containsExactly("[INBOX]" + DATED + "A: b\r\n");
+    }
+
+    @Test
+    void readsCompressedMboxUpToWhereItIsCut() throws IOException {
+        put("mail.gz", cut(gzip(FROM + "A: b\n")));
+
+        assertThat(read(MailSource.mbox(home.resolve("mail.gz"))))
+                .satisfiesExactly(
+                        line -> assertThat(line).isEqualTo("[INBOX]" + DATED + "A: b\r\n"),
+                        line -> assertThat(line).startsWith("left out: from here on it cannot be read"));
+    }
+
+    @Test
+    void readsDirectoriesOfThunderbirdAppleMailAndDovecot() throws IOException {
+        for (String file : List.of("Inbox", "Inbox.sbd/a", "b.mbox/mbox", "c/d", "e.html")) {
+            put(file, FROM + "A: b\n");
+        }
+        for (String file : List.of("Inbox.msf", "b.mbox/table_of_contents", ".imap/c/dovecot.index", "notes")) {
+            put(file, "no mail");
+        }
+        put("Empty", "");
+
+        assertThat(read(MailSource.mbox(home)))
+                .map(line -> line.replace(DATED + "A: b\r\n", ""))
+                .containsExactly(
+                        "mailbox Empty",
+                        "[INBOX]",
+                        "[INBOX/a]",
+                        "[b]",
+                        "[c/d]",
+                        "[e.html]",
+                        "left out: no line 'From SENDER DATE' begins a message here");
+    }
+
+    @Test
+    void takesKeywordsFromLabelsOfGmail() throws IOException {
+        assertThat(mbox(FROM + "X-GM-THRID: 1\nX-Gmail-Labels: Draft,Unread,IMAP_$Forwarded\nStatus: own\n"))
+                .containsExactly("[Drafts] [\\Draft, $Forwarded] 2026-01-01T10:00:00Z Status: own\r\n");
+    }
+}
