@@ -193,6 +193,13 @@ public final class AccountView {
         return reads.hasBlob(account.id(), blob);
     }
 
+    /** Position of its first change: an account is as old as its INBOX. */
+    public Position created() {
+        return reads.mailbox(account.id(), MailboxName.INBOX)
+                .map(inbox -> inbox.changes().created())
+                .orElse(Position.NONE);
+    }
+
     /** The earliest state of a type from which on {@link #changes} knows all that was destroyed. */
     public Position earliest(ChangeType type) {
         return reads.forgotten(account.id(), type);

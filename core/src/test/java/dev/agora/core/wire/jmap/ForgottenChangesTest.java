@@ -39,6 +39,15 @@ class ForgottenChangesTest {
         }
     }
 
+    @Test
+    void cannotCalculateChangesFromBeforeTheAccountWasRestored() throws IOException {
+        try (JmapNode node = new JmapNode(folder)) {
+            // A restore makes the account anew, at positions above all that its clients know.
+            assertThat(changes(node, "1").path("type").asText()).isEqualTo("cannotCalculateChanges");
+            assertThat(changes(node, "0").path("created")).isNotEmpty();
+        }
+    }
+
     private static JsonNode changes(JmapNode node, String since) throws IOException {
         return call(node, "Mailbox/changes", "{\"accountId\":\"a1\",\"sinceState\":\"" + since + "\"}");
     }

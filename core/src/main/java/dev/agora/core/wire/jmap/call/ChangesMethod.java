@@ -86,7 +86,11 @@ public record ChangesMethod(String name, Capability capability, ChangeType type,
                             "cannotCalculateChanges",
                             "the state '" + state + "' is too old: fetch the objects of " + type + " anew");
                 }
-                if (!position.isAfter(view.position())) {
+                // A state from before the account was made is one of the account that a backup was made of, whose ids
+                // meant other objects.
+                boolean isOwn =
+                        position.equals(Position.NONE) || !view.created().isAfter(position);
+                if (isOwn && !position.isAfter(view.position())) {
                     return position;
                 }
             }
