@@ -7,6 +7,7 @@ import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.mime.Slice;
 import dev.agora.core.mime.Summary;
 import dev.agora.core.model.BlobId;
+import dev.agora.core.model.Sha256;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.blob.BlobCondition;
 import dev.agora.core.store.blob.Blobs;
@@ -14,11 +15,13 @@ import dev.agora.core.store.command.Body;
 import dev.agora.core.store.command.NewMessage;
 import dev.agora.core.store.row.LargeBlob;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.security.DigestInputStream;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -103,7 +106,7 @@ public final class Bodies {
     }
 
     /**
-     * Makes what a command needs of a file that holds a message, which stays; empty when it is absent. @throws IOException when it does not reach
+     * Makes what a command needs of a file that holds a message, which stays; empty when it is absent or damaged. @throws IOException when it does not reach
      * a majority of the voters
      */
     public Optional<NewMessage> takeFile(Path file, BlobId digest) throws IOException {
@@ -114,6 +117,9 @@ public final class Bodies {
         Files.copy(file, copy);
         long octets = Files.size(copy);
         try {
+            if (!digest.equals(digestOf(copy))) {
+                return Optional.empty();
+            }
             MessageBytes mapped = mapped(copy);
             if (blobs.keep(copy, digest, octets)) {
                 return Optional.of(message(new Body.Stored(digest, octets), mapped));
@@ -121,6 +127,13 @@ public final class Bodies {
             throw new IOException("message " + digest + " did not reach a majority of the voters");
         } finally {
             Files.deleteIfExists(copy);
+        }
+    }
+
+    private static BlobId digestOf(Path file) throws IOException {
+        try (DigestInputStream input = new DigestInputStream(Files.newInputStream(file), Sha256.begin())) {
+            input.transferTo(OutputStream.nullOutputStream());
+            return BlobId.of(input.getMessageDigest().digest());
         }
     }
 

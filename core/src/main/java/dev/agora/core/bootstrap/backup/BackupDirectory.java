@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -54,6 +55,9 @@ public final class BackupDirectory {
                 label.put(words[0], words.length == 2 ? words[1] : "");
             }
         }
+        if (!label.containsKey("cluster")) {
+            throw new IOException(root + " holds no whole backup: its file " + SUMS + " names no cluster");
+        }
         return label;
     }
 
@@ -79,6 +83,11 @@ public final class BackupDirectory {
         }
     }
 
+    /** Whether a file of the backup is a large message, and not a part of the store. */
+    public static boolean isBlob(String name) {
+        return name.startsWith(BLOBS);
+    }
+
     /** Takes bytes of a file. */
     @FunctionalInterface
     public interface Bytes {
@@ -86,8 +95,8 @@ public final class BackupDirectory {
         void take(byte[] bytes, int count) throws IOException;
     }
 
-    /** Reads a file. @throws IOException when it is absent or its bytes are not those of {@code digest} */
-    public void read(String name, String digest, Bytes bytes) throws IOException {
+    /** Reads a file; returns what is wrong with it, when it is absent or its bytes are not those of {@code digest}. */
+    public Optional<String> read(String name, String digest, Bytes bytes) throws IOException {
         MessageDigest sum = Sha256.begin();
         byte[] buffer = new byte[BUFFER_BYTES];
         try (InputStream input = Files.newInputStream(root.resolve(name))) {
@@ -96,10 +105,10 @@ public final class BackupDirectory {
                 bytes.take(buffer, count);
             }
         } catch (NoSuchFileException absent) {
-            throw new IOException(name + " is missing", absent);
+            return Optional.of(name + " is missing");
         }
-        if (!HexFormat.of().formatHex(sum.digest()).equals(digest)) {
-            throw new IOException(name + " is damaged: its SHA-256 is another one");
-        }
+        return HexFormat.of().formatHex(sum.digest()).equals(digest)
+                ? Optional.empty()
+                : Optional.of(name + " is damaged: its SHA-256 is another one");
     }
 }

@@ -7,53 +7,96 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
+import java.util.Iterator;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** Writes a new backup beside the former one; {@link #commit} puts it in its place. Confined to the command that makes it. */
 public final class BackupWriter implements AutoCloseable {
     private static final String NEW_SUMS = BackupDirectory.SUMS + ".new";
+    /** Locked while a backup is written. It stays, and so marks a directory whose first backup was interrupted. */
+    private static final String LOCK = "backup.lock";
 
     private final Path root;
     private final String state;
+    private final FileChannel lock;
     private final BufferedWriter sums;
     /** Files of the former backup's store: names below the directory by last names, and their digests. */
     private final Map<String, String> formerStates = new HashMap<>();
 
     private final Map<String, String> formerDigests = new HashMap<>();
 
-    /** Begins a backup; {@code label} says what it is one of. */
+    /**
+     * Begins a backup; {@code label} says what it is one of.
+     *
+     * @throws IOException also when it would take the place of anything but a backup of the same cluster, or another one is being written there
+     */
     public BackupWriter(BackupDirectory directory, Map<String, String> label) throws IOException {
         root = directory.root();
-        if (!Files.exists(root)) {
-            Files.createDirectories(root);
-            Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwx------"));
+        DurableFiles.createPrivateDirectory(root);
+        requireOwn(directory, label.getOrDefault("cluster", ""));
+        lock = FileChannel.open(root.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+        try {
+            if (!tryLock()) {
+                throw new IOException("another backup is being written to " + root + ": give each node a directory");
+            }
+            int number = 1;
+            while (Files.exists(root.resolve(BackupDirectory.STATE + number))) {
+                number++;
+            }
+            state = BackupDirectory.STATE + number + "/";
+            DurableFiles.createPrivateDirectory(root.resolve(state));
+            if (Files.exists(root.resolve(BackupDirectory.SUMS))) {
+                directory.each(this::remember);
+            }
+            sums = Files.newBufferedWriter(root.resolve(NEW_SUMS));
+        } catch (IOException failed) {
+            lock.close();
+            throw failed;
         }
-        int number = 1;
-        while (Files.exists(root.resolve(BackupDirectory.STATE + number))) {
-            number++;
-        }
-        state = BackupDirectory.STATE + number + "/";
-        Files.createDirectories(root.resolve(state));
-        if (Files.exists(root.resolve(BackupDirectory.SUMS))) {
-            directory.each(this::remember);
-        }
-        sums = Files.newBufferedWriter(root.resolve(NEW_SUMS));
         for (Map.Entry<String, String> entry : label.entrySet()) {
             sums.write("# " + entry.getKey() + " " + entry.getValue() + "\n");
+        }
+    }
+
+    /** A lone node that has lost its disk comes back as a new, empty cluster, whose nightly backup must not remove the one that is needed now. */
+    private void requireOwn(BackupDirectory directory, String cluster) throws IOException {
+        if (Files.exists(root.resolve(BackupDirectory.SUMS))) {
+            String former = directory.label().getOrDefault("cluster", "");
+            if (!former.equals(cluster)) {
+                throw new IOException(root + " holds a backup of cluster " + former + ", and this is cluster " + cluster
+                        + ": restore it if this cluster has lost its data, and move it away or name another directory");
+            }
+        } else if (!Files.exists(root.resolve(LOCK))) {
+            try (DirectoryStream<Path> others = Files.newDirectoryStream(root, "{blobs,state-*}")) {
+                Iterator<Path> found = others.iterator();
+                if (found.hasNext()) {
+                    throw new IOException(
+                            found.next() + " is of no backup, and would be removed: name a new directory");
+                }
+            }
+        }
+    }
+
+    private boolean tryLock() throws IOException {
+        try {
+            return lock.tryLock() != null;
+        } catch (OverlappingFileLockException inThisProcess) {
+            return false;
         }
     }
 
@@ -74,11 +117,12 @@ public final class BackupWriter implements AutoCloseable {
     /**
      * A file that the node offers.
      *
+     * @param octets 0 for a blob that the cluster has lost
      * @param modified microseconds since 1970
      */
     public record Offer(String name, long octets, long modified) {
         boolean isBlob() {
-            return name.startsWith(BackupDirectory.BLOBS);
+            return BackupDirectory.isBlob(name);
         }
 
         private String lastName() {
@@ -87,7 +131,7 @@ public final class BackupWriter implements AutoCloseable {
 
         private boolean isSame(Path file) throws IOException {
             return Files.exists(file)
-                    && Files.size(file) == octets
+                    && (Files.size(file) == octets || (isBlob() && octets == 0))
                     && (isBlob() || Files.getLastModifiedTime(file).to(TimeUnit.MICROSECONDS) == modified);
         }
     }
@@ -120,8 +164,8 @@ public final class BackupWriter implements AutoCloseable {
         sums.write(digest + "  " + name + "\n");
     }
 
-    /** Writes a file, durably. @throws IOException also when a blob is another one than its name says */
-    public void write(Offer offer, Source source) throws IOException {
+    /** Writes a file, durably. Returns false, and leaves it out, when a blob is another one than its name says. */
+    public boolean write(Offer offer, Source source) throws IOException {
         String place = offer.isBlob() ? offer.name : state + offer.lastName();
         Path fresh = root.resolve(state).resolve("incoming");
         MessageDigest sum = Sha256.begin();
@@ -136,13 +180,15 @@ public final class BackupWriter implements AutoCloseable {
         }
         String digest = HexFormat.of().formatHex(sum.digest());
         if (offer.isBlob() && !digest.equals(digestOf(offer.name))) {
-            throw new IOException(offer.name + " came damaged: run the command again");
+            Files.delete(fresh);
+            return false;
         }
         Path target = root.resolve(place);
-        Files.createDirectories(target.getParent());
+        DurableFiles.createPrivateDirectory(Objects.requireNonNull(target.getParent()));
         Files.setLastModifiedTime(fresh, FileTime.from(offer.modified, TimeUnit.MICROSECONDS));
         Files.move(fresh, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         note(digest, place);
+        return true;
     }
 
     /** Makes this the backup that the directory holds, and removes what belongs to the former one only. */
@@ -231,6 +277,8 @@ public final class BackupWriter implements AutoCloseable {
     /** Ends without a commit: what was written of blobs serves the next attempt. */
     @Override
     public void close() throws IOException {
-        sums.close();
+        try (lock) {
+            sums.close();
+        }
     }
 }

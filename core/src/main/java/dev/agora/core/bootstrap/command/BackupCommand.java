@@ -66,7 +66,8 @@ final class BackupCommand extends NodeCommand implements Runnable {
                                 + outcome.path("copied").asText() + " of them copied\n");
         if (outcome.path("lacking").asLong() > 0) {
             throw new CommandFailure(outcome.path("lacking").asText()
-                    + " large messages have lost their bytes on all nodes and are not in the backup");
+                    + " large messages are lost or damaged on all nodes, and are not in the backup;"
+                    + " 'agora cluster verify' names them");
         }
     }
 
@@ -77,6 +78,7 @@ final class BackupCommand extends NodeCommand implements Runnable {
                 .forEach(entry -> words.put(entry.getKey(), entry.getValue().asText()));
         long files = 0;
         long copied = 0;
+        long lacking = 0;
         Meter meter = Meter.of(environment, "files", 0);
         try (BackupWriter writer = new BackupWriter(directory, words)) {
             for (JsonNode offer = valid(parts.require()); !offer.has("result"); offer = valid(parts.require())) {
@@ -88,7 +90,10 @@ final class BackupCommand extends NodeCommand implements Runnable {
                 parts.send(NodeOptions.noArguments().put("want", isWanted));
                 if (isWanted) {
                     JsonNode unusedHead = valid(parts.require());
-                    writer.write(file, output -> copy(parts, output, meter));
+                    if (!writer.write(file, output -> copy(parts, output, meter))) {
+                        lacking++;
+                        continue;
+                    }
                     copied++;
                 }
                 meter.count(++files);
@@ -96,7 +101,7 @@ final class BackupCommand extends NodeCommand implements Runnable {
             writer.commit();
         }
         meter.end();
-        return ((ObjectNode) label).put("files", files).put("copied", copied);
+        return ((ObjectNode) label).put("files", files).put("copied", copied).put("lacking", lacking);
     }
 
     private static void copy(PartChannel parts, OutputStream output, Meter meter) throws IOException {
@@ -141,9 +146,10 @@ final class BackupCommand extends NodeCommand implements Runnable {
                 Map<String, String> label = backup.label();
                 backup.each((name, digest) -> {
                     try {
-                        backup.read(name, digest, (bytes, count) -> meter.octets(count));
-                    } catch (IOException damaged) {
-                        problems.add(NodeOptions.reason(damaged));
+                        backup.read(name, digest, (bytes, count) -> meter.octets(count))
+                                .ifPresent(problems::add);
+                    } catch (IOException unreadable) {
+                        problems.add(NodeOptions.reason(unreadable));
                     }
                     meter.count(++files[0]);
                 });

@@ -11,6 +11,7 @@ import dev.agora.core.bootstrap.terminal.Environment;
 import dev.agora.core.bootstrap.terminal.Meter;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -32,6 +33,8 @@ final class RestoreCommand extends NodeCommand implements Runnable {
                     "Import accounts and mail of another cluster's backup beside those that are here, whose passwords and"
                             + " certificate stay.")
     private boolean isMerged;
+
+    private long leftOut;
 
     RestoreCommand(Environment environment) {
         super(environment);
@@ -55,6 +58,9 @@ final class RestoreCommand extends NodeCommand implements Runnable {
         } catch (IOException | AdminException failed) {
             throw new CommandFailure(NodeOptions.reason(failed));
         }
+        if (leftOut > 0) {
+            throw new CommandFailure(leftOut + " left out, see above; all others are stored");
+        }
     }
 
     private JsonNode send(BackupDirectory backup, PartChannel parts) throws IOException, AdminException {
@@ -66,10 +72,15 @@ final class RestoreCommand extends NodeCommand implements Runnable {
         long[] files = {0};
         backup.each((name, digest) -> {
             parts.begin(NodeOptions.noArguments().put("file", nameInside(name)));
-            backup.read(name, digest, (bytes, count) -> {
+            Optional<String> damage = backup.read(name, digest, (bytes, count) -> {
                 parts.write(bytes, 0, count);
                 meter.octets(count);
             });
+            // A damaged large message costs only itself: the node finds it by its digest, and says whose it is.
+            if (damage.isPresent() && !BackupDirectory.isBlob(name)) {
+                throw new IOException(damage.get() + "; nothing was restored: take that file from a copy of this"
+                        + " backup, or restore another one");
+            }
             parts.end();
             meter.count(++files[0]);
         });
@@ -79,6 +90,14 @@ final class RestoreCommand extends NodeCommand implements Runnable {
         JsonNode part = parts.require();
         long stored = 0;
         while (part.has("stored") || part.has("reason")) {
+            if (part.has("reason")) {
+                leftOut++;
+                messages.interrupt();
+                environment
+                        .err()
+                        .println("left out: " + part.path("source").asText() + ": "
+                                + part.path("reason").asText());
+            }
             stored += part.path("stored").asLong();
             messages.count(stored);
             part = parts.require();
@@ -90,7 +109,7 @@ final class RestoreCommand extends NodeCommand implements Runnable {
     /** The name that the node gave the file when the backup was made. */
     private static String nameInside(String name) {
         String last = name.substring(name.lastIndexOf('/') + 1);
-        if (name.startsWith("blobs/")) {
+        if (BackupDirectory.isBlob(name)) {
             return name;
         }
         return last.equals("secrets.key") ? last : "store/" + last;

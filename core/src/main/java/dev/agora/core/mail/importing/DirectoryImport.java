@@ -58,6 +58,7 @@ public final class DirectoryImport {
     private final MailboxMaker mailboxes;
     private final Counts counts;
     private boolean isWhole;
+    private boolean isAgain;
     private long accounts;
 
     /** Into {@code target}, by {@code writer}; large messages go by {@code bodies}. */
@@ -77,6 +78,12 @@ public final class DirectoryImport {
     /** Gives accounts that are here already their aliases, quotas, settings and empty mailboxes too: for a cluster that gets everything from one place. */
     public DirectoryImport whole() {
         isWhole = true;
+        return this;
+    }
+
+    /** Stores messages that this cluster remembers too: for one whose accounts were deleted, and come back from its own backup. */
+    public DirectoryImport again() {
+        isAgain = true;
         return this;
     }
 
@@ -155,7 +162,7 @@ public final class DirectoryImport {
                     into.add(target(id, tree.nameOf(mailbox), mailbox, targets));
                 }
                 if (!into.isEmpty()) {
-                    origin.appends.add(new Appends.Place(id, into), new Stored(origin, account, email));
+                    origin.appends.add(new Appends.Place(id, into), new Stored(origin, account, email, id));
                 }
             }
             next = new EmailId(portion.getLast().id().value() + 1);
@@ -206,11 +213,13 @@ public final class DirectoryImport {
         private final Origin origin;
         private final StoredAccount account;
         private final StoredEmail email;
+        private final AccountId into;
 
-        Stored(Origin origin, StoredAccount account, StoredEmail email) {
+        Stored(Origin origin, StoredAccount account, StoredEmail email, AccountId into) {
             this.origin = origin;
             this.account = account;
             this.email = email;
+            this.into = into;
         }
 
         @Override
@@ -222,7 +231,7 @@ public final class DirectoryImport {
         public Optional<Command.Append.Arrival> arrival() throws IOException {
             Optional<NewMessage> message = message(origin, email.content().blob());
             if (message.isEmpty()) {
-                counts.leftOut(source(), "its bytes are lost");
+                counts.leftOut(source(), "its bytes are lost or damaged");
                 return Optional.empty();
             }
             Collection<String> flags =
@@ -232,12 +241,20 @@ public final class DirectoryImport {
                     List.copyOf(flags),
                     email.content().received(),
                     email.content().header(),
-                    fingerprint(origin, account, email)));
+                    isAgain ? newFingerprint() : fingerprint(origin, account, email)));
+        }
+
+        /** One that no deleted account had, for ids of accounts are not given twice. */
+        private byte[] newFingerprint() {
+            return DeliveryFingerprint.of(
+                    List.of("again", into.toString(), email.id().toString()),
+                    email.content().blob());
         }
 
         @Override
         public String source() {
-            return "message " + email.content().blob() + " of " + account.address();
+            return "message " + email.content().blob() + " of " + account.address() + ", received "
+                    + email.content().received();
         }
 
         @Override

@@ -51,6 +51,9 @@ final class Backups {
     private static final int CHUNK_BYTES = 64 * 1024;
     private static final int PORTION = 1000;
     private static final String PURPOSE = "backup";
+    private static final String STAYS_DELETED =
+            "; what this cluster has deleted stays deleted: to get that back, restore"
+                    + " to a new node alone, and fetch it from there with 'agora export'";
     /** What a backup consists of. */
     private static final Pattern NAME =
             Pattern.compile("store/[A-Za-z0-9_-][A-Za-z0-9._-]*|blobs/[0-9a-f]{2}/[0-9a-f]{62}|" + StoreSecret.FILE);
@@ -89,12 +92,12 @@ final class Backups {
         try {
             Files.createDirectories(scratch);
             // What is named at the moment of the copy was named before it, or is named behind it.
-            var _ = link();
+            link(false);
             long entry = parts.store.copyTo(scratch.resolve(DataDirectory.STORE));
-            long lacking = link();
+            link(true);
             ObjectNode label =
                     JSON.objectNode().put("cluster", cluster.toString()).put("entry", entry);
-            label.put("accounts", parts.store.read(MailReads::accounts).size()).put("lacking", lacking);
+            label.put("accounts", parts.store.read(MailReads::accounts).size());
             if (parts.hasClusterKey) {
                 byte[] check = sealer().seal(cluster.toString().getBytes(StandardCharsets.US_ASCII), PURPOSE);
                 label.put("key", HexFormat.of().formatHex(check));
@@ -132,21 +135,22 @@ final class Backups {
         }
     }
 
-    /** Gives each large blob that is named now a second name; returns how many no node has. */
-    private long link() throws IOException {
-        long lacking = 0;
+    /** Gives each large blob that is named now a second name. At last, one that no node has becomes an empty file, so that a backup which has it keeps it. */
+    private void link(boolean isLast) throws IOException {
         byte[] after = new byte[0];
         while (true) {
             byte[] from = after;
             List<LargeBlob> portion = parts.store.read(reads -> reads.largeBlobsAfter(from, PORTION));
             if (portion.isEmpty()) {
-                return lacking;
+                return;
             }
             for (LargeBlob blob : portion) {
                 Path link = scratch.resolve(BlobFiles.relativePath(blob.blob()));
                 if (!Files.exists(link)) {
                     Files.createDirectories(link.getParent());
-                    lacking += parts.bodies.link(blob, link) ? 0 : 1;
+                    if (!parts.bodies.link(blob, link) && isLast) {
+                        Files.createFile(link);
+                    }
                 }
             }
             after = portion.getLast().blob().toByteArray();
@@ -218,10 +222,12 @@ final class Backups {
             }
             String summary;
             if (isWhole) {
-                summary = parts.imports.restore(scratch, theirs, new Told(client));
+                summary = parts.imports.restore(scratch, theirs, theirs.equals(cluster), new Told(client));
                 restoreSecrets();
+                parts.imports.restored();
             } else {
-                summary = parts.imports.merge(scratch, theirs);
+                summary = parts.imports.merge(scratch, theirs, new Told(client))
+                        + (theirs.equals(cluster) ? STAYS_DELETED : "");
             }
             return JSON.objectNode().put("summary", summary);
         } finally {

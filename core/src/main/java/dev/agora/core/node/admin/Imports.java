@@ -70,7 +70,7 @@ final class Imports implements AutoCloseable {
                 return;
             }
             for (UnusedReplica replica : waiting) {
-                String summary = run(replica);
+                String summary = run(replica, Progress.NONE);
                 replica.imported(summary);
                 log.info("{} is imported: {}; remove it when you need it no more", replica.folder(), summary);
             }
@@ -84,11 +84,11 @@ final class Imports implements AutoCloseable {
         }
     }
 
-    private synchronized String run(UnusedReplica replica) throws IOException {
+    private synchronized String run(UnusedReplica replica, Progress progress) throws IOException {
         LogStatus status = replicated.status();
         boolean isOwn = status.cluster().filter(replica.cluster()::equals).isPresent();
         Optional<History> own = isOwn ? Optional.of(store.history()) : Optional.empty();
-        return new DirectoryImport(store, writer, bodies).run(replica, own);
+        return new DirectoryImport(new MessageImport.Target(store, writer, bodies), progress).run(replica, own);
     }
 
     /** Whether a backup of {@code cluster} gives this one everything: it has no accounts, or a restore of that backup has begun. */
@@ -100,14 +100,18 @@ final class Imports implements AutoCloseable {
                         .isPresent());
     }
 
-    /** Gives an empty cluster all that a backup in {@code folder} holds; returns what it came to. */
-    synchronized String restore(Path folder, ClusterId cluster, Progress progress) throws IOException {
+    /** Gives an empty cluster all that a backup in {@code folder} holds, its own if {@code isOwn}; returns what it came to. */
+    synchronized String restore(Path folder, ClusterId cluster, boolean isOwn, Progress progress) throws IOException {
         UnusedReplica replica = new UnusedReplica(folder, cluster, Optional.empty());
         MessageImport.Target target = new MessageImport.Target(store, writer, bodies);
         note(cluster.toString());
-        String summary = new DirectoryImport(target, progress).whole().run(replica, Optional.empty());
+        DirectoryImport whole = new DirectoryImport(target, progress).whole();
+        return (isOwn ? whole.again() : whole).run(replica, Optional.empty());
+    }
+
+    /** Ends a restore: until then it can be run again. */
+    void restored() throws IOException {
         note("");
-        return summary;
     }
 
     /** Remembers in the cluster whose backup it is being given, so that an interrupted restore goes on. */
@@ -119,15 +123,15 @@ final class Imports implements AutoCloseable {
     }
 
     /** Imports what a backup in {@code folder} holds and this cluster lacks. */
-    String merge(Path folder, ClusterId cluster) throws IOException {
-        return run(new UnusedReplica(folder, cluster, Optional.empty()));
+    String merge(Path folder, ClusterId cluster, Progress progress) throws IOException {
+        return run(new UnusedReplica(folder, cluster, Optional.empty()), progress);
     }
 
     /** {@code import}: the directory that an operator names, on this machine. */
     JsonNode byHand(JsonNode arguments) throws AdminException {
         String folder = AdminHandler.required(arguments, "directory");
         try {
-            String summary = run(UnusedReplica.of(Path.of(folder)));
+            String summary = run(UnusedReplica.of(Path.of(folder)), Progress.NONE);
             return JsonNodeFactory.instance
                     .objectNode()
                     .put("directory", folder)

@@ -1,12 +1,16 @@
 package dev.agora.core.bootstrap.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.agora.core.model.Sha256;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,12 +32,42 @@ final class BackupWriterTest {
                 .each((name, digest) -> assertThat(home.resolve(name)).exists());
     }
 
+    @Test
+    void refusesASecondWriter() throws IOException {
+        try (BackupWriter _ = begin()) {
+            assertThatThrownBy(this::begin).hasMessageContaining("another backup is being written");
+        }
+
+        assertThat(backUp("after one that was interrupted")).exists();
+    }
+
+    @Test
+    void refusesADirectoryWhoseFilesItWouldRemove() throws IOException {
+        Files.createDirectories(home.resolve("blobs/ab"));
+        Files.createFile(home.resolve("lock")); // As in the data directory of a node.
+
+        assertThatThrownBy(this::begin).hasMessageContaining("name a new directory");
+    }
+
+    @Test
+    void hidesMailFromOtherUsersInADirectoryThatExists() throws IOException {
+        Path blob = backUp("private");
+
+        for (Path folder : List.of(blob.getParent(), home.resolve("state-1"))) {
+            assertThat(Files.getPosixFilePermissions(folder)).isEqualTo(PosixFilePermissions.fromString("rwx------"));
+        }
+    }
+
+    private BackupWriter begin() throws IOException {
+        return new BackupWriter(new BackupDirectory(home), Map.of("cluster", "any"));
+    }
+
     /** A backup of one blob; returns its file. */
     private Path backUp(String text) throws IOException {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         String digest = HexFormat.of().formatHex(Sha256.of(bytes));
         String name = "blobs/" + digest.substring(0, 2) + "/" + digest.substring(2);
-        try (BackupWriter writer = new BackupWriter(new BackupDirectory(home), Map.of("cluster", "any"))) {
+        try (BackupWriter writer = begin()) {
             writer.write(new BackupWriter.Offer(name, bytes.length, 0), output -> output.write(bytes));
             writer.commit();
         }

@@ -32,6 +32,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -194,7 +195,8 @@ class BackupsTest {
             assertThat(run("backup", "verify", "saved")).isZero();
             assertThat(command.out()).contains("all whole");
             try (Stream<Path> states = Files.list(home.resolve("saved"))) {
-                assertThat(states).hasSize(3);
+                assertThat(states.map(file -> file.getFileName().toString()))
+                        .containsExactlyInAnyOrder("SHA256SUMS", "backup.lock", "blobs", "state-2");
             }
             Files.writeString(blobs().getFirst(), "damage");
             Files.delete(blobs().getLast());
@@ -225,7 +227,87 @@ class BackupsTest {
     }
 
     @Test
-    void saysWhatIsMissing() {
+    void bringsRecentMailBackToItsOwnEmptiedCluster() throws Exception {
+        try (Node node = new Node("source", 1, KEY)) {
+            fill(node);
+            List<String> before = node.messages();
+            assertThat(run("backup", "saved")).isZero();
+            for (int round = 0; round < 2; round++) {
+                node.mail.write(new Command.DeleteAccount(ANN));
+
+                assertThat(run("restore", "saved")).as(command.err()).isZero();
+
+                assertThat(node.messages()).isEqualTo(before);
+            }
+        }
+    }
+
+    @Test
+    void saysThatItsOwnClusterGetsNothingDeletedBack() throws Exception {
+        try (Node node = new Node("source", 1, KEY)) {
+            fill(node);
+            assertThat(run("backup", "saved")).isZero();
+
+            assertThat(run("restore", "saved")).as(command.err()).isZero();
+
+            assertThat(command.out()).contains("0 messages stored", "stays deleted", "agora export");
+        }
+    }
+
+    @Test
+    void keepsTheBackupOfAnotherCluster() throws Exception {
+        try (Node source = new Node("source", 1, KEY);
+                Node _ = new Node("empty", 2, KEY)) {
+            fill(source);
+            assertThat(run("backup", "saved", "--data.path=data/source")).isZero();
+
+            assertThat(run("backup", "saved", "--data.path=data/empty")).isEqualTo(ExitCode.FAILURE);
+
+            assertThat(command.err()).contains("0".repeat(31) + "1", "0".repeat(31) + "2");
+            assertThat(blobs()).hasSize(1);
+        }
+    }
+
+    @Test
+    void restoresAllButDamagedLargeMessagesAndNamesThem() throws Exception {
+        try (Node source = new Node("source", 1, KEY);
+                Node target = new Node("target", 2, KEY)) {
+            fill(source);
+            source.deliver("y".repeat(100_000));
+            source.deliver("z".repeat(100_000));
+            assertThat(run("backup", "saved", "--data.path=data/source")).isZero();
+            Files.writeString(blobs().getFirst(), "damage", StandardOpenOption.WRITE);
+            Files.delete(blobs().getLast());
+
+            assertThat(run("restore", "saved", "--data.path=data/target")).isEqualTo(ExitCode.FAILURE);
+
+            assertThat(command.err()).contains("2 left out", ANN, "lost or damaged");
+            assertThat(target.messages()).hasSize(2).isSubsetOf(source.messages());
+        }
+    }
+
+    @Test
+    void keepsInTheBackupWhatTheClusterHasLost() throws Exception {
+        try (Node source = new Node("source", 1, KEY)) {
+            fill(source);
+            assertThat(run("backup", "saved")).isZero();
+            Path saved = blobs().getFirst();
+            Files.delete(
+                    home.resolve("data/source").resolve(home.resolve("saved").relativize(saved)));
+
+            assertThat(run("backup", "saved")).as(command.err()).isZero();
+            assertThat(run("backup", "other")).isEqualTo(ExitCode.FAILURE);
+
+            assertThat(command.err()).contains("1 large messages are lost or damaged");
+            assertThat(saved).isNotEmptyFile();
+            assertThat(run("backup", "verify", "other")).isZero();
+        }
+    }
+
+    @Test
+    void saysWhatIsMissing() throws IOException {
+        Files.createFile(home.resolve("SHA256SUMS"));
+        assertThat(run("backup", "verify", ".")).isEqualTo(ExitCode.FAILURE);
         assertThat(run("backup")).isEqualTo(ExitCode.USAGE);
         assertThat(run("backup", "verify", "nowhere")).isEqualTo(ExitCode.FAILURE);
         assertThat(command.err()).contains("holds no whole backup");
