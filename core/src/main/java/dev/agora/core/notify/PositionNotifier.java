@@ -3,6 +3,7 @@ package dev.agora.core.notify;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.Position;
+import dev.agora.core.runtime.UnavailableException;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.EnumSet;
@@ -116,14 +117,26 @@ public final class PositionNotifier implements Notifier {
 
     @Override
     public void reread() {
-        executor.execute(() -> listeners.forEach((account, told) -> {
-            Position served = applied.applied(account);
-            // Type by type: word of a later change of an identity does not make up for lost word of mail.
-            Set<ChangeType> news = firstFeed.advance(account, EnumSet.allOf(ChangeType.class), served);
-            if (!news.isEmpty()) {
-                told.forEach(telling -> telling.tell(news, served));
+        executor.execute(() -> {
+            for (Map.Entry<AccountId, List<Telling>> listening : listeners.entrySet()) {
+                try {
+                    compare(listening.getKey(), listening.getValue());
+                } catch (UnavailableException away) {
+                    // Every store has this position, so the wait ends as soon as one answers.
+                    applied.whenApplied(listening.getKey(), Position.NONE, this::reread);
+                    return;
+                }
             }
-        }));
+        });
+    }
+
+    private void compare(AccountId account, List<Telling> told) {
+        Position served = applied.applied(account);
+        // Type by type: word of a later change of an identity does not make up for lost word of mail.
+        Set<ChangeType> news = firstFeed.advance(account, EnumSet.allOf(ChangeType.class), served);
+        if (!news.isEmpty()) {
+            told.forEach(telling -> telling.tell(news, served));
+        }
     }
 
     @Override

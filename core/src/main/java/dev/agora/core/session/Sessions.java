@@ -11,10 +11,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /** The sessions of users on this node. Safe for all threads. */
 public final class Sessions {
+    /** The usual reason for which a session must end. */
+    public static final String REVOKED = "The credential you logged in with was revoked";
+
     private final Notifier notifier;
     private final Set<Session> open = ConcurrentHashMap.newKeySet();
 
@@ -30,9 +35,9 @@ public final class Sessions {
         return session;
     }
 
-    /** Ends the sessions for which {@code holds} is false: each is told by {@link Session#onEnd}. */
-    public void endUnless(Predicate<Who> holds) {
-        open.stream().filter(session -> !holds.test(session.who)).forEach(Session::end);
+    /** Ends the sessions for which {@code holds} is false: each is told the reason, a line of US-ASCII, by {@link Session#onEnd}. */
+    public void endUnless(Predicate<Who> holds, String reason) {
+        open.stream().filter(session -> !holds.test(session.who)).forEach(session -> session.end(reason));
     }
 
     /** Number of sessions. */
@@ -58,9 +63,11 @@ public final class Sessions {
     /** One user's session. */
     public final class Session implements AutoCloseable {
         private final Who who;
-        private final AtomicBoolean isEnded = new AtomicBoolean();
+
+        /** Published to the connection; null while the session may go on. */
+        private volatile @Nullable String reason;
         /** Published to whoever ends it. */
-        private volatile Runnable onEnd = () -> {};
+        private volatile Consumer<String> onEnd = _ -> {};
 
         private Session(Who who) {
             this.who = who;
@@ -71,18 +78,19 @@ public final class Sessions {
             return who;
         }
 
-        /** Calls {@code ended}, which must not block, when the session may not go on, at once when that is so already; it may be called twice. */
-        public void onEnd(Runnable ended) {
+        /** Calls {@code ended}, which must not block, with the reason when the session may not go on, at once when that is so already; it may be called twice. */
+        public void onEnd(Consumer<String> ended) {
             onEnd = ended;
-            if (isEnded.get()) {
-                ended.run();
+            String known = reason;
+            if (known != null) {
+                ended.accept(known);
             }
         }
 
-        /** The user may not go on: the credential was revoked. */
-        public void end() {
-            isEnded.set(true);
-            onEnd.run();
+        /** The user may not go on, for that reason. */
+        public void end(String why) {
+            reason = why;
+            onEnd.accept(why);
         }
 
         /** The last position of the account that this node has heard of; its replica may still lack it. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.Position;
+import dev.agora.core.store.remote.StoreUnreachableException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -77,6 +78,20 @@ class PositionNotifierTest {
         run();
 
         assertThat(told).singleElement().asString().contains("EMAIL,").doesNotContain("IDENTITY");
+    }
+
+    @Test
+    void rereadsAgainWhenTheStoreWasAway() {
+        listen();
+        store.isAway = true;
+        notifier.reread();
+        run();
+
+        store.isAway = false;
+        store.apply(10);
+        run();
+
+        assertThat(told).singleElement().asString().endsWith("@10");
     }
 
     @Test
@@ -200,14 +215,14 @@ class PositionNotifierTest {
         @Override
         public Position applied(AccountId account) {
             if (isAway) {
-                throw new IllegalStateException("no replica answers");
+                throw new StoreUnreachableException("no replica answers");
             }
             return applied;
         }
 
         @Override
         public void whenApplied(AccountId account, Position position, Runnable action) {
-            if (position.isAfter(applied)) {
+            if (isAway || position.isAfter(applied)) {
                 waiting.add(new Waiting(position, action));
             } else {
                 action.run();

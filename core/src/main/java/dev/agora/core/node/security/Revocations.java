@@ -8,7 +8,9 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.security.ReplicatedAccounts;
 import dev.agora.core.session.Sessions;
+import dev.agora.core.store.remote.StoreUnreachableException;
 import java.util.SortedSet;
+import java.util.function.Predicate;
 
 /**
  * Ends the sessions of a revoked credential, whether the log or the bus reports it first. A session that began with the
@@ -16,6 +18,9 @@ import java.util.SortedSet;
  * threads.
  */
 record Revocations(ReplicatedAccounts accounts, Sessions sessions) implements BusListener {
+    private static final String UNCONFIRMED =
+            "A credential of this account was revoked, and this node cannot confirm which: log in again";
+
     /** The log brought another credential of an account, and this replica holds it. */
     void logged(AccountId account) {
         Thread.ofVirtual().name("revocation").start(() -> end(account, true));
@@ -44,15 +49,30 @@ record Revocations(ReplicatedAccounts accounts, Sessions sessions) implements Bu
         lookAgain();
     }
 
-    /** Looks at all sessions, for a revocation may have been missed. */
+    /** Looks at all sessions, for a revocation may have been missed. A front end tries until a replica answers. */
     void lookAgain() {
-        Thread.ofVirtual()
-                .name("revocations")
-                .start(() -> sessions.endUnless(who -> accounts.isCurrent(who.account(), who.credential())));
+        Thread.ofVirtual().name("revocations").start(() -> {
+            if (!endRevoked(_ -> true)) {
+                lookAgain(); // The failed read has taken its time, so this needs no pause.
+            }
+        });
     }
 
     private void end(AccountId account, boolean isKnown) {
-        sessions.endUnless(
-                who -> !who.account().equals(account) || (isKnown && accounts.isCurrent(account, who.credential())));
+        if (!isKnown || !endRevoked(account::equals)) {
+            sessions.endUnless(who -> !who.account().equals(account), UNCONFIRMED);
+        }
+    }
+
+    /** Ends the sessions of these accounts whose credential the store does not hold; false when the store did not answer. */
+    private boolean endRevoked(Predicate<AccountId> concerned) {
+        try {
+            sessions.endUnless(
+                    who -> !concerned.test(who.account()) || accounts.isCurrent(who.account(), who.credential()),
+                    Sessions.REVOKED);
+            return true;
+        } catch (StoreUnreachableException away) {
+            return false;
+        }
     }
 }

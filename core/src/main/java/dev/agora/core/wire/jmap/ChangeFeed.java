@@ -43,9 +43,9 @@ final class ChangeFeed implements AutoCloseable {
         Sessions.Session open(HttpExchange exchange, User user, Runnable end) {
             Sessions.Session session = sessions.open(
                     new Sessions.Who("jmap", user.account(), user.name(), exchange.peer(), user.credential()));
-            session.onEnd(() -> exchange.post(end));
+            session.onEnd(_ -> exchange.post(end));
             if (!authenticator.isCurrent(user.account(), user.credential())) {
-                session.end();
+                session.end(Sessions.REVOKED);
             }
             return session;
         }

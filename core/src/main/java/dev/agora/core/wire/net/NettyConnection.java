@@ -187,7 +187,7 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
             return;
         }
         if (!written.awaitUninterruptibly(limits.slowest().toMillis())) {
-            log.debug("connection {} of {} is cut: it read nothing for {}", id, peer(), limits.slowest());
+            ClosingLog.closed(id, peer(), "The client is too slow: it read nothing for " + limits.slowest());
             cut();
         }
     }
@@ -298,13 +298,14 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
 
     /** Asks the protocol to say goodbye and closes, after what it is doing. */
     void shutdown() {
-        post(() -> turnAway("Shutting down"));
+        post(() -> turnAway("Shutting down", "this node stops"));
     }
 
     @Override
-    public void turnAway(String reason) {
+    public void turnAway(String reason, String cause) {
         ConnectionHandler protocol = handler;
-        if (protocol != null) {
+        if (protocol != null && !isClosing) {
+            ClosingLog.closed(id, peer(), reason + " (" + cause + ")");
             protocol.shutdown(reason);
         }
         close();

@@ -23,8 +23,8 @@ final class SerialTasks {
         /** Closes at once. */
         void cut();
 
-        /** Has the protocol say goodbye with a reason, and closes. Called on the thread of the tasks. */
-        void turnAway(String reason);
+        /** Has the protocol say goodbye with a reason, and closes. Only the log gets the cause. Called on the thread of the tasks. */
+        void turnAway(String reason, String cause);
     }
 
     SerialTasks(String name, Owner owner) {
@@ -54,13 +54,21 @@ final class SerialTasks {
         } catch (RejectedExecutionException ended) {
             log.debug("{}: the server has closed, a task is dropped", name);
         } catch (UnavailableException away) {
-            log.debug("{}: the connection is closed: {}", name, away.getMessage());
-            owner.turnAway("This node cannot reach the mail at the moment: try again");
+            turnAway("This node cannot reach the mail at the moment: try again", String.valueOf(away.getMessage()));
         } catch (RuntimeException | StackOverflowError fault) {
             log.error("{}: a task failed; the connection is closed", name, fault);
-            owner.cut();
+            turnAway("Internal error: see this node's log", fault.getClass().getName());
         } catch (OutOfDirectMemoryError full) {
             log.warn("{}: the connection is closed, there is no memory for what it sends: {}", name, full.getMessage());
+            owner.cut();
+        }
+    }
+
+    private void turnAway(String reason, String cause) {
+        try {
+            owner.turnAway(reason, cause);
+        } catch (RuntimeException failed) {
+            log.debug("{}: the connection is cut without a goodbye", name, failed);
             owner.cut();
         }
     }

@@ -364,10 +364,10 @@ final class ImapTranscriptTest {
             send(
                     packed,
                     "c APPEND INBOX {" + message.length() + "+}\r\n" + message + "\r\nd SELECT INBOX\r\ne IDLE\r\n");
-            readUntil(unpacked, "+ idling\r\n");
+            Loopback.readUntil(unpacked, "+ idling\r\n");
             send(packed, "DONE\r\nf FETCH 1 BODY[]\r\ng COMPRESS DEFLATE\r\n");
 
-            assertThat(readUntil(unpacked, "g NO [COMPRESSIONACTIVE]")).contains("e OK", message, "f OK");
+            assertThat(Loopback.readUntil(unpacked, "g NO [COMPRESSIONACTIVE]")).contains("e OK", message, "f OK");
         }
     }
 
@@ -472,16 +472,6 @@ final class ImapTranscriptTest {
     }
 
     private static String readUntil(Socket socket, String end) throws IOException {
-        return readUntil(socket.getInputStream(), end);
-    }
-
-    private static String readUntil(InputStream in, String end) throws IOException {
-        StringBuilder text = new StringBuilder();
-        while (text.indexOf(end) < 0) {
-            int next = in.read();
-            assertThat(next).as("end of stream after: " + text).isNotNegative();
-            text.append((char) next);
-        }
-        return text.toString();
+        return Loopback.readUntil(socket.getInputStream(), end);
     }
 }

@@ -1,11 +1,15 @@
 package dev.agora.core.wire.imap;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.agora.core.config.ImapConfig;
 import dev.agora.core.config.PortSetting;
+import java.io.IOException;
+import java.io.InputStream;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Settings for a server of a test. */
+/** The settings of a test's server, and how its replies are read. */
 final class Loopback {
     private static final PortSetting ANY = new PortSetting(0, true);
 
@@ -13,4 +17,15 @@ final class Loopback {
     static final ImapConfig IMAP = new ImapConfig(ANY, ANY, "127.0.0.1", Duration.ofMinutes(2), Optional.empty());
 
     private Loopback() {}
+
+    /** What the server says, up to and with {@code end}. */
+    static String readUntil(InputStream in, String end) throws IOException {
+        StringBuilder text = new StringBuilder();
+        while (text.indexOf(end) < 0) {
+            int next = in.read();
+            assertThat(next).as("end of stream after: " + text).isNotNegative();
+            text.append((char) next);
+        }
+        return text.toString();
+    }
 }

@@ -111,6 +111,19 @@ final class TcpServerTest {
         }
     }
 
+    @Test
+    void saysGoodbyeWhenTheProtocolFails() throws IOException {
+        try (TcpServer server = server(0, true, 10)) {
+            server.start();
+            try (Socket client = connect(server)) {
+                client.getOutputStream().write('!');
+
+                assertThat(new String(client.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
+                        .endsWith("Internal error: see this node's log");
+            }
+        }
+    }
+
     private static Socket connect(TcpServer server) throws IOException {
         Socket socket = new Socket(
                 InetAddress.getLoopbackAddress(), server.boundPort("test").orElseThrow());
@@ -132,7 +145,7 @@ final class TcpServerTest {
                 Ticker.system());
     }
 
-    /** Says h and nothing more. */
+    /** Says h and why it ends, and fails on an exclamation mark. */
     private record Greeting(Connection connection) implements ConnectionHandler {
         @Override
         public void opened() {
@@ -141,7 +154,9 @@ final class TcpServerTest {
 
         @Override
         public void received(ByteBuffer input) {
-            input.position(input.limit());
+            if (input.get() == '!') {
+                throw new IllegalStateException("a fault of the protocol");
+            }
         }
 
         @Override
@@ -151,7 +166,7 @@ final class TcpServerTest {
 
         @Override
         public void shutdown(String reason) {
-            connection.flush();
+            connection.send(reason.getBytes(StandardCharsets.US_ASCII));
         }
 
         @Override

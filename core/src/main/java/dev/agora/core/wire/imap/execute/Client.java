@@ -8,6 +8,7 @@ import dev.agora.core.model.Freshness;
 import dev.agora.core.model.Position;
 import dev.agora.core.session.Sessions;
 import dev.agora.core.wire.imap.encode.ImapWriter;
+import dev.agora.core.wire.net.ClosingLog;
 import dev.agora.core.wire.net.Connection;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -76,6 +77,9 @@ public final class Client {
 
     /** Says why the connection ends, and ends it. */
     public void bye(String text) {
+        if (session != null) {
+            ClosingLog.closed(connection.id(), connection.peer(), text);
+        }
         out.untagged("BYE " + text);
         drain();
         connection.close();
@@ -155,11 +159,11 @@ public final class Client {
 
     /** The connection is gone. */
     public void closed() {
-        unselect();
         news.close();
         if (session != null) {
             session.close();
         }
+        unselect(); // Comes last, because it reads the store, which may be away.
     }
 
     void ok(String tag, String command) {
@@ -229,12 +233,17 @@ public final class Client {
             out.tagged(tag, "NO [UNAVAILABLE] " + doubt.get());
             return false;
         }
+        tellDoubt(doubt);
+        return true;
+    }
+
+    /** Says why what this node shows may be old, or that it is not any more, unless the client knows that. */
+    void tellDoubt(Optional<String> doubt) {
         if (doubt.isPresent() != isToldOld) {
             isToldOld = doubt.isPresent();
             out.untagged(doubt.map(reason -> "OK What this node shows may be old: " + reason)
                     .orElse("OK This node is up to date again"));
         }
-        return true;
     }
 
     /** Waits until this node shows what the cluster has acknowledged. Where it may not be read from, the command is answered, and this returns false. */

@@ -139,11 +139,10 @@ final class LoginCommands {
                 .open(new Sessions.Who(
                         "imap", accepted.account(), accepted.name(), connection.peer(), accepted.credential()));
         client.loggedIn(session);
-        session.onEnd(
-                () -> connection.post(() -> client.bye("[UNAVAILABLE] The credential you logged in with was revoked")));
+        session.onEnd(reason -> connection.post(() -> client.bye("[UNAVAILABLE] " + reason)));
         // It may have been revoked after it was verified and before the session was known.
         if (!client.services.authenticator().isCurrent(accepted.account(), accepted.credential())) {
-            session.end();
+            session.end(Sessions.REVOKED);
         }
     }
 }

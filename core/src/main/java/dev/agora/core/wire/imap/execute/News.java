@@ -4,11 +4,14 @@ import dev.agora.core.model.Freshness;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.UidSet;
+import dev.agora.core.runtime.Ticker;
+import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.session.Sessions;
 import dev.agora.core.wire.imap.command.EventGroup;
 import dev.agora.core.wire.imap.command.FetchItem;
 import dev.agora.core.wire.imap.command.ImapCommand;
 import dev.agora.core.wire.imap.command.MailEvent;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +21,11 @@ import org.jspecify.annotations.Nullable;
  * at any time after NOTIFY (RFC 5465). Confined to its connection.
  */
 final class News {
+    /** How long a session outlives a store that does not answer. After that its client is better off on another node. */
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+
     private final Client client;
     private Sessions.@Nullable Watch watch;
     private @Nullable Notifications notifications;
@@ -25,6 +33,14 @@ final class News {
 
     /** A position that the node had heard of, and that no command needs to wait for any more. */
     private Position awaited = Position.NONE;
+
+    /** Whether changes could not be read, so that they are still to be told. */
+    private boolean isOwed;
+
+    private long owedSinceNanos;
+
+    /** Cancels the next attempt to read them. */
+    private Runnable retry = () -> {};
 
     News(Client client) {
         this.client = client;
@@ -47,7 +63,8 @@ final class News {
 
     /** Whether there was word of a change; of other mailboxes it is told at once, where that is wanted. */
     private boolean arrived() {
-        boolean isNews = watch != null && watch.rearm();
+        boolean isNews = (watch != null && watch.rearm()) || isOwed;
+        isOwed = false;
         if (isNews && notifications != null) {
             notifications.tell();
         }
@@ -60,8 +77,33 @@ final class News {
             boolean isDelayed = ofSelected()
                     .filter(group -> group.scope() instanceof EventGroup.Scope.Selected(boolean waits) && waits)
                     .isPresent();
-            tell(arrived(), isIdling || !isDelayed, false);
+            tellOrOwe(() -> tell(arrived(), isIdling || !isDelayed, false));
             client.drain();
+        }
+    }
+
+    /**
+     * Tells of changes, or keeps them for another attempt when the store does not answer.
+     *
+     * @throws UnavailableException when it has not answered for too long; that ends the connection
+     */
+    private void tellOrOwe(Runnable telling) {
+        Ticker ticker = client.services.sources().ticker();
+        boolean wasOwed = isOwed;
+        owedSinceNanos = wasOwed ? owedSinceNanos : ticker.nanos();
+        retry.run();
+        try {
+            telling.run();
+            if (wasOwed) {
+                client.tellDoubt(client.services.isolation().get());
+            }
+        } catch (UnavailableException away) {
+            if (ticker.nanos() - owedSinceNanos > PATIENCE.toNanos()) {
+                throw away;
+            }
+            isOwed = true;
+            client.tellDoubt(Optional.of("it cannot reach the mail at the moment"));
+            retry = client.connection.after(PAUSE, this::changed);
         }
     }
 
@@ -112,8 +154,8 @@ final class News {
     /** NOOP and CHECK: tells all that any node has acknowledged. They have no reply for a refusal, so a node that may lack some of it says that in words. */
     void poll(String tag, String command) {
         boolean isNewest = !client.hasSelected() || client.mail.catchUp() == Freshness.NEWEST;
-        tellAll(false);
-        if (isNewest) {
+        tellOrOwe(() -> tellAll(false));
+        if (isNewest && !isOwed) {
             client.ok(tag, command);
         } else {
             client.out.tagged(tag, "OK " + command + " completed; this node may lack the latest changes");
@@ -124,7 +166,7 @@ final class News {
     void idling(boolean waits) {
         isIdling = waits;
         if (waits && wantsMessages()) {
-            tellAll(false);
+            tellOrOwe(() -> tellAll(false));
         }
     }
 

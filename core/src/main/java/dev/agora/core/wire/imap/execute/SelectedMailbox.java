@@ -40,7 +40,7 @@ final class SelectedMailbox {
         this.client = client;
         this.view = view;
         this.updates = new Updates(client, this);
-        claimRecent();
+        claimRecent(uids(), info().uidNext());
         announce();
     }
 
@@ -149,15 +149,19 @@ final class SelectedMailbox {
         batch.flush();
     }
 
-    /** What nobody was told of yet is recent to this session, and to no other one unless this one only reads; rev2 knows no such flag. */
-    void claimRecent() {
+    /**
+     * Makes those of the new messages recent that nobody was told of yet: to this session, and to no other one unless this one only reads. Rev2 knows no
+     * such flag.
+     *
+     * @param next the mailbox's next UID, which is above them all
+     */
+    void claimRecent(UidSet arrived, long next) {
         if (!client.enabled.isRev2) {
-            long next = info().uidNext();
             long first = view.isReadOnly()
                     ? client.mail.firstRecent(client.account(), id())
                     : client.mail.claimRecent(client.account(), id(), next);
             if (first < next) {
-                recent = recent.or(uids().within(first, next - 1));
+                recent = recent.or(arrived.within(first, next - 1));
             }
         }
     }

@@ -28,6 +28,9 @@ final class Updates {
     /** Messages that the client itself put there: it is told that they came, and no more. */
     private UidSet made = UidSet.EMPTY;
 
+    /** New messages whose items the client wants and has not got yet (RFC 5465 §5.2). */
+    private UidSet unfetched = UidSet.EMPTY;
+
     /** Keywords that the client was told of. */
     private final Set<String> keywords = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
 
@@ -46,7 +49,7 @@ final class Updates {
      */
     record Manner(boolean mayExpunge, boolean withUid, boolean withFlags) {}
 
-    /** Reads what changed since the last time, and tells it. */
+    /** Reads what changed since the last time, and tells it. When a read fails, the next call goes on where this one stopped. */
     void tell(Manner manner) {
         MailboxView view = mailbox.view();
         boolean isComplete = false;
@@ -61,10 +64,16 @@ final class Updates {
                 client.bye("The selected mailbox was deleted");
                 return;
             }
+            if (!changes.get().arrived().isEmpty()) {
+                // This reads the store, so it comes before the view moves on.
+                mailbox.claimRecent(
+                        changes.get().arrived(), changes.get().info().uidNext());
+            }
             if (manner.withFlags) {
                 learn(changes.get().keywords());
             }
             tell(view.update(changes.get(), manner.mayExpunge), manner);
+            tellArrived();
             isComplete = changes.get().isComplete() || client.connection.isClosing();
         }
     }
@@ -79,10 +88,10 @@ final class Updates {
         }
         boolean hasFewerRecent = mailbox.forgetRecent(update.expunged());
         if (!update.arrived().isEmpty()) {
-            mailbox.claimRecent();
             client.out.untagged(mailbox.uids().size() + " EXISTS");
             recent();
-            tellArrived(update.arrived());
+            unfetched = unfetched.or(update.arrived().without(made));
+            made = UidSet.EMPTY;
         } else if (hasFewerRecent) {
             recent(); // A client cannot count it down: it need not know which messages are recent.
         }
@@ -92,13 +101,13 @@ final class Updates {
         }
     }
 
-    private void tellArrived(UidSet arrived) {
+    private void tellArrived() {
         List<FetchItem> items = client.news.itemsOfArrivals();
         if (!items.isEmpty()) {
             MessageTelling telling = new MessageTelling(client, mailbox);
-            mailbox.withSummaries(arrived.without(made), (row, summary) -> telling.tell(row, summary, items));
+            mailbox.withSummaries(unfetched.and(mailbox.uids()), (row, summary) -> telling.tell(row, summary, items));
         }
-        made = UidSet.EMPTY;
+        unfetched = UidSet.EMPTY;
     }
 
     void made(UidSet uids) {
