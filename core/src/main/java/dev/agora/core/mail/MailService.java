@@ -1,6 +1,6 @@
 package dev.agora.core.mail;
 
-import dev.agora.core.mime.Summary;
+import dev.agora.core.mime.EncodedSummary;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Freshness;
 import dev.agora.core.model.MailboxId;
@@ -89,7 +89,7 @@ public interface MailService {
     UidSet gone(AccountId account, MailboxId mailbox, Position since, Position upTo);
 
     /** What lists show of messages, without their bytes, in their order; empty for one that is gone. */
-    List<Optional<Summary>> summaries(AccountId account, List<MessageRow> messages);
+    List<Optional<EncodedSummary>> summaries(AccountId account, List<MessageRow> messages);
 
     /** A message's bytes; those of a large one are not loaded. Waits a while when they are fetched from another node. */
     MessageRead bytes(MessageRow message);

@@ -1,6 +1,6 @@
 package dev.agora.core.mail;
 
-import dev.agora.core.mime.Summary;
+import dev.agora.core.mime.EncodedSummary;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.EmailId;
 import dev.agora.core.model.Freshness;
@@ -243,14 +243,14 @@ public final class ReplicatedMail implements MailService {
     }
 
     @Override
-    public List<Optional<Summary>> summaries(AccountId account, List<MessageRow> messages) {
+    public List<Optional<EncodedSummary>> summaries(AccountId account, List<MessageRow> messages) {
         List<EmailId> ids = messages.stream().map(MessageRow::email).toList();
         List<byte @Nullable []> rows =
                 store.read(reads -> reads.messages(account).summaries(ids));
         return IntStream.range(0, ids.size())
                 .mapToObj(index -> Optional.ofNullable(rows.get(index))
-                        .map(row -> Summary.decode(row)
-                                .shifted(messages.get(index).source().header().length)))
+                        .map(row -> new EncodedSummary(
+                                row, messages.get(index).source().header().length)))
                 .toList();
     }
 

@@ -1,10 +1,13 @@
 package dev.agora.core.mime;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.ExtensionRegistryLite;
+import com.google.protobuf.WireFormat;
 import dev.agora.core.wireformat.mime.AddressRecord;
 import dev.agora.core.wireformat.mime.EnvelopeRecord;
 import dev.agora.core.wireformat.mime.SummaryRecord;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -29,14 +32,31 @@ final class SummaryCodec {
     }
 
     static Summary decode(byte[] bytes) {
+        return decode(bytes, body -> read(SummaryRecord.parseFrom(body)));
+    }
+
+    static Envelope decodeEnvelope(byte[] bytes) {
+        return decode(bytes, body -> {
+            for (int tag = body.readTag(); tag != 0; tag = body.readTag()) {
+                if (WireFormat.getTagFieldNumber(tag) == SummaryRecord.ENVELOPE_FIELD_NUMBER) {
+                    return envelope(
+                            body.readMessage(EnvelopeRecord.parser(), ExtensionRegistryLite.getEmptyRegistry()));
+                }
+                body.skipField(tag);
+            }
+            return envelope(EnvelopeRecord.getDefaultInstance());
+        });
+    }
+
+    private static <T> T decode(byte[] bytes, Reading<T> reading) {
         if (bytes.length == 0 || bytes[0] != VERSION) {
             throw new IllegalArgumentException("a summary of " + bytes.length + " bytes has version "
                     + (bytes.length == 0 ? "none" : Byte.toString(bytes[0])) + ", this node reads " + VERSION
                     + ": update this node, or rebuild its data directory from the other nodes");
         }
         try {
-            return read(SummaryRecord.parser().parseFrom(bytes, 1, bytes.length - 1));
-        } catch (InvalidProtocolBufferException | IllegalArgumentException | ArithmeticException damaged) {
+            return reading.read(CodedInputStream.newInstance(bytes, 1, bytes.length - 1));
+        } catch (IOException | IllegalArgumentException | ArithmeticException damaged) {
             throw new IllegalArgumentException(
                     "a summary of " + bytes.length + " bytes is damaged (" + damaged.getMessage()
                             + "): rebuild this node's data directory from the other nodes",
@@ -107,13 +127,17 @@ final class SummaryCodec {
     }
 
     private static List<Address> read(List<AddressRecord> records) {
-        return records.stream()
-                .map(record -> new Address(
-                        when(record.hasName(), record.getName()),
-                        when(record.hasRoute(), record.getRoute()),
-                        when(record.hasMailbox(), record.getMailbox()),
-                        when(record.hasHost(), record.getHost())))
-                .toList();
+        // A stream would cost more than the addresses: an envelope has six of these lists, and most are empty.
+        Address[] addresses = new Address[records.size()];
+        for (int index = 0; index < addresses.length; index++) {
+            AddressRecord record = records.get(index);
+            addresses[index] = new Address(
+                    when(record.hasName(), record.getName()),
+                    when(record.hasRoute(), record.getRoute()),
+                    when(record.hasMailbox(), record.getMailbox()),
+                    when(record.hasHost(), record.getHost()));
+        }
+        return List.of(addresses);
     }
 
     static Optional<String> when(boolean isThere, ByteString octets) {
@@ -126,5 +150,10 @@ final class SummaryCodec {
 
     static ByteString octets(String text) {
         return ByteString.copyFrom(text, StandardCharsets.ISO_8859_1);
+    }
+
+    /** Reads what follows the version. */
+    private interface Reading<T> {
+        T read(CodedInputStream body) throws IOException;
     }
 }

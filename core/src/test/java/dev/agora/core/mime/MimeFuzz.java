@@ -16,6 +16,7 @@ public final class MimeFuzz {
         }
         walk(List.of(MimePart.of(message)), bytes.length);
         try {
+            var _ = new EncodedSummary(bytes, 0).envelope();
             var _ = Summary.decode(bytes);
         } catch (IllegalArgumentException refused) {
             // As its documentation says.

@@ -53,6 +53,9 @@ class SummaryPropertyTest {
             Summary summary = Summary.of(SampleMessages.bytes(message));
 
             assertThat(Summary.decode(summary.encode())).as(message).isEqualTo(summary);
+            assertThat(new EncodedSummary(summary.encode(), 0).envelope())
+                    .as(message)
+                    .isEqualTo(summary.envelope());
             MessageBytes copy = SampleMessages.bytes(PREFIX + message);
             Optional<PartStructure> shifted =
                     Summary.decode(summary.encode()).shifted(PREFIX.length()).structure();

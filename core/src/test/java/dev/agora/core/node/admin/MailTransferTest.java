@@ -170,8 +170,11 @@ class MailTransferTest {
         MailboxId inbox = node.mail.mailbox(account, "INBOX").orElseThrow().id();
         List<Integer> subjects = new ArrayList<>();
         node.mail.messages(account, inbox, UidSet.range(1, 1_000), row -> {
-            Summary summary =
-                    node.mail.summaries(account, List.of(row)).getFirst().orElseThrow();
+            Summary summary = node.mail
+                    .summaries(account, List.of(row))
+                    .getFirst()
+                    .orElseThrow()
+                    .decode();
             return subjects.add(Integer.valueOf(summary.envelope().subject().orElseThrow()));
         });
         assertThat(subjects).hasSize(1_000).isSorted();

@@ -4,7 +4,7 @@ import dev.agora.core.mail.FlagChange;
 import dev.agora.core.mail.FlagsStored;
 import dev.agora.core.mail.MessageRow;
 import dev.agora.core.mail.WriteResult;
-import dev.agora.core.mime.Summary;
+import dev.agora.core.mime.EncodedSummary;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.wire.imap.command.FetchItem;
@@ -58,7 +58,7 @@ final class FetchCommand {
         client.out.tagged(fetch.tag(), telling.reply());
     }
 
-    private void tell(MessageRow row, Supplier<Optional<Summary>> summary, boolean isNewlySeen) {
+    private void tell(MessageRow row, Supplier<Optional<EncodedSummary>> summary, boolean isNewlySeen) {
         List<FetchItem> items = new ArrayList<>(fetch.items());
         if (isNewlySeen && !items.contains(FetchItem.Simple.FLAGS)) {
             items.add(FetchItem.Simple.FLAGS);

@@ -2,6 +2,7 @@ package dev.agora.core.wire.imap.execute;
 
 import dev.agora.core.mail.MessageRead;
 import dev.agora.core.mail.MessageRow;
+import dev.agora.core.mime.EncodedSummary;
 import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.mime.Summary;
 import dev.agora.core.model.Position;
@@ -66,7 +67,10 @@ final class MessageSearch {
         SearchMatcher matcher = new SearchMatcher(key, context);
         UidSet.Builder found = new UidSet.Builder();
         mailbox.withSummaries(scope.uids(), (row, summary) -> {
-            if (matcher.matches(mailbox.view().numberOf(row.uid()), row, () -> content(row, summary.get()))) {
+            if (matcher.matches(
+                    mailbox.view().numberOf(row.uid()),
+                    row,
+                    () -> content(row, summary.get().map(EncodedSummary::decode)))) {
                 found.add(row.uid().value());
             }
         });

@@ -2,6 +2,7 @@ package dev.agora.core.wire.imap.execute;
 
 import dev.agora.core.mail.MessageRead;
 import dev.agora.core.mail.MessageRow;
+import dev.agora.core.mime.EncodedSummary;
 import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.mime.Summary;
 import dev.agora.core.wire.imap.command.FetchItem;
@@ -31,7 +32,7 @@ final class MessageTelling {
     }
 
     /** Tells items of one message; to a client that knows MODSEQ flags with theirs (RFC 7162 §3.2). */
-    void tell(MessageRow row, Supplier<Optional<Summary>> summary, List<FetchItem> wanted) {
+    void tell(MessageRow row, Supplier<Optional<EncodedSummary>> summary, List<FetchItem> wanted) {
         List<FetchItem> items = new ArrayList<>(wanted);
         if (client.enabled.isCondstore
                 && items.contains(FetchItem.Simple.FLAGS)
@@ -61,13 +62,13 @@ final class MessageTelling {
     }
 
     private Optional<MessageContent> content(
-            MessageRow row, Supplier<Optional<Summary>> stored, FetchWriter.Need need) {
+            MessageRow row, Supplier<Optional<EncodedSummary>> stored, FetchWriter.Need need) {
         Optional<MessageContent> before =
                 need == FetchWriter.Need.ROW ? Optional.empty() : mailbox.readBefore(row.uid());
         if (before.isPresent() || need == FetchWriter.Need.ROW) {
             return before;
         }
-        Optional<Summary> summary = stored.get();
+        Optional<Summary> summary = stored.get().map(EncodedSummary::decode);
         if (need == FetchWriter.Need.SUMMARY && summary.filter(Summary::isWhole).isPresent()) {
             return summary.map(whole -> MessageContent.of(whole, () -> {
                 throw new IllegalStateException("the summary of a message should have been enough");

@@ -1,6 +1,7 @@
 package dev.agora.core.wire.imap.execute;
 
 import dev.agora.core.mail.MessageRow;
+import dev.agora.core.mime.EncodedSummary;
 import dev.agora.core.mime.Envelope;
 import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.mime.Summary;
@@ -13,13 +14,13 @@ import dev.agora.core.wire.imap.content.ThreadNode;
 import dev.agora.core.wire.imap.content.Threading;
 import dev.agora.core.wire.imap.encode.MailboxWriter;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.function.Supplier;
 
 /** SORT and THREAD (RFC 5256). */
 final class SortCommand {
@@ -43,10 +44,14 @@ final class SortCommand {
             Set<SortKey.Field> named = EnumSet.noneOf(SortKey.Field.class);
             List<SortKey> keys =
                     sort.order().stream().filter(key -> named.add(key.field())).toList();
+            boolean isByContent =
+                    !EnumSet.of(SortKey.Field.ARRIVAL, SortKey.Field.SIZE).containsAll(named);
             List<Compared> all = new ArrayList<>();
-            mailbox.withSummaries(
-                    found.get(),
-                    (row, summary) -> all.add(new Compared(number(row, sort.uid()), values(row, summary, keys))));
+            mailbox.withSummaries(found.get(), (row, summary) -> {
+                Optional<Envelope> envelope =
+                        isByContent ? summary.get().map(EncodedSummary::envelope) : Optional.empty();
+                all.add(new Compared(number(row, sort.uid()), values(row, envelope.orElse(NOTHING.envelope()), keys)));
+            });
             // RFC 7162 §3.1.9.
             OptionalLong modSeq =
                     SearchKey.asksModSeq(sort.key()) ? mailbox.highestModSeq(found.get()) : OptionalLong.empty();
@@ -63,7 +68,8 @@ final class SortCommand {
                     found.get(),
                     (row, summary) -> all.add(new ThreadNode.Member(
                             number(row, threads.uid()),
-                            SortFields.of(summary.get().orElse(NOTHING), row.internalDate()))));
+                            SortFields.of(
+                                    summary.get().map(EncodedSummary::decode).orElse(NOTHING), row.internalDate()))));
             writer.threads(Threading.of(threads.algorithm(), all));
             messages.ok(threads.tag(), "THREAD");
         }
@@ -84,11 +90,10 @@ final class SortCommand {
         return byUid ? row.uid().value() : mailbox.view().numberOf(row.uid());
     }
 
-    private static List<Value> values(MessageRow row, Supplier<Optional<Summary>> summary, List<SortKey> keys) {
-        boolean isByContent = keys.stream()
-                .anyMatch(key -> key.field() != SortKey.Field.ARRIVAL && key.field() != SortKey.Field.SIZE);
-        Envelope envelope = (isByContent ? summary.get().orElse(NOTHING) : NOTHING).envelope();
-        return keys.stream().map(key -> value(key.field(), row, envelope)).toList();
+    private static List<Value> values(MessageRow row, Envelope envelope, List<SortKey> keys) {
+        Value[] values = new Value[keys.size()];
+        Arrays.setAll(values, index -> value(keys.get(index).field(), row, envelope));
+        return List.of(values);
     }
 
     private static Value value(SortKey.Field field, MessageRow row, Envelope envelope) {

@@ -1,7 +1,7 @@
 package dev.agora.core.wire.imap.execute;
 
 import dev.agora.core.mail.MessageRow;
-import dev.agora.core.mime.Summary;
+import dev.agora.core.mime.EncodedSummary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,19 +16,19 @@ final class SummaryBatch {
     /** At most half a megabyte of summaries, which a slow client may keep in memory. */
     static final int SIZE = 32;
 
-    private final Function<List<MessageRow>, List<Optional<Summary>>> read;
+    private final Function<List<MessageRow>, List<Optional<EncodedSummary>>> read;
     private final Visitor visitor;
     private final List<MessageRow> rows = new ArrayList<>();
-    private List<Optional<Summary>> summaries = List.of();
+    private List<Optional<EncodedSummary>> summaries = List.of();
 
     /** Takes one message. */
     @FunctionalInterface
     interface Visitor {
         /** The summary is valid during this call, and empty for a message that is gone. */
-        void message(MessageRow row, Supplier<Optional<Summary>> summary);
+        void message(MessageRow row, Supplier<Optional<EncodedSummary>> summary);
     }
 
-    SummaryBatch(Function<List<MessageRow>, List<Optional<Summary>>> read, Visitor visitor) {
+    SummaryBatch(Function<List<MessageRow>, List<Optional<EncodedSummary>>> read, Visitor visitor) {
         this.read = read;
         this.visitor = visitor;
     }
@@ -50,7 +50,7 @@ final class SummaryBatch {
         summaries = List.of();
     }
 
-    private Optional<Summary> summary(int place) {
+    private Optional<EncodedSummary> summary(int place) {
         if (summaries.isEmpty()) {
             summaries = read.apply(List.copyOf(rows));
         }

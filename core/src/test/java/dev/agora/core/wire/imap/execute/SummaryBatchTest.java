@@ -3,6 +3,7 @@ package dev.agora.core.wire.imap.execute;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.mail.MessageRow;
+import dev.agora.core.mime.EncodedSummary;
 import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.mime.Summary;
 import dev.agora.core.model.BlobId;
@@ -55,11 +56,12 @@ class SummaryBatchTest {
         batch.flush();
     }
 
-    private List<Optional<Summary>> read(List<MessageRow> rows) {
+    private List<Optional<EncodedSummary>> read(List<MessageRow> rows) {
         reads.add(rows.size());
         return rows.stream()
                 .map(row -> ("Subject: " + row.uid().value() + "\r\n\r\n").getBytes(StandardCharsets.US_ASCII))
-                .map(bytes -> Optional.of(Summary.of(MessageBytes.of(bytes))))
+                .map(bytes -> Optional.of(
+                        new EncodedSummary(Summary.of(MessageBytes.of(bytes)).encode(), 0)))
                 .toList();
     }
 
