@@ -58,11 +58,19 @@ final class StoreCommand {
         } else if (result instanceof WriteResult.Done<FlagsStored>(FlagsStored stored, Position position)) {
             mailbox.updates().learn(store.change().flags());
             // What others had expunged by then was not changed.
-            UidSet changed = uids.and(mailbox.presentAt(position)).without(stored.modified());
+            UidSet present = uids.and(mailbox.presentAt(position));
+            UidSet changed = present.without(stored.modified());
             UidSet silent = store.silent() ? changed.without(raced) : UidSet.EMPTY;
             tell(changed.without(silent), mailbox.updates().flagItems(store.uid(), false));
             if (client.enabled.isCondstore) {
                 tell(silent, mailbox.updates().flagItems(store.uid(), true));
+            }
+            // RFC 2180 §4.2.2, §4.2.3. A UID that no message has is no fault (RFC 9051 §6.4.9).
+            if (present.size() < uids.size() && !store.silent() && !store.uid()) {
+                client.news.own(position);
+                String code = stored.modified().isEmpty() ? "[EXPUNGEISSUED] " : modified(stored.modified(), false);
+                client.out.tagged(store.tag(), "NO " + code + "Some of the messages have been deleted");
+                return;
             }
         }
         client.answer(
