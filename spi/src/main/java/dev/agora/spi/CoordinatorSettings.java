@@ -60,14 +60,17 @@ public final class CoordinatorSettings {
     }
 
     /**
-     * The servers of an {@link PropertySpec.Type#ADDRESSES}, without what stood before their hosts; empty when it has neither value nor default.
+     * The servers of an {@link PropertySpec.Type#ADDRESSES}, without their schemes; empty when it has neither value nor default.
      *
      * @param defaultPort the port where none is given
+     * @throws CoordinatorException of kind CONFIG for a URL that holds more, such as a password; read such URLs with {@link #list}
      * @since 1.2
      */
     public List<ServerAddress> addresses(String key, int defaultPort) {
         return list(key).stream()
-                .flatMap(entry -> ServerAddress.parse(entry, defaultPort).stream())
+                .map(entry -> ServerAddress.parse(entry, defaultPort)
+                        .orElseThrow(() -> CoordinatorException.config(
+                                "INVALID_SETTINGS", SettingsValidation.noAddress(spec(key), entry))))
                 .distinct()
                 .toList();
     }

@@ -13,8 +13,8 @@ import java.util.regex.Pattern;
  */
 public record ServerAddress(String host, int port) {
     private static final int MAX_PORT = 65_535;
-    private static final Pattern FORM =
-            Pattern.compile("(?:[a-z][a-z0-9+]*://)?(?:\\[([0-9A-Fa-f:.%]+)]|([A-Za-z0-9._-]+))(?::(\\d{1,5}))?/?");
+    private static final Pattern FORM = Pattern.compile(
+            "(?:[A-Za-z][A-Za-z0-9+]*://)?(?:\\[([0-9A-Fa-f:.%]+)]|([A-Za-z0-9._-]+))(?::(\\d{1,5}))?/?");
 
     /** Checks the port. */
     public ServerAddress {

@@ -78,13 +78,14 @@ final class SettingsValidation {
         List<String> wrong = CoordinatorSettings.split(value).stream()
                 .filter(entry -> !isAddress(spec, entry))
                 .toList();
-        // What stands before an @ may be a password.
-        wrong.forEach(entry -> refuse(
-                spec,
-                entry.replaceFirst(".*@", "***@"),
-                false,
-                (entry.contains("@") ? "without user and password, as " : "") + "host:port"));
+        wrong.forEach(entry -> problems.add(noAddress(spec, entry)));
         return wrong.isEmpty();
+    }
+
+    /** The problem of an entry that is not host and port. It hides the text before an @, which may be a password. */
+    static String noAddress(PropertySpec spec, String entry) {
+        return "property '" + spec.key() + "' must be " + (entry.contains("@") ? "without user and password, as " : "")
+                + "host:port, was " + shown(spec, entry.replaceFirst(".*@", "***@"));
     }
 
     /** With a scheme of its own the coordinator reads the rest itself. */

@@ -112,6 +112,28 @@ class SettingsValidationTest {
     }
 
     @Test
+    void refusesAUrlOfWhichHostAndPortAreNotAll() {
+        List<PropertySpec> table =
+                List.of(PropertySpec.addresses("servers", "a", "where").withChoices(List.of("nats")));
+        CoordinatorSettings settings = CoordinatorSettings.of(table, Map.of("servers", "a;nats://me:hidden@b:7"));
+
+        assertThatThrownBy(() -> settings.addresses("servers", 4222))
+                .isInstanceOfSatisfying(
+                        CoordinatorException.class,
+                        e -> assertThat(e.kind()).isEqualTo(CoordinatorException.Kind.CONFIG))
+                .hasMessage("property 'servers' must be without user and password, as host:port, was '***@b:7'");
+    }
+
+    @Test
+    void readsASchemeInCapitals() {
+        List<PropertySpec> table =
+                List.of(PropertySpec.addresses("servers", "NATS://b:7", "where").withChoices(List.of("nats")));
+
+        assertThat(CoordinatorSettings.of(table, Map.of()).addresses("servers", 4222))
+                .containsExactly(new ServerAddress("b", 7));
+    }
+
+    @Test
     void secretsAreNeverShown() {
         String secret = "x".repeat(5_000);
         assertThatThrownBy(() -> CoordinatorSettings.of(TABLE, Map.of("authSecret", secret)))
