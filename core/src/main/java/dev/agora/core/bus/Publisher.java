@@ -9,6 +9,7 @@ import dev.agora.core.event.ClusterEvent;
 import dev.agora.core.event.ClusterEvent.AuthenticationFailures;
 import dev.agora.core.event.EventBatch;
 import dev.agora.core.event.EventCodec;
+import dev.agora.core.runtime.LaneTimer;
 import dev.agora.core.runtime.Throttle;
 import dev.agora.spi.Coordinator;
 import dev.agora.spi.CoordinatorException;
@@ -56,7 +57,8 @@ final class Publisher {
     private final Journal journal = new Journal(JOURNAL_FRAMES, JOURNAL_BYTES);
     private final Echoes echoes = new Echoes(journal);
     private IdentityHashMap<Coordinator, SendWindow> windows = new IdentityHashMap<>();
-    private boolean lookPlanned;
+    private @Nullable LaneTimer nextLook;
+    private long nextLookNanos;
     private boolean saidFailing;
     private long failedNanos;
     /** When an overflow was said last. */
@@ -214,7 +216,7 @@ final class Publisher {
     private void hand(Coordinator target, SendWindow window, Payload payload) {
         long mark = window.sent(parts.nanos());
         CompletableFuture<Void> stage = target.publish(payload).toCompletableFuture();
-        if (stage.isDone()) {
+        if (stage.isDone() && !stage.isCancelled()) { // exceptionNow throws for a cancelled one.
             ended(window, mark, stage.isCompletedExceptionally() ? stage.exceptionNow() : null, parts.nanos());
             return;
         }
@@ -271,21 +273,27 @@ final class Publisher {
 
     /** Looks once when the oldest frame under way would be late, or given up. */
     private void planLook() {
-        if (lookPlanned) {
-            return;
-        }
         long now = parts.nanos();
         windows.values().stream()
                 .flatMapToLong(window -> window.nextNanos(now).stream())
                 .min()
-                .ifPresent(next -> {
-                    lookPlanned = true;
-                    var _ = parts.lane().after(Duration.ofNanos(Math.max(0, next - now) + 1), this::look);
-                });
+                .ifPresent(next -> lookBy(next, now));
+    }
+
+    /** A planned look may be seconds away, for a late frame that has ended since; an earlier one takes its place. */
+    private void lookBy(long dueNanos, long nowNanos) {
+        if (nextLook != null) {
+            if (nextLookNanos - dueNanos <= 0) {
+                return;
+            }
+            nextLook.cancel();
+        }
+        nextLookNanos = dueNanos;
+        nextLook = parts.lane().after(Duration.ofNanos(Math.max(0, dueNanos - nowNanos) + 1), this::look);
     }
 
     private void look() {
-        lookPlanned = false;
+        nextLook = null;
         long now = parts.nanos();
         for (SendWindow window : windows.values()) {
             for (int lost = window.giveUp(now); lost > 0; lost--) {

@@ -4,14 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.bus.SteeredCoordinator.Fault;
+import dev.agora.core.bus.engine.SendWindow;
 import dev.agora.core.event.ClusterEvent.CredentialRevoked;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BootId;
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Guarantee B3 for a coordinator that takes frames although it is not up, as one without any peer does. */
+/** Guarantee B3 for a coordinator that is not up, stalls, or cancels: peers are told without waiting for a heartbeat. */
 class DegradedCoordinatorTest {
     /** So long that nothing arrives by the exchange of positions. */
     private static final Duration HEARTBEAT = Duration.ofHours(1);
@@ -38,6 +40,35 @@ class DegradedCoordinatorTest {
         }
 
         assertThat(two.resyncs).isEmpty();
+    }
+
+    @Test
+    void tellsPeersOfAStallThatSoonFollowsAnother() {
+        one.join();
+        two.join();
+        publishAndAwait(1);
+        one.steered().fault = Fault.STALL;
+        publishAndAwait(2);
+        one.steered().stalled.complete(null);
+        one.steered().stalled = new CompletableFuture<>();
+
+        one.bus.publish(new CredentialRevoked(new AccountId(3)));
+
+        // The timer that gives the first stalled frame up would find the second one too, but only at the limit.
+        await().atMost(Duration.ofSeconds(SendWindow.LIMIT_SECONDS - 1))
+                .untilAsserted(() -> assertThat(two.events).hasSize(3));
+    }
+
+    @Test
+    void takesACancelledStageForAFailedPublish() {
+        one.join();
+        two.join();
+        publishAndAwait(1);
+        one.steered().fault = Fault.CANCEL;
+
+        publishAndAwait(2);
+
+        assertThat(one.bus.counters().of(BusCounter.PUBLISH_FAILED)).isEqualTo(1);
     }
 
     private void publishAndAwait(int account) {

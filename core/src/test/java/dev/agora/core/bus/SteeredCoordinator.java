@@ -8,6 +8,7 @@ import dev.agora.spi.Reading;
 import dev.agora.spi.tck.fault.Forwarding;
 import java.time.Instant;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -21,8 +22,10 @@ final class SteeredCoordinator extends Forwarding {
         SWALLOW,
         /** Taken and lost, and its health says that it is not up. */
         DEGRADE,
-        /** Never answered. */
+        /** Not answered until the test completes {@code stalled}. */
         STALL,
+        /** Its stage is cancelled, as a client does that closes. */
+        CANCEL,
         /** Refused with words. */
         REFUSE,
         /** The plug-in throws, also when it is asked how it is. */
@@ -32,6 +35,7 @@ final class SteeredCoordinator extends Forwarding {
     static final String REFUSAL = "user 'agora' may not publish on stwt.agora; grant it";
 
     volatile Fault fault = Fault.NONE;
+    volatile CompletableFuture<Void> stalled = new CompletableFuture<>();
     volatile Supplier<String> remark = () -> "";
     volatile Supplier<List<Reading>> readings = List::of;
 
@@ -44,7 +48,8 @@ final class SteeredCoordinator extends Forwarding {
         return switch (fault) {
             case NONE -> sound.publish(payload);
             case SWALLOW, DEGRADE -> CompletableFuture.completedStage(null);
-            case STALL -> new CompletableFuture<>();
+            case STALL -> stalled;
+            case CANCEL -> CompletableFuture.failedFuture(new CancellationException());
             case REFUSE ->
                 CompletableFuture.failedStage(
                         new CoordinatorException(CoordinatorException.Kind.TRANSIENT, "NO_RIGHT", REFUSAL));
