@@ -61,7 +61,10 @@ record Plugin(
 
     @Override
     public Coordinator create(CoordinatorContext context) {
-        return new PluginCoordinator(calls().call("when it was to make a coordinator", () -> provider.create(context)));
+        return calls().call(
+                        "when it was to make a coordinator",
+                        () -> new PluginCoordinator(
+                                Objects.requireNonNull(provider.create(context), "no coordinator")));
     }
 
     /**

@@ -7,9 +7,13 @@ import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.model.BootId;
 import dev.agora.spi.Coordinator;
+import dev.agora.spi.CoordinatorContext;
 import dev.agora.spi.CoordinatorException;
 import dev.agora.spi.CoordinatorHealth;
+import dev.agora.spi.CoordinatorProvider;
 import dev.agora.spi.Payload;
+import dev.agora.spi.PropertySpec;
+import dev.agora.spi.SpiVersion;
 import dev.agora.spi.tck.LogLines;
 import java.io.IOException;
 import java.net.URI;
@@ -50,6 +54,37 @@ class PluginJarsTest {
         assertThat(loader.broken()).isEmpty();
         assertThat(health(loader, "One")).contains("AssertionError: 1.0");
         assertThat(health(loader, "Two")).contains("AssertionError: 2.0");
+    }
+
+    @Test
+    @SuppressWarnings("NullAway") // a plug-in is not checked for nulls
+    void namesAPluginThatMakesNoCoordinator() {
+        CoordinatorProvider barren = new CoordinatorProvider() {
+            @Override
+            public String type() {
+                return "Barren";
+            }
+
+            @Override
+            public SpiVersion spiVersion() {
+                return SpiVersion.CURRENT;
+            }
+
+            @Override
+            public List<PropertySpec> properties() {
+                return List.of();
+            }
+
+            @Override
+            public Coordinator create(CoordinatorContext context) {
+                return null;
+            }
+        };
+        CoordinatorLoader loader = CoordinatorLoader.of(List.of(barren), "the test");
+
+        assertThatThrownBy(() -> loader.create("Barren", Map.of(), loan))
+                .isInstanceOf(CoordinatorException.class)
+                .hasMessageContaining("failed when it was to make a coordinator");
     }
 
     private String health(CoordinatorLoader loader, String type) {
