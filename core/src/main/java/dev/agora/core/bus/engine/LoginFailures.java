@@ -8,8 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Queues counts of failed logins apart from other events, so that a flood of logins never evicts those. It keeps the
- * latest cumulative count for each key, which names a client and a span of time. At most {@value #MAX_ADDRESSES} keys
+ * Queues counts of failed logins apart from other events, so that a flood of logins never evicts those. It keeps the largest cumulative count for each key, which names a client and a span of time. At most {@value #MAX_ADDRESSES} keys
  * wait. A further key is left out; the client's next failure sends its whole count. Pure; confined to its owner.
  */
 public final class LoginFailures {
@@ -31,7 +30,7 @@ public final class LoginFailures {
             if (counts.size() >= MAX_ADDRESSES && !counts.containsKey(count.getKey())) {
                 leftOut++;
             } else {
-                counts.put(count.getKey(), count.getValue());
+                counts.merge(count.getKey(), count.getValue(), Math::max);
             }
         }
         return leftOut;

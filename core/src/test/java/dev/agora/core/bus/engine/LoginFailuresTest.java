@@ -28,6 +28,15 @@ class LoginFailuresTest {
     }
 
     @Test
+    void keepsTheLargerCountWhenTwoThreadsOvertakeEachOther() {
+        LoginFailures failures = new LoginFailures();
+        failures.offer(new AuthenticationFailures(Map.of("192.0.2.1", 5L)));
+        failures.offer(new AuthenticationFailures(Map.of("192.0.2.1", 4L)));
+
+        assertThat(failures.drain()).contains(new AuthenticationFailures(Map.of("192.0.2.1", 5L)));
+    }
+
+    @Test
     void leavesAddressesOutBeyondItsBoundAndTellsTheirWholeCountLater() {
         LoginFailures failures = new LoginFailures();
         for (int address = 0; address < LoginFailures.MAX_ADDRESSES; address++) {
