@@ -27,10 +27,6 @@ final class Arrivals {
         return beginNanos + (long) (index * nanosPerEvent);
     }
 
-    int events() {
-        return tookNanos.length;
-    }
-
     /** An event arrived now; others than those of the schedule are passed over. */
     void arrived(long number) {
         long index = number - first;

@@ -74,9 +74,5 @@ record Row(String backend, String raw, List<Throughput> throughputs, Latency lat
             double awayMillis,
             Percentiles took) {
         static final Restart NONE = new Restart(0, 0, 0, 0, 0, 0, new Percentiles(0, 0, 0, 0));
-
-        boolean isClean() {
-            return received == sent && resyncs == 0;
-        }
     }
 }

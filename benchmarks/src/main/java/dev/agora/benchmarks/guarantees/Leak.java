@@ -2,12 +2,10 @@ package dev.agora.benchmarks.guarantees;
 
 import dev.agora.spi.Payload;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 
 /** What one node's link loses of the payloads that come, when it is told to. Safe for all threads. */
 final class Leak {
     private final AtomicInteger toLose = new AtomicInteger();
-    private final AtomicLong lost = new AtomicLong();
     /** When the first payload after the last loss came; 0 before. */
     private volatile long nextNanos;
 
@@ -22,10 +20,6 @@ final class Leak {
         toLose.set(0);
     }
 
-    long lost() {
-        return lost.get();
-    }
-
     long nextNanos() {
         return nextNanos;
     }
@@ -33,9 +27,7 @@ final class Leak {
     /** Whether a payload gets through. */
     boolean passes(Payload payload) {
         boolean isLost = toLose.getAndUpdate(left -> left == Integer.MAX_VALUE ? left : Math.max(0, left - 1)) > 0;
-        if (isLost) {
-            lost.incrementAndGet();
-        } else if (nextNanos == 0) {
+        if (!isLost && nextNanos == 0) {
             nextNanos = Patience.now();
         }
         return !isLost;

@@ -18,11 +18,6 @@ public record BusHealth(String type, CoordinatorHealth coordinator, List<Reading
         readings = List.copyOf(readings);
     }
 
-    /** Without readings and remark. */
-    public BusHealth(String type, CoordinatorHealth coordinator) {
-        this(type, coordinator, List.of(), "");
-    }
-
     /** Whether the coordinator is up. */
     public boolean isUp() {
         return coordinator instanceof CoordinatorHealth.Up;

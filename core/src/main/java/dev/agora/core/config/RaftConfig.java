@@ -21,12 +21,6 @@ public record RaftConfig(
         int maxVoters,
         long snapshotEntries,
         Duration deadVoterTimeout) {
-    /** Voters unless set otherwise. */
-    public static final int DEFAULT_MAX_VOTERS = 5;
-
-    /** Entries between snapshots unless set otherwise. */
-    public static final long DEFAULT_SNAPSHOT_ENTRIES = 100_000;
-
     /** Checks the ranges. */
     public RaftConfig {
         if (electionTimeout.toMillis() < 50 || commitTimeout.toMillis() < 1 || rpcTimeout.toMillis() < 1) {
@@ -42,21 +36,5 @@ public record RaftConfig(
         if (deadVoterTimeout.isNegative()) {
             throw new IllegalArgumentException("raft.dead-voter-timeout must not be negative: " + deadVoterTimeout);
         }
-    }
-
-    /** Without a limit for dead voters. */
-    public RaftConfig(
-            Duration electionTimeout,
-            Duration commitTimeout,
-            long batchMaxBytes,
-            Duration rpcTimeout,
-            int maxVoters,
-            long snapshotEntries) {
-        this(electionTimeout, commitTimeout, batchMaxBytes, rpcTimeout, maxVoters, snapshotEntries, Duration.ZERO);
-    }
-
-    /** These timeouts with the usual number of voters and snapshot interval. */
-    public RaftConfig(Duration electionTimeout, Duration commitTimeout, long batchMaxBytes, Duration rpcTimeout) {
-        this(electionTimeout, commitTimeout, batchMaxBytes, rpcTimeout, DEFAULT_MAX_VOTERS, DEFAULT_SNAPSHOT_ENTRIES);
     }
 }

@@ -29,10 +29,6 @@ final class SeedResolver {
         this.bound = bound;
     }
 
-    boolean hasSeeds() {
-        return !seeds.isEmpty();
-    }
-
     /** Whether the last attempt found no address but this node's own. */
     boolean foundOnlySelf() {
         return onlySelf.get();

@@ -283,12 +283,7 @@ public final class UdpGossip implements AutoCloseable {
             return;
         }
         GossipEvent event = new GossipEvent.Received(
-                AddressBook.numeric(sender),
-                inside.origin(),
-                inside.boot(),
-                inside.counter(),
-                sealed.length,
-                packet.get());
+                AddressBook.numeric(sender), inside.origin(), inside.boot(), inside.counter(), packet.get());
         lane.execute(() -> {
             waiting.decrementAndGet();
             step(event);

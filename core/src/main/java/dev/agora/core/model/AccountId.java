@@ -9,11 +9,6 @@ public record AccountId(long value) implements Comparable<AccountId> {
         }
     }
 
-    /** The shard that holds it: the upper 16 bits, 0 while there is one shard. */
-    public int shard() {
-        return (int) (value >>> 48);
-    }
-
     @Override
     public int compareTo(AccountId other) {
         return Long.compare(value, other.value);

@@ -2,7 +2,6 @@ package dev.agora.core.model;
 
 import java.util.List;
 import java.util.PrimitiveIterator;
-import java.util.function.LongPredicate;
 import java.util.stream.LongStream;
 import org.roaringbitmap.RoaringBitmap;
 import org.roaringbitmap.RoaringBitmapWriter;
@@ -124,17 +123,6 @@ public final class UidSet {
     /** All UIDs as objects, ascending: for small sets. */
     public List<Uid> toList() {
         return uids.stream().mapToObj(raw -> new Uid(raw & Uid.MAX)).toList();
-    }
-
-    /** Those that pass a test, which sees them in ascending order. */
-    public UidSet filter(LongPredicate test) {
-        Builder kept = new Builder();
-        iterator().forEachRemaining((long uid) -> {
-            if (test.test(uid)) {
-                kept.add(uid);
-            }
-        });
-        return kept.build();
     }
 
     /** Visits the runs of neighbours, ascending. */

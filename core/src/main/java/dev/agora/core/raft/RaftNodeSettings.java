@@ -4,7 +4,6 @@ import dev.agora.core.config.RaftConfig;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.ReplicaKind;
 import java.time.Duration;
-import java.util.List;
 import java.util.OptionalInt;
 
 /**
@@ -12,7 +11,6 @@ import java.util.OptionalInt;
  *
  * @param listen where Ratis and node RPC listen ({@code cluster.bind-addr}, {@code cluster.rpc-port})
  * @param replica voter, read-only or none (a front end)
- * @param seeds the distinct seed addresses ({@code cluster.seed-nodes}); port 0 = any port of that host
  * @param expect number of voters to form with ({@code cluster.expect}), empty to count seeds and voters seen
  * @param heartbeat interval of formation and upkeep ({@code cluster.heartbeat})
  * @param rpcInactivity time after which an unused connection to a node is closed ({@code rpc.inactivity-timeout})
@@ -21,14 +19,12 @@ import java.util.OptionalInt;
 public record RaftNodeSettings(
         HostPort listen,
         ReplicaKind replica,
-        List<HostPort> seeds,
         OptionalInt expect,
         Duration heartbeat,
         Duration rpcInactivity,
         RaftConfig raft) {
-    /** Copies the list. */
+    /** Checks the heartbeat. */
     public RaftNodeSettings {
-        seeds = List.copyOf(seeds);
         if (heartbeat.toMillis() < 10) {
             throw new IllegalArgumentException("cluster.heartbeat must be at least 10 ms, was " + heartbeat);
         }

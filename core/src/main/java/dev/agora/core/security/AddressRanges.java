@@ -15,11 +15,6 @@ public record AddressRanges(List<AddressRange> ranges) {
         return new AddressRanges(texts.stream().map(AddressRange::parse).toList());
     }
 
-    /** Whether there are none. */
-    public boolean isEmpty() {
-        return ranges.isEmpty();
-    }
-
     /** Whether an address is in one of them. */
     public boolean contains(InetAddress address) {
         return ranges.stream().anyMatch(range -> range.contains(address));

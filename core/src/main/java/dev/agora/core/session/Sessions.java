@@ -7,7 +7,6 @@ import dev.agora.core.notify.Notifier;
 import java.net.InetAddress;
 import java.util.Collections;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -45,11 +44,6 @@ public final class Sessions {
         return open.stream()
                 .filter(session -> session.who.protocol().equals(protocol))
                 .count();
-    }
-
-    /** Who is connected. */
-    public List<Who> list() {
-        return open.stream().map(Session::who).toList();
     }
 
     /** The protocol, user, address and credential of a session. */

@@ -179,16 +179,6 @@ public final class MessageReads {
         return emails;
     }
 
-    /** The messages of a mailbox, or of all of them, without {@code \Deleted}: the latest first, at most {@code most}. */
-    public List<EmailId> latest(Optional<MailboxId> mailbox, int most) {
-        List<EmailId> emails = new ArrayList<>();
-        state.scanPrefix(Table.LISTS, Keys.list(account, mailbox), (key, thread) -> {
-            emails.add(Keys.listedIn(key));
-            return emails.size() < most;
-        });
-        return emails;
-    }
-
     /** The messages with these bytes, behind the lines that precede them. */
     public List<StoredEmail> of(BlobId blob) {
         List<StoredEmail> emails = new ArrayList<>();

@@ -99,7 +99,6 @@ class LastingFaultsTest {
                 standing,
                 "",
                 new BootId(1, 1),
-                1,
                 7,
                 7,
                 never,
@@ -109,7 +108,7 @@ class LastingFaultsTest {
                 never,
                 helloTrouble,
                 lastLoss,
-                new PeerView.PeerCounts(0, 0, 0, 0, 0));
+                new PeerView.PeerCounts(0, 0, 0, 0));
         faults.see(view, new Surroundings(here, there, HEARTBEAT, now));
         return faults.words();
     }

@@ -110,7 +110,6 @@ class PeerDiagnosisTest {
                 standing,
                 "is DOWN: no answer for 5 s",
                 boot,
-                1,
                 7,
                 hasGap ? 9 : 7,
                 hasGap ? OptionalLong.of(NOW) : OptionalLong.empty(),
@@ -120,6 +119,6 @@ class PeerDiagnosisTest {
                 OptionalLong.empty(),
                 trouble,
                 loss,
-                new PeerView.PeerCounts(0, 0, 0, 0, 0));
+                new PeerView.PeerCounts(0, 0, 0, 0));
     }
 }

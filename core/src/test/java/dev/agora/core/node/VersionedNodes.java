@@ -137,16 +137,10 @@ final class VersionedNodes implements AutoCloseable {
     }
 
     private RaftNodeSettings settings(HostPort listen) {
-        RaftConfig raft =
-                new RaftConfig(Duration.ofMillis(500), Duration.ofSeconds(3), 10 << 20, RPC_TIMEOUT, 5, 100_000);
+        RaftConfig raft = new RaftConfig(
+                Duration.ofMillis(500), Duration.ofSeconds(3), 10 << 20, RPC_TIMEOUT, 5, 100_000, Duration.ZERO);
         return new RaftNodeSettings(
-                listen,
-                ReplicaKind.VOTER,
-                addresses,
-                OptionalInt.empty(),
-                Duration.ofMillis(100),
-                Duration.ofMinutes(5),
-                raft);
+                listen, ReplicaKind.VOTER, OptionalInt.empty(), Duration.ofMillis(100), Duration.ofMinutes(5), raft);
     }
 
     /** Stops a node; the others keep what it said last. */
@@ -184,7 +178,7 @@ final class VersionedNodes implements AutoCloseable {
                 node.clock()::trouble,
                 Optional::empty,
                 List::of,
-                () -> new BusHealth("Default", new CoordinatorHealth.Up(Instant.EPOCH)),
+                () -> new BusHealth("Default", new CoordinatorHealth.Up(Instant.EPOCH), List.of(), ""),
                 Optional::empty,
                 () -> "",
                 List::of);

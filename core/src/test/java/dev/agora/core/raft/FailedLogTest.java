@@ -58,7 +58,7 @@ class FailedLogTest {
         LogApplier applier = findingNoSpace(new ListApplier(folder.resolve("list")));
         LogMark mark = LogMark.open(folder, identity.data());
         machines = new Machines(applier, mark);
-        RaftConfig settings = new RaftConfig(Duration.ofMillis(500), LONG, 1, LONG);
+        RaftConfig settings = new RaftConfig(Duration.ofMillis(500), LONG, 1, LONG, 5, 100_000, Duration.ZERO);
         RaftProperties properties = RatisProperties.properties(
                 settings, new HostPort("127.0.0.1", TestContext.freePort()), folder.resolve(DataDirectory.RAFT));
         RaftConfigKeys.Rpc.setType(properties, SupportedRpcType.GRPC);
@@ -110,7 +110,7 @@ class FailedLogTest {
 
         failLogAndAwaitClosed();
 
-        assertThat(ratis.hasFailed()).isFalse();
+        assertThat(ratis.failure()).isEmpty();
     }
 
     @Test

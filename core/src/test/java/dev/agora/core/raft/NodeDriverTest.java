@@ -95,19 +95,19 @@ class NodeDriverTest {
                     default -> throw new IOException("no " + method.getName());
                 });
         RaftConfig raft = new RaftConfig(
-                Duration.ofMillis(500), Duration.ofSeconds(3), 10 << 20, Duration.ofSeconds(2), 5, 1_000);
+                Duration.ofMillis(500),
+                Duration.ofSeconds(3),
+                10 << 20,
+                Duration.ofSeconds(2),
+                5,
+                1_000,
+                Duration.ZERO);
         LogMark mark = LogMark.open(directory.path(), directory.identity().data());
         ListApplier applier =
                 new ListApplier(Files.createDirectories(home.resolve("store")).resolve("list"));
         RatisLog log = new RatisLog(server, raft, new Machines(applier, mark));
         RaftNodeSettings settings = new RaftNodeSettings(
-                NOWHERE,
-                ReplicaKind.VOTER,
-                List.of(),
-                OptionalInt.empty(),
-                Duration.ofMillis(100),
-                Duration.ofMinutes(5),
-                raft);
+                NOWHERE, ReplicaKind.VOTER, OptionalInt.empty(), Duration.ofMillis(100), Duration.ofMinutes(5), raft);
         ReadinessBoard readiness = new ReadinessBoard(Ticker.system());
         ReadIndex reads = new ReadIndex(log::division, Optional::empty, new NoCalls(), raft.electionTimeout());
         return new NodeDriver(

@@ -112,13 +112,7 @@ final class TestCluster implements AutoCloseable {
                 snapshotEntries,
                 deadVoterTimeout);
         RaftNodeSettings settings = new RaftNodeSettings(
-                listen,
-                ReplicaKind.VOTER,
-                seeds,
-                OptionalInt.empty(),
-                Duration.ofMillis(100),
-                Duration.ofMinutes(5),
-                raft);
+                listen, ReplicaKind.VOTER, OptionalInt.empty(), Duration.ofMillis(100), Duration.ofMinutes(5), raft);
         RaftNode started = RaftNode.start(
                 settings,
                 new RaftNode.Surroundings(

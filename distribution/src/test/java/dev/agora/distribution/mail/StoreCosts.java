@@ -56,8 +56,8 @@ final class StoreCosts implements Row {
             }
             double delivery = fill(store, messages);
             String size = Figure.number(messages);
-            double all = time(() -> store.read(reads -> reads.messages(ACCOUNT).latest(Optional.empty(), LISTED)));
-            double box = time(() -> store.read(reads -> reads.messages(ACCOUNT).latest(Optional.of(INBOX), LISTED)));
+            double all = time(() -> latest(store, Optional.empty()));
+            double box = time(() -> latest(store, Optional.of(INBOX)));
             double tree = time(() -> store.read(reads -> reads.mailboxes(ACCOUNT)));
             double select = time(() -> uids(store));
             List<Figure> figures = new ArrayList<>(List.of(
@@ -114,10 +114,23 @@ final class StoreCosts implements Row {
         return store.read(reads -> reads.messages(ACCOUNT).uids(INBOX, UidBlock.Bit.PRESENT, 1));
     }
 
+    private static List<EmailId> latest(RocksStore store, Optional<MailboxId> mailbox) {
+        return store.read(reads -> {
+            List<EmailId> emails = new ArrayList<>();
+            reads.messages(ACCOUNT).list(mailbox, (email, _) -> emails.add(email) && emails.size() < LISTED);
+            return emails;
+        });
+    }
+
     /** Kilobytes of a session's numbering after every second message was removed, which is the worst case. */
     private static double held(RocksStore store) {
-        UidSet sparse = uids(store).filter(uid -> uid % 2 == 0);
-        return sparse.octets() / 1000.0;
+        UidSet.Builder sparse = new UidSet.Builder();
+        uids(store).iterator().forEachRemaining((long uid) -> {
+            if (uid % 2 == 0) {
+                sparse.add(uid);
+            }
+        });
+        return sparse.build().octets() / 1000.0;
     }
 
     /** Marks many messages as read, and then asks what changed. */

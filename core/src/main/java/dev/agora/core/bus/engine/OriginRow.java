@@ -252,7 +252,6 @@ final class OriginRow {
                 fact.standing(),
                 fact.why(),
                 starts.followed(),
-                starts.epoch(),
                 tracker.next() - 1,
                 Math.max(tracker.highest(), claim.last()),
                 gapSinceNanos,

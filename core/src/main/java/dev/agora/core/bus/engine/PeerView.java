@@ -26,7 +26,6 @@ public record PeerView(
         MemberFact.Standing standing,
         String why,
         @Nullable BootId boot,
-        long epoch,
         long delivered,
         long published,
         OptionalLong gapSinceNanos,
@@ -43,5 +42,5 @@ public record PeerView(
     }
 
     /** The counters of one peer. */
-    public record PeerCounts(long frames, long repaired, long resyncs, long duplicates, long refused) {}
+    public record PeerCounts(long repaired, long resyncs, long duplicates, long refused) {}
 }

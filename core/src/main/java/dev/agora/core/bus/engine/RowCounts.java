@@ -2,18 +2,18 @@ package dev.agora.core.bus.engine;
 
 import java.util.OptionalLong;
 
-/** Counts one peer's frames, and notes the times of its last frame and its last loss. Confined to the bus lane. */
+/** Counts one peer's repairs, Resyncs, duplicates and refusals, and notes the times of its last frame and its last loss. Confined to the bus lane. */
 final class RowCounts {
     private OptionalLong lastFrameNanos = OptionalLong.empty();
     private OptionalLong lastLossNanos = OptionalLong.empty();
-    private long frames;
+
     private long repaired;
     private long resyncs;
     private long duplicates;
     private long refused;
 
     void frame(long nowNanos) {
-        frames++;
+
         lastFrameNanos = OptionalLong.of(nowNanos);
     }
 
@@ -48,6 +48,6 @@ final class RowCounts {
     }
 
     PeerView.PeerCounts view() {
-        return new PeerView.PeerCounts(frames, repaired, resyncs, duplicates, refused);
+        return new PeerView.PeerCounts(repaired, resyncs, duplicates, refused);
     }
 }

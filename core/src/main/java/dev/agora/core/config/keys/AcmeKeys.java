@@ -21,8 +21,7 @@ final class AcmeKeys {
                         "https://acme-v02.api.letsencrypt.org/directory",
                         "Directory of the authority's ACME server; the default is Let's Encrypt."),
                 row("acme.email", KeyType.TEXT, "", "Address to which the authority may write.")
-                        .between(3, 254)
-                        .unit("characters"),
+                        .between(3, 254),
                 row(
                                 "acme.challenge",
                                 KeyType.CHOICE,
@@ -49,15 +48,13 @@ final class AcmeKeys {
                                 KeyType.TEXT,
                                 "",
                                 "Key identifier of your account, where the authority asks for one (external account binding).")
-                        .between(1, 1024)
-                        .unit("characters"),
+                        .between(1, 1024),
                 row(
                                 "acme.eab-hmac-key",
                                 KeyType.TEXT,
                                 "",
                                 "Key of acme.eab-kid, in base64url as the authority gave it.")
                         .between(1, 1024)
-                        .unit("characters")
                         .secret());
     }
 }

@@ -30,7 +30,6 @@ final class ClusterKeys {
                                 "The one secret of the cluster; gossip, node certificates and events derive from it.")
                         .older("encryption-key")
                         .between(8, 1024)
-                        .unit("characters")
                         .secret()
                         .effects(
                                 "a short key can be guessed; below 16 characters is a warning, below 8 is refused", ""),
@@ -74,7 +73,6 @@ final class ClusterKeys {
                                 "",
                                 "Number of voters of a new cluster; more than half of them form it, and no other seed is waited for.")
                         .between(1, 64)
-                        .unit("nodes")
                         .effects("two halves may each form a cluster", "the cluster is never formed"),
                 row(
                                 "cluster.replica",
@@ -88,7 +86,6 @@ final class ClusterKeys {
                                 "",
                                 "Failure zone of this node, such as a rack; voters are spread over zones.")
                         .between(1, 64)
-                        .unit("characters")
                         .waitsFor("spreading of voters over zones"));
     }
 
@@ -164,7 +161,6 @@ final class ClusterKeys {
                         .effects("a reboot costs a voter its seat", "the next failure may cost the quorum"),
                 row("raft.max-voters", KeyType.NUMBER, "5", "Largest number of voters; further replicas only follow.")
                         .between(1, 9)
-                        .unit("nodes")
                         .effects("fewer failures are survived", "each write waits for more nodes"),
                 row(
                                 "raft.snapshot-entries",
@@ -172,7 +168,6 @@ final class ClusterKeys {
                                 "100000",
                                 "Log entries after which a snapshot is taken and the log is shortened; a large log is shortened sooner.")
                         .between(500, 1_000_000)
-                        .unit("entries")
                         .effects(
                                 "a node that was briefly away must copy the whole store",
                                 "the log takes more room, and a start takes longer"),

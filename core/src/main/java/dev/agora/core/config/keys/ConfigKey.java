@@ -10,7 +10,6 @@ import java.util.Locale;
  * @param olderNames names of earlier generations that mean the same
  * @param type type of the value
  * @param defaultValue value as text when none is given, empty when there is none
- * @param unit unit in words, empty where there is none
  * @param minimum least value in milliseconds, bytes or plain, inclusive
  * @param maximum largest value in milliseconds, bytes or plain, inclusive
  * @param choices the words allowed for {@link KeyType#CHOICE}, otherwise empty
@@ -25,7 +24,6 @@ public record ConfigKey(
         List<String> olderNames,
         KeyType type,
         String defaultValue,
-        String unit,
         long minimum,
         long maximum,
         List<String> choices,
@@ -97,7 +95,6 @@ public record ConfigKey(
         private final String doc;
         private List<String> older = List.of();
         private List<String> choices = List.of();
-        private String unit = "";
         private long minimum = Long.MIN_VALUE;
         private long maximum = Long.MAX_VALUE;
         private boolean secret;
@@ -110,21 +107,8 @@ public record ConfigKey(
             this.type = type;
             this.defaultValue = defaultValue;
             this.doc = doc;
-            switch (type) {
-                case PORT -> between(0, 65_535);
-                case DURATION -> unit = "ms";
-                case SIZE -> unit = "bytes";
-                case TEXT,
-                        NUMBER,
-                        DECIMAL,
-                        ADDRESS,
-                        HOST_PORTS,
-                        HOST_NAMES,
-                        NODE_IDS,
-                        ADDRESS_RANGES,
-                        CHOICE,
-                        PATH,
-                        URL -> {}
+            if (type == KeyType.PORT) {
+                between(0, 65_535);
             }
         }
 
@@ -141,11 +125,6 @@ public record ConfigKey(
         Row between(long least, long largest) {
             minimum = least;
             maximum = largest;
-            return this;
-        }
-
-        Row unit(String words) {
-            unit = words;
             return this;
         }
 
@@ -168,19 +147,7 @@ public record ConfigKey(
 
         ConfigKey build() {
             return new ConfigKey(
-                    name,
-                    older,
-                    type,
-                    defaultValue,
-                    unit,
-                    minimum,
-                    maximum,
-                    choices,
-                    secret,
-                    doc,
-                    tooLow,
-                    tooHigh,
-                    waitsFor);
+                    name, older, type, defaultValue, minimum, maximum, choices, secret, doc, tooLow, tooHigh, waitsFor);
         }
     }
 }

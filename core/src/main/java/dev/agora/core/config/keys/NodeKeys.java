@@ -106,7 +106,6 @@ final class NodeKeys {
     private static ConfigKey.Row limit(String name, String defaultValue, String doc, String tooLow) {
         return row(name, KeyType.NUMBER, defaultValue, doc + "; 0 = never.")
                 .between(0, 1_000_000)
-                .unit("failures")
                 .effects(tooLow, "guessing goes on for long");
     }
 
@@ -116,7 +115,6 @@ final class NodeKeys {
                         KeyType.TEXT,
                         "",
                         "Starts this node with another coordinator than the cluster has chosen.")
-                .between(1, 64)
-                .unit("characters"));
+                .between(1, 64));
     }
 }

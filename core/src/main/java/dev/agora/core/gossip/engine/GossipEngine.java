@@ -294,7 +294,7 @@ public final class GossipEngine {
             return;
         }
         if (!proven) {
-            proofs.prove(datagram.boot(), datagram.origin(), datagram.from(), datagram.counter());
+            proofs.prove(datagram.boot(), datagram.counter());
         }
         if (ack.challenge() != 0) {
             outbox.send(
@@ -332,7 +332,7 @@ public final class GossipEngine {
             return;
         }
         if (!proofs.isProven(datagram.boot())) {
-            proofs.prove(datagram.boot(), datagram.origin(), datagram.from(), datagram.counter());
+            proofs.prove(datagram.boot(), datagram.counter());
         }
         if (isClone(datagram)) {
             metClone(datagram, echo.established());

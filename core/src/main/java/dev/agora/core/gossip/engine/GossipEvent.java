@@ -11,9 +11,8 @@ public sealed interface GossipEvent {
     /** Time has passed; given every {@link GossipConfig#tick()}. */
     record Tick() implements GossipEvent {}
 
-    /** A datagram that opened: where it came from, whose seal it bears, its counter, its size on the wire. */
-    record Received(HostPort from, NodeId origin, BootId boot, long counter, int sizeBytes, Packet packet)
-            implements GossipEvent {}
+    /** A datagram that opened: where it came from, whose seal it bears, and its counter. */
+    record Received(HostPort from, NodeId origin, BootId boot, long counter, Packet packet) implements GossipEvent {}
 
     /** The seeds' present addresses. */
     record SeedsResolved(List<HostPort> addresses) implements GossipEvent {

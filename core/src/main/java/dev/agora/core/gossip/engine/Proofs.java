@@ -3,14 +3,12 @@ package dev.agora.core.gossip.engine;
 import dev.agora.core.crypto.ReplayWindow;
 import dev.agora.core.model.BootId;
 import dev.agora.core.model.HostPort;
-import dev.agora.core.model.NodeId;
 import dev.agora.core.model.Sha256;
 import dev.agora.core.runtime.RandomSource;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.Optional;
+import java.util.SequencedMap;
 
 /**
  * Which boot ids proved to be running now, by echoing a random of this start, and which of their datagrams were seen. What was recorded
@@ -23,7 +21,7 @@ final class Proofs {
     private static final long SLOT_NANOS = 10_000_000_000L;
 
     private final byte[] secret;
-    private final Map<BootId, Proven> proven = new LinkedHashMap<>(64, 0.75f, true);
+    private final SequencedMap<BootId, Proven> proven = new LinkedHashMap<>(64, 0.75f, true);
 
     Proofs(RandomSource random) {
         this.secret = random.bytes(32);
@@ -40,17 +38,11 @@ final class Proofs {
     }
 
     /** Notes the proof given by datagram {@code counter}; earlier ones are refused from now on. */
-    void prove(BootId boot, NodeId node, HostPort from, long counter) {
-        Proven known = new Proven(node, from, counter);
-        proven.put(boot, known);
+    void prove(BootId boot, long counter) {
+        proven.put(boot, new Proven(counter, new ReplayWindow()));
         if (proven.size() > MAX_BOOTS) {
-            proven.remove(proven.keySet().iterator().next());
+            proven.pollFirstEntry();
         }
-    }
-
-    /** Where a boot id gave its proof from. */
-    Optional<HostPort> address(BootId boot) {
-        return Optional.ofNullable(proven.get(boot)).map(Proven::from);
     }
 
     /** The random that a stranger must echo; never 0. */
@@ -70,9 +62,5 @@ final class Proofs {
         return ByteBuffer.wrap(Sha256.of(input.array())).getLong() | 1L;
     }
 
-    private record Proven(NodeId node, HostPort from, long floor, ReplayWindow window) {
-        Proven(NodeId node, HostPort from, long floor) {
-            this(node, from, floor, new ReplayWindow());
-        }
-    }
+    private record Proven(long floor, ReplayWindow window) {}
 }

@@ -2,7 +2,6 @@ package dev.agora.core.mail.objects;
 
 import dev.agora.core.mail.MessageRow;
 import dev.agora.core.mime.Summary;
-import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.EmailId;
@@ -43,11 +42,6 @@ public final class AccountView {
         this.reads = reads;
         this.messages = reads.messages(account.id());
         this.account = account;
-    }
-
-    /** The account. */
-    public AccountId id() {
-        return account.id();
     }
 
     /** Its address. */
@@ -252,7 +246,7 @@ public final class AccountView {
     }
 
     private static SmallObject small(StoredObject object) {
-        return new SmallObject(object.id(), object.changed(), object.value());
+        return new SmallObject(object.id(), object.value());
     }
 
     /** The small objects of a kind in ascending order of id. */

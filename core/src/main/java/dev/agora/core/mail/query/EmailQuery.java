@@ -163,8 +163,7 @@ public final class EmailQuery {
                 return emails.size() < question.most || known.isEmpty();
             });
             boolean isWhole = emails.size() < question.most;
-            return new Found(
-                    view.state(ChangeType.EMAIL), emails, isWhole, isWhole ? emails.size() : known.orElse(total[0]));
+            return new Found(view.state(ChangeType.EMAIL), emails, isWhole ? emails.size() : known.orElse(total[0]));
         }
 
         /** How many a mailbox holds, as its row says. */
@@ -340,7 +339,7 @@ public final class EmailQuery {
             }
 
             Found found() {
-                return new Found(view.state(ChangeType.EMAIL), emails, emails.size() == total && isOpen(), total);
+                return new Found(view.state(ChangeType.EMAIL), emails, total);
             }
         }
     }

@@ -9,10 +9,9 @@ import java.util.List;
  *
  * @param state of the account's messages at that moment
  * @param emails the first of them, or all
- * @param isWhole whether these are all
  * @param total number of all; only known when the query was to count, or these are all
  */
-public record Found(Position state, List<EmailId> emails, boolean isWhole, long total) {
+public record Found(Position state, List<EmailId> emails, long total) {
     /** Copies the list. */
     public Found {
         emails = List.copyOf(emails);

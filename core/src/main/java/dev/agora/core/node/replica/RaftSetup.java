@@ -15,7 +15,6 @@ public final class RaftSetup {
         return new RaftNodeSettings(
                 new HostPort(cluster.bindAddr(), cluster.rpcPort().number()),
                 cluster.replica(),
-                cluster.seeds(),
                 cluster.expect(),
                 cluster.heartbeat(),
                 config.rpc().inactivityTimeout(),

@@ -58,11 +58,6 @@ public final class ApplierStateMachine extends BaseStateMachine {
         return appliedIndex;
     }
 
-    /** Whether an entry could not be applied: then the replica must stay closed. */
-    boolean hasFailed() {
-        return failure != null;
-    }
-
     /** Why an entry could not be applied; empty while all could. */
     Optional<String> failure() {
         return Optional.ofNullable(failure);

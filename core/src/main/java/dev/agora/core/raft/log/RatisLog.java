@@ -183,11 +183,6 @@ public final class RatisLog {
         }
     }
 
-    /** Whether the replica stopped because it could not apply an entry. */
-    public boolean hasFailed() {
-        return machines.current().hasFailed();
-    }
-
     /** Why the leader's log lacks entries that this replica has applied; empty while that is not so. */
     public Optional<String> divergence() {
         return machines.current().divergence();

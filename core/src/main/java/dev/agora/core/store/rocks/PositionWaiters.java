@@ -41,11 +41,6 @@ final class PositionWaiters {
         waiting.computeIfPresent(account, (id, present) -> present.isEmpty() ? null : present);
     }
 
-    /** Accounts somebody waits for. */
-    Iterable<AccountId> accounts() {
-        return waiting.keySet();
-    }
-
     /** An action and the position it waits for. */
     private record Waiter(Position position, Runnable action, AtomicBoolean isRun) {}
 }

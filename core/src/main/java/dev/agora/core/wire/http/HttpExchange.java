@@ -73,10 +73,6 @@ public final class HttpExchange {
         return connection.isClosing();
     }
 
-    boolean keepsConnection() {
-        return keepsConnection;
-    }
-
     /** The connection ends with this answer. */
     void closes() {
         keepsConnection = false;

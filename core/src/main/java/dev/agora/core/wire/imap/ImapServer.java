@@ -61,11 +61,6 @@ public final class ImapServer implements AutoCloseable {
         server.expel();
     }
 
-    /** Number of connections now. */
-    public int connections() {
-        return server.connections();
-    }
-
     @Override
     public void close() {
         server.close();

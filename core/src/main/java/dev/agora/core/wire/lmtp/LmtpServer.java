@@ -62,11 +62,6 @@ public final class LmtpServer implements AutoCloseable {
         server.expel();
     }
 
-    /** Number of connections now. */
-    public int connections() {
-        return server.connections();
-    }
-
     @Override
     public void close() {
         server.close();

@@ -233,12 +233,7 @@ final class SimNetwork {
         }
         int to = Integer.parseInt(send.to().host().substring("node".length()));
         GossipEvent.Received event = new GossipEvent.Received(
-                address(from.id),
-                new NodeId(from.id),
-                from.boot,
-                ++from.counter,
-                plain.length + SEAL_BYTES,
-                send.packet());
+                address(from.id), new NodeId(from.id), from.boot, ++from.counter, send.packet());
         packets++;
         bytes += plain.length + SEAL_BYTES;
         if (isRecording) {

@@ -30,7 +30,8 @@ final class HappeningsTest {
     private Optional<NodeId> leader = Optional.empty();
     private CoordinatorHealth coordinator = new CoordinatorHealth.Down("not reached yet", NOW);
     private final WallClock clock = () -> NOW;
-    private final Happenings happenings = new Happenings(() -> leader, () -> new BusHealth("Nats", coordinator), clock);
+    private final Happenings happenings =
+            new Happenings(() -> leader, () -> new BusHealth("Nats", coordinator, List.of(), ""), clock);
 
     @AfterEach
     void close() {

@@ -45,7 +45,7 @@ final class HealthTest {
                     () -> offClock,
                     () -> Optional.of(certificateEnds),
                     () -> certificates,
-                    () -> new BusHealth("Nats", coordinator),
+                    () -> new BusHealth("Nats", coordinator, List.of(), ""),
                     () -> peerFault,
                     () -> otherCluster,
                     () -> otherKeys),

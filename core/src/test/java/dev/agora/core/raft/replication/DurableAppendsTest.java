@@ -71,7 +71,7 @@ class DurableAppendsTest {
 
     @BeforeEach
     void start(@TempDir Path folder) throws IOException {
-        RaftConfig settings = new RaftConfig(Duration.ofHours(1), LONG, 1, CALL_TIMEOUT);
+        RaftConfig settings = new RaftConfig(Duration.ofHours(1), LONG, 1, CALL_TIMEOUT, 5, 100_000, Duration.ZERO);
         RaftProperties properties =
                 RatisProperties.properties(settings, new HostPort("127.0.0.1", TestContext.freePort()), folder);
         RaftConfigKeys.Rpc.setType(properties, SupportedRpcType.GRPC);

@@ -36,21 +36,6 @@ public record SequenceSet(List<Range> ranges) {
         return of(1, LARGEST);
     }
 
-    /**
-     * Whether it names {@code number}, when {@code max} is the largest number in use; 0 when there is none.
-     *
-     * @param number 1 to 2^32 - 1
-     */
-    public boolean contains(long number, long max) {
-        for (Range range : ranges) {
-            Range resolved = range.resolve(max);
-            if (number >= resolved.first() && number <= resolved.last()) {
-                return true;
-            }
-        }
-        return false;
-    }
-
     /** Whether it names a number that none of {@code count} messages has: a larger one, or {@code *} where there are none. */
     public boolean exceeds(long count) {
         return count == 0 || ranges.stream().anyMatch(range -> range.first() > count || range.last() > count);

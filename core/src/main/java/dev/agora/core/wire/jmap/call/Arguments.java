@@ -71,13 +71,13 @@ public final class Arguments {
         return Optional.ofNullable(value.textValue());
     }
 
-    /** A flag. */
-    public boolean flag(String name, boolean otherwise) {
+    /** A flag; false when it is absent or null. */
+    public boolean flag(String name) {
         JsonNode value = get(name);
         if (!value.isNull() && !value.isBoolean()) {
             throw MethodError.invalid(name + " must be true or false");
         }
-        return value.isNull() ? otherwise : value.booleanValue();
+        return value.booleanValue();
     }
 
     /** A whole number from {@code least} on; empty when it is absent or null. */

@@ -23,7 +23,7 @@ public record QueryDifference(Collection<String> removed, Set<String> changed, b
                 .put("accountId", Ids.of(account))
                 .put("oldQueryState", since)
                 .put("newQueryState", state);
-        if (arguments.flag("calculateTotal", false)) {
+        if (arguments.flag("calculateTotal")) {
             response.put("total", ids.size());
         }
         int last = isFixed

@@ -23,7 +23,7 @@ public record QueryWindow(long position, Optional<String> anchor, long offset, l
                 arguments.text("anchor").map(context::id),
                 arguments.number("anchorOffset", -Integer.MAX_VALUE).orElse(0L),
                 Math.min(MOST, arguments.number("limit", 0).orElse((long) MOST)),
-                arguments.flag("calculateTotal", false));
+                arguments.flag("calculateTotal"));
     }
 
     /** How many results are needed, from the first one on, to answer. */

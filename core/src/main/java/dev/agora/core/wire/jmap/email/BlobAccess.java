@@ -38,14 +38,6 @@ public final class BlobAccess {
         });
     }
 
-    /** Whether the account has a blob; its bytes are not read, so a part counts with the message it is in. */
-    public boolean exists(AccountId account, String id) {
-        return BlobName.of(id)
-                .flatMap(name -> mail.read(account, view -> find(view, name)))
-                .flatMap(Function.identity())
-                .isPresent();
-    }
-
     /** The messages that a blob is, or is a part of. */
     public static List<EmailObject> emailsOf(AccountView view, String id) {
         return BlobName.of(id)

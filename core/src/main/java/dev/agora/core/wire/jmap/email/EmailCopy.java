@@ -67,7 +67,7 @@ record EmailCopy(JmapMethod set) implements JmapMethod {
         ObjectNode response = new SetMethod(
                         name(), capability(), ChangeType.EMAIL, call -> call.createEach(copy -> copy(call, from, copy)))
                 .call(arguments, context);
-        if (arguments.flag("onSuccessDestroyOriginal", false) && response.hasNonNull("created")) {
+        if (arguments.flag("onSuccessDestroyOriginal") && response.hasNonNull("created")) {
             destroy(arguments, response.get("created"), context);
         }
         return response.retain("accountId", "oldState", "newState", "created", "notCreated")

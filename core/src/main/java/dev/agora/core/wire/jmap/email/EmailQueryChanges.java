@@ -35,7 +35,7 @@ record EmailQueryChanges(EmailQuery query) {
         AccountId account = arguments.account(context);
         EmailFilter filter = new FilterReader(context).filter(arguments.get("filter"));
         List<EmailSort> sort = FilterReader.sort(arguments);
-        boolean collapses = arguments.flag("collapseThreads", false);
+        boolean collapses = arguments.flag("collapseThreads");
         String since =
                 arguments.text("sinceQueryState").orElseThrow(() -> MethodError.invalid("sinceQueryState is missing"));
         boolean looksAtThreads =

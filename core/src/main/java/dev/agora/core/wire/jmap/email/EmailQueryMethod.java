@@ -20,7 +20,7 @@ record EmailQueryMethod(EmailQuery query) {
         EmailQuery.Question question = new EmailQuery.Question(
                 new FilterReader(context).filter(arguments.get("filter")),
                 FilterReader.sort(arguments),
-                arguments.flag("collapseThreads", false),
+                arguments.flag("collapseThreads"),
                 window.needed(),
                 window.calculatesTotal());
         Found found = query.run(account, question)

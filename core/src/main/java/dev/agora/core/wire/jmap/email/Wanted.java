@@ -95,9 +95,9 @@ record Wanted(
                 partProperties,
                 partHeaders,
                 new Values(
-                        arguments.flag("fetchTextBodyValues", false),
-                        arguments.flag("fetchHTMLBodyValues", false),
-                        arguments.flag("fetchAllBodyValues", false),
+                        arguments.flag("fetchTextBodyValues"),
+                        arguments.flag("fetchHTMLBodyValues"),
+                        arguments.flag("fetchAllBodyValues"),
                         arguments.number("maxBodyValueBytes", 0).orElse(0L)));
     }
 

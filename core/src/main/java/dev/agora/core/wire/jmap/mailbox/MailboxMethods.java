@@ -127,7 +127,7 @@ public final class MailboxMethods {
                     .changeMailbox(call.account(), Optional.of(present.id()), fields, call.condition()));
             return Optional.empty();
         });
-        boolean removesEmails = call.arguments().flag("onDestroyRemoveEmails", false);
+        boolean removesEmails = call.arguments().flag("onDestroyRemoveEmails");
         call.destroyEach(
                 lowestFirst(call.context().read(call.account(), AccountView::mailboxes)),
                 id -> Results.require(call.context()

@@ -38,8 +38,8 @@ final class MailboxSelection {
         this.filter = arguments.get("filter");
         FilterTree.require(filter, CONDITIONS);
         this.order = order(SortRule.of(arguments));
-        this.sortsAsTree = arguments.flag("sortAsTree", false);
-        this.filtersAsTree = arguments.flag("filterAsTree", false);
+        this.sortsAsTree = arguments.flag("sortAsTree");
+        this.filtersAsTree = arguments.flag("filterAsTree");
     }
 
     /** Ids of the mailboxes that fit, in order. */

@@ -13,10 +13,10 @@ class SequenceSetTest {
     void readsTheStarAsTheLargestNumber() {
         SequenceSet set = SequenceSet.of(9, SequenceSet.LARGEST);
 
-        assertThat(set.contains(7, 7)).isTrue();
-        assertThat(set.contains(8, 7)).isTrue();
-        assertThat(set.contains(6, 7)).isFalse();
-        assertThat(SequenceSet.all().contains(1, 3)).isTrue();
+        assertThat(set.resolve(7).containsResolved(7)).isTrue();
+        assertThat(set.resolve(7).containsResolved(8)).isTrue();
+        assertThat(set.resolve(7).containsResolved(6)).isFalse();
+        assertThat(SequenceSet.all().resolve(3).containsResolved(1)).isTrue();
     }
 
     @Test
