@@ -65,6 +65,14 @@ class MainTest {
     }
 
     @Test
+    void namesTheSubcommandsOfAGroupThatIsCalledAlone() {
+        assertThat(run("account", "app-password")).isEqualTo(ExitCode.USAGE);
+
+        assertThat(err.toString(StandardCharsets.UTF_8))
+                .contains("name one of add, list, remove; 'agora account app-password --help' shows how");
+    }
+
+    @Test
     void saysInWordsThatAFileIsMissing() {
         String missing = directory.resolve("missing.pem").toString();
 

@@ -17,7 +17,6 @@ import picocli.CommandLine.Parameters;
 /** {@code agora account add|list|password|app-password|role|token|quota|alias|share|disable|enable|delete}. */
 @Command(
         name = "account",
-        mixinStandardHelpOptions = true,
         description =
                 "Adds, lists, shares and deletes accounts, sets passwords, quotas and aliases, lets accounts log in or not.",
         subcommands = {
@@ -34,16 +33,9 @@ import picocli.CommandLine.Parameters;
             AccountCommand.Delete.class,
             AccountCommand.ListAll.class
         })
-final class AccountCommand implements Runnable {
+final class AccountCommand extends CommandGroup {
     private static final String SET_ROLE = "x:Account/setRole";
     private static final int MEGABYTE = 1_000_000;
-
-    @Override
-    public void run() {
-        throw new CommandFailure(
-                "name one of add, list, password, app-password, role, token, quota, alias, share, disable, enable, delete; 'agora account --help' shows how",
-                ExitCode.USAGE);
-    }
 
     private static ObjectNode withPassword(String address, boolean fromStdin, boolean force, Environment environment) {
         return NodeOptions.noArguments()
@@ -53,7 +45,7 @@ final class AccountCommand implements Runnable {
     }
 
     /** {@code account add}. */
-    @Command(name = "add", mixinStandardHelpOptions = true, description = "Adds an account.")
+    @Command(name = "add", description = "Adds an account.")
     static final class Add extends NodeCommand implements Runnable {
         @Parameters(paramLabel = "ADDRESS", description = "user@domain")
         private String address = "";
@@ -74,18 +66,17 @@ final class AccountCommand implements Runnable {
         @Override
         public void run() {
             node.call(
-                    environment,
                     "x:Account/add",
                     withPassword(address, passwordStdin, force, environment),
                     result -> "added " + address + "\n");
             if (admin) {
-                node.call(environment, SET_ROLE, role(address, "admin"), result -> Role.words(address, "admin"));
+                node.call(SET_ROLE, role(address, "admin"), result -> Role.words(address, "admin"));
             }
         }
     }
 
     /** {@code account password}. */
-    @Command(name = "password", mixinStandardHelpOptions = true, description = "Sets the password of an account.")
+    @Command(name = "password", description = "Sets the password of an account.")
     static final class Password extends NodeCommand implements Runnable {
         @Parameters(paramLabel = "ADDRESS", description = "user@domain")
         private String address = "";
@@ -103,7 +94,6 @@ final class AccountCommand implements Runnable {
         @Override
         public void run() {
             node.call(
-                    environment,
                     "x:Account/setPassword",
                     withPassword(address, passwordStdin, force, environment),
                     result -> "changed the password of " + address + "\n");
@@ -117,7 +107,6 @@ final class AccountCommand implements Runnable {
     /** {@code account role}. */
     @Command(
             name = "role",
-            mixinStandardHelpOptions = true,
             description =
                     "Lets an account administer the cluster (admin), see all but secrets (viewer), or neither (none).")
     static final class Role extends NodeCommand implements Runnable {
@@ -133,7 +122,7 @@ final class AccountCommand implements Runnable {
 
         @Override
         public void run() {
-            node.call(environment, SET_ROLE, role(address, role), result -> words(address, role));
+            node.call(SET_ROLE, role(address, role), result -> words(address, role));
         }
 
         private static String words(String address, String role) {
@@ -145,7 +134,6 @@ final class AccountCommand implements Runnable {
     /** {@code account token}. */
     @Command(
             name = "token",
-            mixinStandardHelpOptions = true,
             description =
                     "Prints a token by which a program uses JMAP without the password. It ends when the password is changed.")
     static final class Token extends NodeCommand implements Runnable {
@@ -162,7 +150,6 @@ final class AccountCommand implements Runnable {
         @Override
         public void run() {
             node.call(
-                    environment,
                     "x:Account/issueToken",
                     NodeOptions.noArguments().put("address", address).put("days", days),
                     result -> result.asText() + "\n");
@@ -172,7 +159,6 @@ final class AccountCommand implements Runnable {
     /** {@code account quota}. */
     @Command(
             name = "quota",
-            mixinStandardHelpOptions = true,
             description = "Bounds what the messages of an account may take. What is there already stays.")
     static final class Quota extends NodeCommand implements Runnable {
         @Parameters(index = "0", paramLabel = "ADDRESS", description = "user@domain")
@@ -193,7 +179,6 @@ final class AccountCommand implements Runnable {
                                     + "' is no size: give a number with KB, MB, GB, KiB, MiB or GiB, or 0 for no bound",
                             ExitCode.USAGE));
             node.call(
-                    environment,
                     "x:Account/setQuota",
                     NodeOptions.noArguments().put("address", address).put("octets", octets),
                     result -> octets == 0
@@ -203,10 +188,7 @@ final class AccountCommand implements Runnable {
     }
 
     /** {@code account alias}. */
-    @Command(
-            name = "alias",
-            mixinStandardHelpOptions = true,
-            description = "Gives an account another address by which it gets mail and logs in.")
+    @Command(name = "alias", description = "Gives an account another address by which it gets mail and logs in.")
     static final class Alias extends NodeCommand implements Runnable {
         @Parameters(index = "0", paramLabel = "ADDRESS", description = "the account, user@domain")
         private String address = "";
@@ -224,7 +206,6 @@ final class AccountCommand implements Runnable {
         @Override
         public void run() {
             node.call(
-                    environment,
                     "x:Account/setAlias",
                     NodeOptions.noArguments()
                             .put("address", address)
@@ -235,10 +216,7 @@ final class AccountCommand implements Runnable {
     }
 
     /** {@code account share}. */
-    @Command(
-            name = "share",
-            mixinStandardHelpOptions = true,
-            description = "Lets another user use an account by JMAP, beside the user's own.")
+    @Command(name = "share", description = "Lets another user use an account by JMAP, beside the user's own.")
     static final class Share extends NodeCommand implements Runnable {
         @Parameters(index = "0", paramLabel = "ADDRESS", description = "the account, user@domain")
         private String address = "";
@@ -260,7 +238,6 @@ final class AccountCommand implements Runnable {
         public void run() {
             String sharing = readOnly ? "READ" : "WRITE";
             node.call(
-                    environment,
                     "x:Account/share",
                     NodeOptions.noArguments()
                             .put("address", address)
@@ -273,7 +250,6 @@ final class AccountCommand implements Runnable {
     /** {@code account delete}. */
     @Command(
             name = "delete",
-            mixinStandardHelpOptions = true,
             description = "Deletes an account with all its mail, for good; its sessions end on all nodes.")
     static final class Delete extends NodeCommand implements Runnable {
         @Parameters(paramLabel = "ADDRESS", description = "user@domain")
@@ -295,7 +271,6 @@ final class AccountCommand implements Runnable {
                         ExitCode.USAGE);
             }
             node.call(
-                    environment,
                     "x:Account/delete",
                     NodeOptions.noArguments().put("address", address),
                     result -> "deleted " + address + "\n");
@@ -305,7 +280,6 @@ final class AccountCommand implements Runnable {
     /** {@code account disable}. */
     @Command(
             name = "disable",
-            mixinStandardHelpOptions = true,
             description = "Lets an account not log in any more; its sessions end on all nodes, mail still comes to it.")
     static final class Disable extends NodeCommand implements Runnable {
         @Parameters(paramLabel = "ADDRESS", description = "user@domain")
@@ -318,7 +292,6 @@ final class AccountCommand implements Runnable {
         @Override
         public void run() {
             node.call(
-                    environment,
                     "x:Account/disable",
                     NodeOptions.noArguments().put("address", address),
                     result -> "disabled " + address + "\n");
@@ -326,10 +299,7 @@ final class AccountCommand implements Runnable {
     }
 
     /** {@code account enable}. */
-    @Command(
-            name = "enable",
-            mixinStandardHelpOptions = true,
-            description = "Lets a disabled account log in again, with the password it had.")
+    @Command(name = "enable", description = "Lets a disabled account log in again, with the password it had.")
     static final class Enable extends NodeCommand implements Runnable {
         @Parameters(paramLabel = "ADDRESS", description = "user@domain")
         private String address = "";
@@ -341,7 +311,6 @@ final class AccountCommand implements Runnable {
         @Override
         public void run() {
             node.call(
-                    environment,
                     "x:Account/enable",
                     NodeOptions.noArguments().put("address", address),
                     result -> "enabled " + address + "\n");
@@ -349,7 +318,7 @@ final class AccountCommand implements Runnable {
     }
 
     /** {@code account list}. */
-    @Command(name = "list", mixinStandardHelpOptions = true, description = "Lists the accounts.")
+    @Command(name = "list", description = "Lists the accounts.")
     static final class ListAll extends NodeCommand implements Runnable {
         ListAll(Environment environment) {
             super(environment);
@@ -357,7 +326,7 @@ final class AccountCommand implements Runnable {
 
         @Override
         public void run() {
-            node.call(environment, "x:Account/get", NodeOptions.noArguments(), ListAll::words);
+            node.call("x:Account/get", NodeOptions.noArguments(), ListAll::words);
         }
 
         private static String words(JsonNode result) {

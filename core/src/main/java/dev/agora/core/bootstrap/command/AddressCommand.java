@@ -14,14 +14,9 @@ import picocli.CommandLine.Parameters;
 /** {@code agora address block|unblock|list}. */
 @Command(
         name = "address",
-        mixinStandardHelpOptions = true,
         description = "Keeps addresses out of the mail listeners of all nodes.",
         subcommands = {AddressCommand.Block.class, AddressCommand.Unblock.class, AddressCommand.ListAll.class})
-final class AddressCommand implements Runnable {
-    @Override
-    public void run() {
-        throw new CommandFailure("name one of block, unblock, list; 'agora address --help' shows how", ExitCode.USAGE);
-    }
+final class AddressCommand extends CommandGroup {
 
     private static String until(JsonNode block) {
         return block.path("until").asText("").isEmpty() || block.path("until").isNull()
@@ -38,7 +33,6 @@ final class AddressCommand implements Runnable {
     /** {@code address block}. */
     @Command(
             name = "block",
-            mixinStandardHelpOptions = true,
             description =
                     "Blocks an address or a range: it is refused on all nodes, and its open connections are closed.")
     static final class Block extends NodeCommand implements Runnable {
@@ -67,7 +61,7 @@ final class AddressCommand implements Runnable {
             if (!time.isEmpty()) {
                 arguments.put("forMillis", millis());
             }
-            node.call(environment, "x:BlockedAddress/block", arguments, Block::words);
+            node.call("x:BlockedAddress/block", arguments, Block::words);
         }
 
         private long millis() {
@@ -90,7 +84,7 @@ final class AddressCommand implements Runnable {
     }
 
     /** {@code address unblock}. */
-    @Command(name = "unblock", mixinStandardHelpOptions = true, description = "Lifts a block on all nodes.")
+    @Command(name = "unblock", description = "Lifts a block on all nodes.")
     static final class Unblock extends NodeCommand implements Runnable {
         @Parameters(paramLabel = "ADDRESS", description = "The address or range as 'agora address list' shows it.")
         private String address = "";
@@ -102,7 +96,6 @@ final class AddressCommand implements Runnable {
         @Override
         public void run() {
             node.call(
-                    environment,
                     "x:BlockedAddress/unblock",
                     NodeOptions.noArguments().put("address", address),
                     result -> "lifted the block of " + result.path("address").asText() + "\n" + notStored(result));
@@ -110,7 +103,7 @@ final class AddressCommand implements Runnable {
     }
 
     /** {@code address list}. */
-    @Command(name = "list", mixinStandardHelpOptions = true, description = "Lists the blocks in force.")
+    @Command(name = "list", description = "Lists the blocks in force.")
     static final class ListAll extends NodeCommand implements Runnable {
         ListAll(Environment environment) {
             super(environment);
@@ -118,7 +111,7 @@ final class AddressCommand implements Runnable {
 
         @Override
         public void run() {
-            node.call(environment, "x:BlockedAddress/get", NodeOptions.noArguments(), ListAll::words);
+            node.call("x:BlockedAddress/get", NodeOptions.noArguments(), ListAll::words);
         }
 
         private static String words(JsonNode result) {

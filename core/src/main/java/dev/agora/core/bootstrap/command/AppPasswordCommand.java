@@ -1,9 +1,7 @@
 package dev.agora.core.bootstrap.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.agora.core.bootstrap.terminal.CommandFailure;
 import dev.agora.core.bootstrap.terminal.Environment;
-import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.bootstrap.terminal.TextTable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -11,21 +9,12 @@ import picocli.CommandLine.Parameters;
 /** {@code agora account app-password add|list|remove}. */
 @Command(
         name = "app-password",
-        mixinStandardHelpOptions = true,
         description = "Makes, lists and removes app passwords: one for each device, good for mail alone.",
         subcommands = {AppPasswordCommand.Add.class, AppPasswordCommand.ListAll.class, AppPasswordCommand.Remove.class})
-final class AppPasswordCommand implements Runnable {
-    @Override
-    public void run() {
-        throw new CommandFailure(
-                "name one of add, list, remove; 'agora account app-password --help' shows how", ExitCode.USAGE);
-    }
+final class AppPasswordCommand extends CommandGroup {
 
     /** {@code account app-password add}. */
-    @Command(
-            name = "add",
-            mixinStandardHelpOptions = true,
-            description = "Makes an app password and prints it. It is not shown again.")
+    @Command(name = "add", description = "Makes an app password and prints it. It is not shown again.")
     static final class Add extends NodeCommand implements Runnable {
         @Parameters(index = "0", paramLabel = "ADDRESS", description = "user@domain")
         private String address = "";
@@ -40,7 +29,6 @@ final class AppPasswordCommand implements Runnable {
         @Override
         public void run() {
             node.call(
-                    environment,
                     "x:AppPassword/add",
                     NodeOptions.noArguments().put("address", address).put("name", name),
                     result -> result.path("password").asText() + "\n");
@@ -48,7 +36,7 @@ final class AppPasswordCommand implements Runnable {
     }
 
     /** {@code account app-password list}. */
-    @Command(name = "list", mixinStandardHelpOptions = true, description = "Lists the app passwords of an account.")
+    @Command(name = "list", description = "Lists the app passwords of an account.")
     static final class ListAll extends NodeCommand implements Runnable {
         @Parameters(paramLabel = "ADDRESS", description = "user@domain")
         private String address = "";
@@ -59,8 +47,7 @@ final class AppPasswordCommand implements Runnable {
 
         @Override
         public void run() {
-            node.call(
-                    environment, "x:AppPassword/get", NodeOptions.noArguments().put("address", address), this::words);
+            node.call("x:AppPassword/get", NodeOptions.noArguments().put("address", address), this::words);
         }
 
         private String words(JsonNode result) {
@@ -73,10 +60,7 @@ final class AppPasswordCommand implements Runnable {
     }
 
     /** {@code account app-password remove}. */
-    @Command(
-            name = "remove",
-            mixinStandardHelpOptions = true,
-            description = "Removes an app password; its sessions end on all nodes.")
+    @Command(name = "remove", description = "Removes an app password; its sessions end on all nodes.")
     static final class Remove extends NodeCommand implements Runnable {
         @Parameters(index = "0", paramLabel = "ADDRESS", description = "user@domain")
         private String address = "";
@@ -91,7 +75,6 @@ final class AppPasswordCommand implements Runnable {
         @Override
         public void run() {
             node.call(
-                    environment,
                     "x:AppPassword/remove",
                     NodeOptions.noArguments().put("address", address).put("name", name),
                     result -> "removed the app password '" + name + "' of " + address + "\n");

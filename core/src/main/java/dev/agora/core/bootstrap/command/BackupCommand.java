@@ -24,7 +24,6 @@ import picocli.CommandLine.Parameters;
 /** {@code agora backup} and {@code agora backup verify}. */
 @Command(
         name = "backup",
-        mixinStandardHelpOptions = true,
         description =
                 "Writes a backup of the running cluster, as of one moment: accounts, passwords, mail, blocked addresses and the"
                         + " certificate. Into a directory with a backup only what is new is copied; the former one stays whole until the new"
@@ -50,7 +49,7 @@ final class BackupCommand extends NodeCommand implements Runnable {
         }
         Path path = environment.workingDirectory().resolve(directory).normalize();
         ObjectNode outcome;
-        try (PartChannel parts = node.transfer(environment, "x:Backup/create", NodeOptions.noArguments())) {
+        try (PartChannel parts = node.transfer("x:Backup/create", NodeOptions.noArguments())) {
             outcome = write(parts, new BackupDirectory(path));
         } catch (IOException | AdminException failed) {
             throw new CommandFailure(

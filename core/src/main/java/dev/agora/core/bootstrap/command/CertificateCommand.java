@@ -11,9 +11,6 @@ import dev.agora.core.config.EditedFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -21,7 +18,6 @@ import picocli.CommandLine.Parameters;
 /** {@code agora certificate add|list|remove|renew}. */
 @Command(
         name = "certificate",
-        mixinStandardHelpOptions = true,
         description = "Stores, lists and renews the certificates of the mail listeners.",
         subcommands = {
             CertificateCommand.Add.class,
@@ -29,23 +25,15 @@ import picocli.CommandLine.Parameters;
             CertificateCommand.Remove.class,
             CertificateCommand.Renew.class
         })
-final class CertificateCommand implements Runnable {
-    @Override
-    public void run() {
-        throw new CommandFailure(
-                "name one of add, list, remove, renew; 'agora certificate --help' shows how", ExitCode.USAGE);
-    }
+final class CertificateCommand extends CommandGroup {
 
     private static String names(JsonNode certificate) {
-        List<String> names = new ArrayList<>();
-        certificate.path("names").forEach(name -> names.add(name.asText()));
-        return String.join(", ", names);
+        return StatusText.list(certificate.path("names"));
     }
 
     /** {@code certificate add}. */
     @Command(
             name = "add",
-            mixinStandardHelpOptions = true,
             description =
                     "Stores a certificate for all nodes, in place of those whose names it has too; they show it at once."
                             + " A node with tls.cert-path goes on to show its own files while they are newer.")
@@ -75,7 +63,7 @@ final class CertificateCommand implements Runnable {
             ObjectNode arguments = NodeOptions.noArguments()
                     .put("chain", read("--cert", chain))
                     .put("key", read("--key", key));
-            node.call(environment, "x:Certificate/add", arguments, Add::words);
+            node.call("x:Certificate/add", arguments, Add::words);
         }
 
         private String read(String option, String name) {
@@ -105,10 +93,7 @@ final class CertificateCommand implements Runnable {
     }
 
     /** {@code certificate list}. */
-    @Command(
-            name = "list",
-            mixinStandardHelpOptions = true,
-            description = "Lists what is stored, and which live node shows which certificate.")
+    @Command(name = "list", description = "Lists what is stored, and which live node shows which certificate.")
     static final class ListAll extends NodeCommand implements Runnable {
         private static final int FINGERPRINT_LETTERS = 16;
 
@@ -118,8 +103,7 @@ final class CertificateCommand implements Runnable {
 
         @Override
         public void run() {
-            node.call(
-                    environment, "x:Certificate/get", NodeOptions.noArguments().put("fresh", true), this::words);
+            node.call("x:Certificate/get", NodeOptions.noArguments().put("fresh", true), this::words);
         }
 
         private String words(JsonNode result) {
@@ -140,15 +124,9 @@ final class CertificateCommand implements Runnable {
                         certificate.path("fingerprint").asText().substring(0, FINGERPRINT_LETTERS),
                         certificate.path("source").asText(),
                         shown(certificate),
-                        nodes(certificate.path("nodes")));
+                        StatusText.list(certificate.path("nodes")));
             }
             return table.text() + problems;
-        }
-
-        private static String nodes(JsonNode ids) {
-            return ids.isEmpty()
-                    ? "none"
-                    : ids.valueStream().map(JsonNode::asText).collect(Collectors.joining(", "));
         }
 
         private static String shown(JsonNode certificate) {
@@ -160,10 +138,7 @@ final class CertificateCommand implements Runnable {
     }
 
     /** {@code certificate remove}. */
-    @Command(
-            name = "remove",
-            mixinStandardHelpOptions = true,
-            description = "Removes a stored certificate from all nodes.")
+    @Command(name = "remove", description = "Removes a stored certificate from all nodes.")
     static final class Remove extends NodeCommand implements Runnable {
         @Parameters(
                 paramLabel = "CERTIFICATE",
@@ -178,7 +153,6 @@ final class CertificateCommand implements Runnable {
         public void run() {
             ObjectNode arguments = NodeOptions.noArguments().put("certificate", certificate);
             node.call(
-                    environment,
                     "x:Certificate/remove",
                     arguments,
                     removed ->
@@ -187,10 +161,7 @@ final class CertificateCommand implements Runnable {
     }
 
     /** {@code certificate renew}. */
-    @Command(
-            name = "renew",
-            mixinStandardHelpOptions = true,
-            description = "Has the certificate of acme.names ordered now, whether or not it is time.")
+    @Command(name = "renew", description = "Has the certificate of acme.names ordered now, whether or not it is time.")
     static final class Renew extends NodeCommand implements Runnable {
         Renew(Environment environment) {
             super(environment);
@@ -199,7 +170,6 @@ final class CertificateCommand implements Runnable {
         @Override
         public void run() {
             node.call(
-                    environment,
                     "x:Certificate/renew",
                     NodeOptions.noArguments(),
                     asked -> "a certificate for " + names(asked)

@@ -2,7 +2,6 @@ package dev.agora.core.bootstrap.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agora.core.bootstrap.terminal.Colours;
-import dev.agora.core.bootstrap.terminal.CommandFailure;
 import dev.agora.core.bootstrap.terminal.Environment;
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import java.time.Duration;
@@ -14,7 +13,6 @@ import picocli.CommandLine.Parameters;
 /** {@code agora cluster status|explain|leave|remove|recover|verify|key}. */
 @Command(
         name = "cluster",
-        mixinStandardHelpOptions = true,
         description = "Shows and changes the cluster and its key.",
         subcommands = {
             ClusterCommand.Status.class,
@@ -25,18 +23,11 @@ import picocli.CommandLine.Parameters;
             VerifyCommand.class,
             KeyCommand.class
         })
-final class ClusterCommand implements Runnable {
-    @Override
-    public void run() {
-        throw new CommandFailure(
-                "name one of status, explain, leave, remove, recover, verify, key; 'agora cluster --help' shows how",
-                ExitCode.USAGE);
-    }
+final class ClusterCommand extends CommandGroup {
 
     /** {@code cluster status}. */
     @Command(
             name = "status",
-            mixinStandardHelpOptions = true,
             description = {
                 "Says first whether the node takes mail, and if not, since when and why; then who leads, how many voters may"
                         + " fail, members, coordinator and ports.",
@@ -62,9 +53,7 @@ final class ClusterCommand implements Runnable {
             var request = new NodeOptions.Request(
                     "x:Cluster/get", NodeOptions.noArguments().put("fresh", true), LIMIT);
             JsonNode status = node.call(
-                    environment,
-                    request,
-                    answer -> StatusText.of(answer, ZoneId.systemDefault(), Colours.of(environment)));
+                    request, answer -> StatusText.of(answer, ZoneId.systemDefault(), Colours.of(environment)));
             return StatusSummary.takesMail(status) ? ExitCode.OK : ExitCode.NO_MAIL;
         }
     }
@@ -72,7 +61,6 @@ final class ClusterCommand implements Runnable {
     /** {@code cluster leave}. */
     @Command(
             name = "leave",
-            mixinStandardHelpOptions = true,
             description =
                     "Takes the running node out of the cluster for good and stops it; its data stays where it is.")
     static final class Leave extends NodeCommand implements Runnable {
@@ -83,7 +71,6 @@ final class ClusterCommand implements Runnable {
         @Override
         public void run() {
             node.call(
-                    environment,
                     "x:Cluster/leave",
                     NodeOptions.noArguments(),
                     left -> "node " + left.path("node").asText()
@@ -92,10 +79,7 @@ final class ClusterCommand implements Runnable {
     }
 
     /** {@code cluster remove}. */
-    @Command(
-            name = "remove",
-            mixinStandardHelpOptions = true,
-            description = "Takes another node, dead or alive, out of the cluster for good.")
+    @Command(name = "remove", description = "Takes another node, dead or alive, out of the cluster for good.")
     static final class Remove extends NodeCommand implements Runnable {
         @Parameters(paramLabel = "NODE", description = "Id of the node, as 'agora cluster status' shows it.")
         private String gone = "";
@@ -107,7 +91,6 @@ final class ClusterCommand implements Runnable {
         @Override
         public void run() {
             node.call(
-                    environment,
                     "x:Cluster/remove",
                     NodeOptions.noArguments().put("node", gone),
                     removed -> "node " + removed.path("node").asText()

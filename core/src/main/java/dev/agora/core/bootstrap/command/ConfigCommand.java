@@ -2,7 +2,6 @@ package dev.agora.core.bootstrap.command;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.agora.core.bootstrap.terminal.CommandFailure;
 import dev.agora.core.bootstrap.terminal.Environment;
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.bootstrap.terminal.Settings;
@@ -23,7 +22,6 @@ import picocli.CommandLine.Unmatched;
 /** {@code agora config check|show|reference|sample|dns}. */
 @Command(
         name = "config",
-        mixinStandardHelpOptions = true,
         description = "Checks and shows settings, prints their reference, a sample file and DNS records.",
         subcommands = {
             ConfigCommand.Check.class,
@@ -32,12 +30,7 @@ import picocli.CommandLine.Unmatched;
             ConfigCommand.Sample.class,
             DnsCommand.class
         })
-final class ConfigCommand implements Runnable {
-    @Override
-    public void run() {
-        throw new CommandFailure(
-                "name one of check, show, reference, sample, dns; 'agora config --help' shows how", ExitCode.USAGE);
-    }
+final class ConfigCommand extends CommandGroup {
 
     /** {@code config check}. */
     @Command(

@@ -18,7 +18,6 @@ import picocli.CommandLine.Mixin;
 /** {@code agora coordinator get|set|test|list}. */
 @Command(
         name = "coordinator",
-        mixinStandardHelpOptions = true,
         description = "Shows, changes and tries what carries events between the nodes.",
         subcommands = {
             CoordinatorCommand.Get.class,
@@ -26,20 +25,13 @@ import picocli.CommandLine.Mixin;
             CoordinatorCommand.Test.class,
             CoordinatorCommand.ListAll.class
         })
-final class CoordinatorCommand implements Runnable {
+final class CoordinatorCommand extends CommandGroup {
     private static final Duration SET_LIMIT = Duration.ofSeconds(100);
     private static final Duration TEST_LIMIT = Duration.ofMinutes(2);
-
-    @Override
-    public void run() {
-        throw new CommandFailure(
-                "name one of get, set, test, list; 'agora coordinator --help' shows how", ExitCode.USAGE);
-    }
 
     /** {@code coordinator get}. */
     @Command(
             name = "get",
-            mixinStandardHelpOptions = true,
             description = "Shows the cluster's coordinator, secrets hidden, and how far each node is with it.")
     static final class Get extends NodeCommand implements Runnable {
         Get(Environment environment) {
@@ -48,14 +40,13 @@ final class CoordinatorCommand implements Runnable {
 
         @Override
         public void run() {
-            node.call(environment, "x:Coordinator/get", NodeOptions.noArguments(), CoordinatorText::value);
+            node.call("x:Coordinator/get", NodeOptions.noArguments(), CoordinatorText::value);
         }
     }
 
     /** {@code coordinator set}. */
     @Command(
             name = "set",
-            mixinStandardHelpOptions = true,
             description =
                     "Switches all nodes to another coordinator while they run; rolls back when one cannot open it.")
     static final class SetValue extends NodeCommand implements Callable<Integer> {
@@ -73,7 +64,6 @@ final class CoordinatorCommand implements Runnable {
                 throw new CommandFailure("give --type, or --file with an @type", ExitCode.USAGE);
             }
             JsonNode result = node.stream(
-                    environment,
                     new Request("x:Coordinator/set", arguments, SET_LIMIT),
                     item -> node.isJson() ? item + "\n" : CoordinatorText.progress(item),
                     last -> node.isJson() ? last + "\n" : CoordinatorText.result(last));
@@ -84,7 +74,6 @@ final class CoordinatorCommand implements Runnable {
     /** {@code coordinator test}. */
     @Command(
             name = "test",
-            mixinStandardHelpOptions = true,
             description =
                     "Connects to a coordinator, publishes a probe and receives it, beside the one in use, and says what is wrong."
                             + " Without --type and --file it tries the cluster's present value.")
@@ -99,7 +88,6 @@ final class CoordinatorCommand implements Runnable {
         @Override
         public Integer call() {
             boolean works = node.call(
-                            environment,
                             new Request("x:Coordinator/test", value.arguments(environment), TEST_LIMIT),
                             result -> CoordinatorText.test(result, Colours.of(environment)))
                     .path("works")
@@ -111,7 +99,6 @@ final class CoordinatorCommand implements Runnable {
     /** {@code coordinator list}. */
     @Command(
             name = "list",
-            mixinStandardHelpOptions = true,
             description = "Lists the coordinators found in plugins/, with their properties; needs no running node.")
     static final class ListAll extends NodeCommand implements Runnable {
         ListAll(Environment environment) {
@@ -120,8 +107,8 @@ final class CoordinatorCommand implements Runnable {
 
         @Override
         public void run() {
-            if (node.hasNode(environment)) {
-                node.call(environment, "x:Coordinator/list", NodeOptions.noArguments(), CoordinatorText::list);
+            if (node.hasNode()) {
+                node.call("x:Coordinator/list", NodeOptions.noArguments(), CoordinatorText::list);
                 return;
             }
             try {

@@ -2,28 +2,17 @@ package dev.agora.core.bootstrap.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agora.core.bootstrap.command.NodeOptions.Request;
-import dev.agora.core.bootstrap.terminal.CommandFailure;
 import dev.agora.core.bootstrap.terminal.Environment;
-import dev.agora.core.bootstrap.terminal.ExitCode;
 import java.time.Duration;
 import picocli.CommandLine.Command;
 
 /** {@code agora events tail}. */
-@Command(
-        name = "events",
-        mixinStandardHelpOptions = true,
-        description = "Shows the events between the nodes.",
-        subcommands = EventsCommand.Tail.class)
-final class EventsCommand implements Runnable {
-    @Override
-    public void run() {
-        throw new CommandFailure("name tail; 'agora events --help' shows how", ExitCode.USAGE);
-    }
+@Command(name = "events", description = "Shows the events between the nodes.", subcommands = EventsCommand.Tail.class)
+final class EventsCommand extends CommandGroup {
 
     /** {@code events tail}. */
     @Command(
             name = "tail",
-            mixinStandardHelpOptions = true,
             description = "Shows the events that the node receives and publishes, decoded, until it is interrupted.")
     static final class Tail extends NodeCommand implements Runnable {
         /** No event may come for days. */
@@ -39,7 +28,6 @@ final class EventsCommand implements Runnable {
                 NodeOptions.print(environment, line("TIME", "NODE", "NUMBER", "AGE", "EVENT") + "\n");
             }
             JsonNode unusedEnd = node.stream(
-                    environment,
                     new Request("x:Event/tail", NodeOptions.noArguments(), LIMIT),
                     item -> node.isJson() ? item + "\n" : words(item),
                     last -> "");

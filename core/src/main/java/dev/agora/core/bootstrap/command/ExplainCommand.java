@@ -17,7 +17,6 @@ import picocli.CommandLine.Parameters;
 /** {@code agora cluster explain [NODE]}. */
 @Command(
         name = "explain",
-        mixinStandardHelpOptions = true,
         description = "Says what is wrong, on which node, and how to mend it: one line for each cause.",
         exitCodeListHeading = "Exit codes:%n",
         exitCodeList = {
@@ -43,7 +42,7 @@ final class ExplainCommand extends NodeCommand implements Callable<Integer> {
     public Integer call() {
         var request = new NodeOptions.Request(
                 "x:Cluster/get", NodeOptions.noArguments().put("fresh", true), LIMIT);
-        JsonNode status = node.call(environment, request, answer -> words(answer, only, Colours.of(environment)));
+        JsonNode status = node.call(request, answer -> words(answer, only, Colours.of(environment)));
         return troubles(status, only).isEmpty() ? ExitCode.OK : ExitCode.TROUBLE;
     }
 

@@ -24,7 +24,6 @@ import picocli.CommandLine.Parameters;
 /** {@code agora export}. */
 @Command(
         name = "export",
-        mixinStandardHelpOptions = true,
         customSynopsis = "agora export ADDRESS --maildir=DIR | --mbox=DIR",
         description =
                 "Writes the mail of an account into files, with mailboxes, flags and dates; 'agora import' reads them.")
@@ -56,8 +55,8 @@ final class ExportCommand extends NodeCommand implements Runnable {
         Path directory = environment.workingDirectory().resolve(mbox.isEmpty() ? maildir : mbox);
         List<String> lacking;
         long[] written = {0};
-        try (PartChannel parts = node.transfer(
-                environment, "x:Mail/export", NodeOptions.noArguments().put("address", address))) {
+        try (PartChannel parts =
+                node.transfer("x:Mail/export", NodeOptions.noArguments().put("address", address))) {
             JsonNode first = parts.require();
             if (first.has("error")) {
                 JsonNode unusedResult = AdminClient.result(first);

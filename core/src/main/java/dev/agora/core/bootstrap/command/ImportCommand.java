@@ -17,7 +17,6 @@ import picocli.CommandLine.Parameters;
 /** {@code agora import}. */
 @Command(
         name = "import",
-        mixinStandardHelpOptions = true,
         customSynopsis = {"agora import ADDRESS --maildir=DIR | --mbox=FILE [--into=MAILBOX]", "agora import DIRECTORY"
         },
         description = {
@@ -64,8 +63,8 @@ final class ImportCommand extends NodeCommand implements Runnable {
         requireAddress(subject, "--maildir and --mbox");
         MailSource source = source();
         MailUpload.Outcome outcome;
-        try (PartChannel parts = node.transfer(
-                environment, "x:Mail/import", NodeOptions.noArguments().put("address", subject))) {
+        try (PartChannel parts =
+                node.transfer("x:Mail/import", NodeOptions.noArguments().put("address", subject))) {
             outcome = new MailUpload(environment, parts, into, Meter.of(environment, "messages", source.units()))
                     .run(source);
         } catch (IOException failed) {
@@ -106,7 +105,6 @@ final class ImportCommand extends NodeCommand implements Runnable {
                     "say where the mail of '" + subject + "' is: --maildir=DIR or --mbox=FILE", ExitCode.USAGE);
         }
         var _ = node.call(
-                environment,
                 new Request("x:Replica/import", NodeOptions.noArguments().put("directory", path.toString()), LIMIT),
                 done -> path + ": " + done.path("summary").asText() + "\n");
     }

@@ -24,7 +24,6 @@ import picocli.CommandLine.Parameters;
 /** {@code agora cluster key generate|list|add|use|remove}. */
 @Command(
         name = "key",
-        mixinStandardHelpOptions = true,
         description = {
             "Makes cluster keys, and changes the key of the running cluster:",
             "  agora cluster key generate > new.key   makes one",
@@ -39,17 +38,10 @@ import picocli.CommandLine.Parameters;
             KeyCommand.Use.class,
             KeyCommand.Remove.class
         })
-final class KeyCommand implements Runnable {
-    @Override
-    public void run() {
-        throw new CommandFailure(
-                "name one of generate, list, add, use, remove; 'agora cluster key --help' shows how", ExitCode.USAGE);
-    }
+final class KeyCommand extends CommandGroup {
 
     private static String nodes(JsonNode nodes) {
-        List<String> ids = new ArrayList<>();
-        nodes.forEach(node -> ids.add(node.asText()));
-        return ids.isEmpty() ? "-" : String.join(", ", ids);
+        return nodes.isEmpty() ? "-" : StatusText.list(nodes);
     }
 
     /** {@code cluster key generate}. */
@@ -73,7 +65,6 @@ final class KeyCommand implements Runnable {
     /** {@code cluster key list}. */
     @Command(
             name = "list",
-            mixinStandardHelpOptions = true,
             description = "Lists the keys by their fingerprints, and which nodes seal with them, have or lack them.")
     static final class ListAll extends NodeCommand implements Runnable {
         ListAll(Environment environment) {
@@ -82,7 +73,7 @@ final class KeyCommand implements Runnable {
 
         @Override
         public void run() {
-            node.call(environment, "x:ClusterKey/get", NodeOptions.noArguments(), ListAll::words);
+            node.call("x:ClusterKey/get", NodeOptions.noArguments(), ListAll::words);
         }
 
         private static String words(JsonNode keys) {
@@ -109,7 +100,6 @@ final class KeyCommand implements Runnable {
     /** {@code cluster key add}. */
     @Command(
             name = "add",
-            mixinStandardHelpOptions = true,
             description =
                     "Gives this node a new key, beside the one in use. To be run on each node: a key that nodes told each other could be read by"
                             + " whoever has the present one.")
@@ -129,7 +119,7 @@ final class KeyCommand implements Runnable {
         @Override
         public void run() {
             ObjectNode arguments = NodeOptions.noArguments().put("key", read());
-            node.call(environment, "x:ClusterKey/add", arguments, Add::words);
+            node.call("x:ClusterKey/add", arguments, Add::words);
         }
 
         private String read() {
@@ -195,10 +185,7 @@ final class KeyCommand implements Runnable {
     }
 
     /** {@code cluster key use}. */
-    @Command(
-            name = "use",
-            mixinStandardHelpOptions = true,
-            description = "Has all nodes seal with a key. Refused while a node lacks it.")
+    @Command(name = "use", description = "Has all nodes seal with a key. Refused while a node lacks it.")
     static final class Use extends OnKey {
         Use(Environment environment) {
             super(environment);
@@ -207,7 +194,6 @@ final class KeyCommand implements Runnable {
         @Override
         public void run() {
             node.call(
-                    environment,
                     "x:ClusterKey/use",
                     arguments(),
                     key -> "key " + key.path("fingerprint").asText() + " is in use on "
@@ -219,7 +205,6 @@ final class KeyCommand implements Runnable {
     /** {@code cluster key remove}. */
     @Command(
             name = "remove",
-            mixinStandardHelpOptions = true,
             description =
                     "Removes a key that is not in use: nodes that have no other one are shut out, and tokens of that time end. Refused while a live node"
                             + " seals with it.")
@@ -230,7 +215,7 @@ final class KeyCommand implements Runnable {
 
         @Override
         public void run() {
-            node.call(environment, "x:ClusterKey/remove", arguments(), Remove::words);
+            node.call("x:ClusterKey/remove", arguments(), Remove::words);
         }
 
         private static String words(JsonNode key) {

@@ -24,6 +24,8 @@ import picocli.CommandLine.Option;
 final class NodeOptions {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
+    private final Environment environment;
+
     @Option(
             names = {"--data.path", "--db-path"},
             paramLabel = "DIR",
@@ -40,15 +42,19 @@ final class NodeOptions {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
+    NodeOptions(Environment environment) {
+        this.environment = environment;
+    }
+
     /** Sends a command and prints its result, as JSON or in words. */
-    void call(Environment environment, String command, ObjectNode arguments, Function<JsonNode, String> words) {
-        var _ = call(environment, new Request(command, arguments, LIMIT), words);
+    void call(String command, ObjectNode arguments, Function<JsonNode, String> words) {
+        var _ = call(new Request(command, arguments, LIMIT), words);
     }
 
     /** The same with a limit of its own; returns the result. */
-    JsonNode call(Environment environment, Request request, Function<JsonNode, String> words) {
+    JsonNode call(Request request, Function<JsonNode, String> words) {
         try {
-            JsonNode result = ask(environment, request);
+            JsonNode result = ask(request);
             print(environment, json ? result.toPrettyString() + "\n" : words.apply(result));
             return result;
         } catch (AdminException refused) {
@@ -57,22 +63,18 @@ final class NodeOptions {
     }
 
     /** The node's result; prints nothing. @throws AdminException with the node's reason, or when no node answers */
-    JsonNode ask(Environment environment, String command, ObjectNode arguments) throws AdminException {
-        return ask(environment, new Request(command, arguments, LIMIT));
+    JsonNode ask(String command, ObjectNode arguments) throws AdminException {
+        return ask(new Request(command, arguments, LIMIT));
     }
 
-    private JsonNode ask(Environment environment, Request request) throws AdminException {
-        return new AdminClient(path(environment), request.limit()).call(request.command(), request.arguments());
+    private JsonNode ask(Request request) throws AdminException {
+        return new AdminClient(path(), request.limit()).call(request.command(), request.arguments());
     }
 
     /** Sends a streaming command: each item is printed as it comes, then the result; words may be empty. Returns the result. */
-    JsonNode stream(
-            Environment environment,
-            Request request,
-            Function<JsonNode, String> item,
-            Function<JsonNode, String> words) {
+    JsonNode stream(Request request, Function<JsonNode, String> item, Function<JsonNode, String> words) {
         try {
-            JsonNode result = new AdminClient(path(environment), request.limit())
+            JsonNode result = new AdminClient(path(), request.limit())
                     .stream(
                             request.command(),
                             request.arguments(),
@@ -85,9 +87,9 @@ final class NodeOptions {
     }
 
     /** Begins a command that carries bytes; the caller closes what it gets. */
-    PartChannel transfer(Environment environment, String command, ObjectNode arguments) {
+    PartChannel transfer(String command, ObjectNode arguments) {
         try {
-            return new AdminClient(path(environment), LIMIT).transfer(command, arguments);
+            return new AdminClient(path(), LIMIT).transfer(command, arguments);
         } catch (AdminException nobody) {
             throw new CommandFailure(nobody.reason());
         }
@@ -111,18 +113,18 @@ final class NodeOptions {
     }
 
     /** Whether a node was named, or one runs below {@code ./data}. */
-    boolean hasNode(Environment environment) {
+    boolean hasNode() {
         if (!dataPath.isEmpty() || !config.isEmpty()) {
             return true;
         }
         try {
-            return AdminClient.isRunning(path(environment));
+            return AdminClient.isRunning(path());
         } catch (CommandFailure none) {
             return false;
         }
     }
 
-    private Path path(Environment environment) {
+    private Path path() {
         if (dataPath.isEmpty() && !config.isEmpty()) {
             return Settings.load(List.of("--config=" + config), environment).dataPath();
         }

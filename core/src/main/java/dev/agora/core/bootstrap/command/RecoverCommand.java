@@ -11,7 +11,6 @@ import picocli.CommandLine.Option;
 /** {@code agora cluster recover}. */
 @Command(
         name = "recover",
-        mixinStandardHelpOptions = true,
         description =
                 "For a cluster whose majority of voters cannot come back, or two clusters that met. Lists what each node in sight holds; with"
                         + " --use the cluster goes on from the data of that node. The other nodes keep theirs aside, join, and import what only they"
@@ -29,11 +28,10 @@ final class RecoverCommand extends NodeCommand implements Runnable {
     @Override
     public void run() {
         if (chosen.isEmpty()) {
-            node.call(environment, "x:Recovery/get", NodeOptions.noArguments(), RecoverCommand::table);
+            node.call("x:Recovery/get", NodeOptions.noArguments(), RecoverCommand::table);
             return;
         }
         var _ = node.call(
-                environment,
                 new Request("x:Recovery/choose", NodeOptions.noArguments().put("node", chosen), LIMIT),
                 done -> "the cluster goes on from the data of node "
                         + done.path("node").asText() + "\n");

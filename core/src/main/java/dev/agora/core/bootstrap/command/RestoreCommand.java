@@ -18,7 +18,6 @@ import picocli.CommandLine.Parameters;
 /** {@code agora restore}. */
 @Command(
         name = "restore",
-        mixinStandardHelpOptions = true,
         description =
                 "Gives a running cluster what a backup holds. An empty cluster gets everything. Run it again when it was interrupted:"
                         + " nothing is stored twice.")
@@ -44,7 +43,7 @@ final class RestoreCommand extends NodeCommand implements Runnable {
         try {
             ObjectNode arguments = NodeOptions.noArguments().put("merge", isMerged);
             backup.label().forEach(arguments::put);
-            try (PartChannel parts = node.transfer(environment, "x:Backup/restore", arguments)) {
+            try (PartChannel parts = node.transfer("x:Backup/restore", arguments)) {
                 JsonNode done = send(backup, parts);
                 NodeOptions.print(
                         environment,

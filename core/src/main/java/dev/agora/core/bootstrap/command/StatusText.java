@@ -126,7 +126,8 @@ final class StatusText {
         return value.isNull() || value.asText().isEmpty() ? "none" : value.asText();
     }
 
-    private static String list(JsonNode values) {
+    /** The texts of an array, parted by commas; "none" for an empty one. */
+    static String list(JsonNode values) {
         String text = values.valueStream().map(JsonNode::asText).collect(Collectors.joining(", "));
         return text.isEmpty() ? "none" : text;
     }

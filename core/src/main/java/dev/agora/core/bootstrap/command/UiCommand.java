@@ -9,7 +9,6 @@ import picocli.CommandLine.Parameters;
 /** {@code agora ui}: signs an administrator in to the web interface, by a link that works once. */
 @Command(
         name = "ui",
-        mixinStandardHelpOptions = true,
         description =
                 "Prints a link that opens the web interface of this node and signs in; it works once, within a minute.")
 final class UiCommand extends NodeCommand implements Runnable {
@@ -25,7 +24,7 @@ final class UiCommand extends NodeCommand implements Runnable {
 
     @Override
     public void run() {
-        node.call(environment, "x:Account/signIn", NodeOptions.noArguments().put("address", address), UiCommand::words);
+        node.call("x:Account/signIn", NodeOptions.noArguments().put("address", address), UiCommand::words);
     }
 
     private static String words(JsonNode link) {

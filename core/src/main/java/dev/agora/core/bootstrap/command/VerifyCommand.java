@@ -11,7 +11,6 @@ import picocli.CommandLine.Command;
 /** {@code agora cluster verify}. */
 @Command(
         name = "verify",
-        mixinStandardHelpOptions = true,
         description = {
             "Says whether all replicas hold the same data. Each reads all its rows and large messages as of one entry of the log,"
                     + " while mail keeps coming in.",
@@ -37,7 +36,6 @@ final class VerifyCommand extends NodeCommand implements Callable<Integer> {
     public Integer call() {
         Meter meter = Meter.of(environment, "rows", 0);
         JsonNode verdict = node.stream(
-                environment,
                 new NodeOptions.Request("x:Cluster/verify", NodeOptions.noArguments(), LIMIT),
                 progress -> {
                     meter.count(progress.path("rows").asLong());

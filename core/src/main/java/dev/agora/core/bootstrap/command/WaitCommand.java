@@ -16,7 +16,6 @@ import picocli.CommandLine.Option;
 /** {@code agora wait}: for scripts that start a node and go on when it can be used. */
 @Command(
         name = "wait",
-        mixinStandardHelpOptions = true,
         description =
                 "Waits until the node runs, or with --ready until it takes mail. When the time is over it says what is in the way (exit code 3).")
 final class WaitCommand extends NodeCommand implements Callable<Integer> {
@@ -55,7 +54,7 @@ final class WaitCommand extends NodeCommand implements Callable<Integer> {
     /** Why to wait on; empty when there is no reason. */
     private String look() {
         try {
-            JsonNode status = node.ask(environment, "x:Cluster/get", NodeOptions.noArguments());
+            JsonNode status = node.ask("x:Cluster/get", NodeOptions.noArguments());
             return !isForMail || StatusSummary.takesMail(status)
                     ? ""
                     : StatusSummary.of(status, ZoneId.systemDefault(), Colours.NONE)
