@@ -35,8 +35,8 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Listens on TCP and gives every client a {@link ConnectionHandler}. Safe for all threads. */
-public final class TcpServer implements AutoCloseable {
+/** Listens on TCP and gives every client a {@link ConnectionHandler}; each protocol has a subclass. Safe for all threads. */
+public class TcpServer implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(TcpServer.class);
     private static final Duration GOODBYE = Duration.ofSeconds(2);
 
