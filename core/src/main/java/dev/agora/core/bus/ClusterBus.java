@@ -7,12 +7,14 @@ import dev.agora.core.membership.Membership;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Sources;
+import dev.agora.core.runtime.Stages;
 import dev.agora.spi.Coordinator;
 import dev.agora.spi.CoordinatorHealth;
 import dev.agora.spi.EventReporter;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -197,8 +199,8 @@ public final class ClusterBus implements AutoCloseable {
                 .thenCompose(reported -> CompletableFuture.runAsync(() -> epoch.settle(reported), lane::execute));
         try {
             stored.orTimeout(SETTLE_LIMIT_SECONDS, TimeUnit.SECONDS).join();
-        } catch (java.util.concurrent.CompletionException failure) {
-            Throwable cause = failure.getCause() == null ? failure : failure.getCause();
+        } catch (CompletionException failure) {
+            Throwable cause = Stages.cause(failure);
             throw new IllegalStateException(
                     "the bus cannot start without an epoch: " + cause.getMessage()
                             + "; make the data directory writable",

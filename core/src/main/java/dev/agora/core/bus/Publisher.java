@@ -10,6 +10,8 @@ import dev.agora.core.event.ClusterEvent.AuthenticationFailures;
 import dev.agora.core.event.EventBatch;
 import dev.agora.core.event.EventCodec;
 import dev.agora.core.runtime.LaneTimer;
+import dev.agora.core.runtime.Repeats;
+import dev.agora.core.runtime.Stages;
 import dev.agora.core.runtime.Throttle;
 import dev.agora.spi.Coordinator;
 import dev.agora.spi.CoordinatorException;
@@ -20,9 +22,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +53,7 @@ final class Publisher {
     private final Throttle gathering;
     private final AtomicBoolean flushPlanned = new AtomicBoolean();
     private final Outgoing outgoing = new Outgoing(MAX_WAITING_EVENTS);
+    private final Repeats overflows = new Repeats(Duration.ofSeconds(10));
     private final Calm calm = new Calm();
     private final Journal journal = new Journal(JOURNAL_FRAMES, JOURNAL_BYTES);
     private final Echoes echoes = new Echoes(journal);
@@ -61,8 +62,6 @@ final class Publisher {
     private long nextLookNanos;
     private boolean saidFailing;
     private long failedNanos;
-    /** When an overflow was said last. */
-    private OptionalLong overflowNanos = OptionalLong.empty();
     /** Why the last frame that failed did; empty for one that was late. */
     private String trouble = "";
 
@@ -171,9 +170,7 @@ final class Publisher {
     private void noteOverflow(ClusterEvent event) {
         parts.tally().count(BusCounter.OVERFLOWS);
         onFailure.run();
-        long now = parts.nanos();
-        if (overflowNanos.isEmpty() || now - overflowNanos.getAsLong() > CALM_NANOS) {
-            overflowNanos = OptionalLong.of(now);
+        if (overflows.next() > 0) {
             log.warn(
                     "bus: more than {} events waited to be sent, or an event {} did not fit into a frame; what waited is dropped, and all "
                             + "peers read the truth anew",
@@ -239,8 +236,7 @@ final class Publisher {
     }
 
     private static String words(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Stages.cause(failure);
         return cause instanceof CoordinatorException told ? told.getMessage() : cause.toString();
     }
 

@@ -1,30 +1,9 @@
 package dev.agora.core.model;
 
-import java.util.HexFormat;
-
-/** Id of an operation, chosen where the client spoke; repeats of it are answered, not applied. 128 random bits; prints as 32 hexadecimal digits. */
-public record OperationId(long high, long low) implements Comparable<OperationId> {
-    /** Number of bytes in binary form, big-endian. */
-    public static final int BYTES = 16;
-
-    /** Reads what {@link #toString()} wrote. @throws IllegalArgumentException when it is not 32 hexadecimal digits */
-    public static OperationId parse(String text) {
-        if (text.length() != 2 * BYTES) {
-            throw new IllegalArgumentException("OperationId must be 32 hexadecimal digits, was '" + text + "'");
-        }
-        return new OperationId(
-                HexFormat.fromHexDigitsToLong(text, 0, BYTES), HexFormat.fromHexDigitsToLong(text, BYTES, 2 * BYTES));
-    }
-
-    @Override
-    public int compareTo(OperationId other) {
-        int highs = Long.compareUnsigned(high, other.high);
-        return highs != 0 ? highs : Long.compareUnsigned(low, other.low);
-    }
-
+/** Id of an operation, chosen where the client spoke; repeats of it are answered, not applied. */
+public record OperationId(long high, long low) implements RandomId<OperationId> {
     @Override
     public String toString() {
-        HexFormat hex = HexFormat.of();
-        return hex.toHexDigits(high) + hex.toHexDigits(low);
+        return hex();
     }
 }

@@ -3,6 +3,7 @@ package dev.agora.core.rpc;
 import dev.agora.core.crypto.ClusterAuthority;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.runtime.Stages;
 import dev.agora.spi.TlsMaterial;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -221,9 +222,7 @@ public final class GrpcNodeRpc implements NodeRpc, AutoCloseable {
     }
 
     private static RpcException local(String method, Throwable failure) {
-        Throwable cause = failure instanceof java.util.concurrent.CompletionException && failure.getCause() != null
-                ? failure.getCause()
-                : failure;
+        Throwable cause = Stages.cause(failure);
         return cause instanceof RpcException known
                 ? known
                 : new RpcException(RpcException.Kind.UNKNOWN, "'" + method + "' on this node: no answer", cause);

@@ -2,12 +2,11 @@ package dev.agora.core.rpc;
 
 import dev.agora.core.model.NodeId;
 import dev.agora.core.runtime.Repeats;
+import dev.agora.core.runtime.Stages;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -113,8 +112,7 @@ public final class RpcDispatcher implements AutoCloseable {
     private void end(Call call, byte @Nullable [] reply, @Nullable Throwable failure) {
         running.release();
         if (failure != null) {
-            Throwable cause = failure instanceof CompletionException ? failure.getCause() : null;
-            call.answer.completeExceptionally(failed(call, Objects.requireNonNullElse(cause, failure)));
+            call.answer.completeExceptionally(failed(call, Stages.cause(failure)));
         } else if (reply != null) {
             sayInTime(call.method);
             call.answer.complete(reply);

@@ -5,9 +5,9 @@ import dev.agora.core.event.EventBatch;
 import dev.agora.core.event.EventCodec;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.Stages;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -103,14 +103,12 @@ final class PeerReading {
     }
 
     private void failed(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
         if (!isFailing) {
             isFailing = true;
             log.warn(
                     "node {} did not tell its blocks and counts of failures: {}; asked again every {} to {} s while it is live",
                     peer,
-                    cause.toString(),
+                    Stages.cause(failure).toString(),
                     FIRST_PAUSE.toSeconds(),
                     LONGEST_PAUSE.toSeconds());
         }

@@ -68,13 +68,10 @@ public final class PeerWords {
      * one. Pauses are waited for on {@code lane}.
      */
     void ask(BiConsumer<NodeId, ClusterEvent> told, Lane lane) {
-        NodeId self = self();
-        for (Member member : membership.view().live()) {
-            if (!member.id().equals(self)) {
-                PeerReading reading = new PeerReading(member.id(), this, told, lane);
-                readings.put(member.id(), reading);
-                reading.next();
-            }
+        for (Member member : membership.view().livePeers()) {
+            PeerReading reading = new PeerReading(member.id(), this, told, lane);
+            readings.put(member.id(), reading);
+            reading.next();
         }
     }
 

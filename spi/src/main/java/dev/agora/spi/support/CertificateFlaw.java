@@ -13,9 +13,7 @@ import java.time.ZoneOffset;
 import java.util.Date;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The defect of a server's certificate, read from the causes of a failed TLS handshake. Java's messages name classes
@@ -27,7 +25,6 @@ import java.util.stream.Stream;
  * @param said Java's words without names of classes
  */
 public record CertificateFlaw(Kind kind, Optional<String> signer, Optional<Instant> date, String said) {
-    private static final int MAX_CAUSES = 20;
     private static final int SHOWN_CHARS = 200;
     private static final String CLASS_NAME = "\\b(?:[a-z]\\w*\\.){2,}[A-Z]\\w*(?::\\s*)?";
 
@@ -58,8 +55,7 @@ public record CertificateFlaw(Kind kind, Optional<String> signer, Optional<Insta
 
     /** The flaw that {@code failure} or one of its causes tells of; empty when it has nothing to do with a certificate. */
     public static Optional<CertificateFlaw> in(Throwable failure) {
-        List<Throwable> causes = Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
-                .limit(MAX_CAUSES)
+        List<Throwable> causes = Failures.causes(failure).stream()
                 .filter(CertificateFlaw::isOfCertificate)
                 .toList();
         if (causes.isEmpty()) {

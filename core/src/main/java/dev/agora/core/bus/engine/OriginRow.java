@@ -68,9 +68,9 @@ final class OriginRow {
     }
 
     /** Counts a frame that was refused although its seal fits: of an earlier start or of none that runs. */
-    void refused(long more) {
-        counts.refused(more);
-        parts.effects().count(Count.UNPROVEN, more);
+    void refused() {
+        counts.refused();
+        parts.effects().count(Count.UNPROVEN, 1);
     }
 
     /** Takes the peer's present membership state. */
@@ -357,7 +357,7 @@ final class OriginRow {
         if (gapSinceNanos.isEmpty()) {
             gapSinceNanos = OptionalLong.of(nowNanos);
         }
-        switch (plan.decide(gap.get(), parts.candidates().forOrigin(node), nowNanos)) {
+        switch (plan.decide(gap.get(), parts.candidates().apply(node), nowNanos)) {
             case FetchPlan.Decision.Wait _ -> {}
             case FetchPlan.Decision.Ask ask ->
                 parts.effects()

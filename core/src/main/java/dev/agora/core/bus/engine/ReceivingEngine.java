@@ -97,7 +97,7 @@ public final class ReceivingEngine {
         if (row != null && row.counts(frame.boot())) {
             row.came(frame, nowNanos);
         } else if (row != null && row.isPast(frame)) {
-            row.refused(1);
+            row.refused();
         } else {
             effects.count(ReceiveEffect.Count.UNPROVEN, unproven.hold(frame, nowNanos));
             rowsOf(frame.origin()).forEach(known -> known.inDoubt(nowNanos));

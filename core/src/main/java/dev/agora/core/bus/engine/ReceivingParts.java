@@ -3,8 +3,13 @@ package dev.agora.core.bus.engine;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.runtime.RandomSource;
 import java.util.List;
+import java.util.function.Function;
 
-/** The dependencies that the {@link OriginRow}s of one engine share. */
+/**
+ * The dependencies that the {@link OriginRow}s of one engine share.
+ *
+ * @param candidates lists the live nodes in the order in which to ask them for the frames of an origin, the origin first
+ */
 record ReceivingParts(
         long heartbeatNanos,
         BusBounds bounds,
@@ -13,11 +18,4 @@ record ReceivingParts(
         Resyncs resyncs,
         Unproven unproven,
         FrameRings rings,
-        Candidates candidates) {
-    /** Lists the nodes that can be asked for missing frames. */
-    @FunctionalInterface
-    interface Candidates {
-        /** Live nodes in the order in which they are to be asked for frames of an origin: itself first. */
-        List<NodeId> forOrigin(NodeId origin);
-    }
-}
+        Function<NodeId, List<NodeId>> candidates) {}

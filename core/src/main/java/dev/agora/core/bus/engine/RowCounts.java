@@ -33,8 +33,8 @@ final class RowCounts {
         duplicates++;
     }
 
-    void refused(long more) {
-        refused += more;
+    void refused() {
+        refused++;
     }
 
     /** When its last frame came. */

@@ -2,7 +2,7 @@ package dev.agora.core.bus.engine;
 
 import dev.agora.core.model.BootId;
 import java.util.LinkedHashSet;
-import java.util.Set;
+import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class Starts {
     private static final int MAX_FORMER = 16;
 
-    private final Set<BootId> former = new LinkedHashSet<>();
+    private final SequencedSet<BootId> former = new LinkedHashSet<>();
     private @Nullable BootId followed;
     private long epoch;
     private long formerEpoch;
@@ -72,7 +72,7 @@ final class Starts {
         formerEpoch = Math.max(formerEpoch, epoch);
         former.add(before);
         if (former.size() > MAX_FORMER) {
-            former.remove(former.iterator().next());
+            former.removeFirst();
         }
     }
 }

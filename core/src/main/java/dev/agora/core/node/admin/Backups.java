@@ -11,6 +11,7 @@ import dev.agora.core.crypto.SecretSealer;
 import dev.agora.core.mail.Bodies;
 import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.CommitOutcome;
+import dev.agora.core.model.RandomId;
 import dev.agora.core.node.keys.StoreSecret;
 import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.runtime.RandomSource;
@@ -261,7 +262,7 @@ final class Backups {
 
     private static ClusterId cluster(JsonNode arguments) throws AdminException {
         try {
-            return ClusterId.parse(arguments.path("cluster").asText());
+            return RandomId.parse(arguments.path("cluster").asText(), ClusterId::new);
         } catch (IllegalArgumentException malformed) {
             throw new AdminException(
                     "the backup does not say of which cluster it is: " + malformed.getMessage(), malformed);

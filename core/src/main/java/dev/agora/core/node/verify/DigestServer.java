@@ -2,6 +2,7 @@ package dev.agora.core.node.verify;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agora.core.model.OperationId;
+import dev.agora.core.model.RandomId;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.store.blob.BlobCondition;
@@ -56,8 +57,8 @@ public final class DigestServer implements AutoCloseable {
     }
 
     private static NodeRpc.Handler handler(Function<OperationId, JsonNode> answer) {
-        return (_, request) ->
-                Json.write(answer.apply(OperationId.parse(new String(request, StandardCharsets.US_ASCII))));
+        return (_, request) -> Json.write(
+                answer.apply(RandomId.parse(new String(request, StandardCharsets.US_ASCII), OperationId::new)));
     }
 
     private synchronized JsonNode begin(OperationId marker) {

@@ -5,6 +5,7 @@ import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.DataId;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.model.RandomId;
 import dev.agora.core.raft.formation.Founder;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -73,7 +74,7 @@ public final class PeerNames {
                     ? Optional.empty()
                     : Optional.of(new Founder(
                             new NodeId(Integer.parseInt(text.substring(0, cut))),
-                            DataId.parse(text.substring(cut + 1))));
+                            RandomId.parse(text.substring(cut + 1), DataId::new)));
         } catch (IllegalArgumentException foreign) {
             return Optional.empty();
         }

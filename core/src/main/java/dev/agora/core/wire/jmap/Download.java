@@ -4,6 +4,7 @@ import dev.agora.core.mime.Slice;
 import dev.agora.core.wire.http.HttpExchange;
 import dev.agora.core.wire.jmap.call.RequestError;
 import java.net.URLDecoder;
+import java.net.URLEncoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -66,17 +67,10 @@ final class Download {
     private static String encoded(String name) throws RequestError {
         try {
             String plain = URLDecoder.decode(name.replace("+", "%2B"), StandardCharsets.UTF_8);
-            StringBuilder encoded = new StringBuilder();
-            for (byte octet : plain.getBytes(StandardCharsets.UTF_8)) {
-                boolean isPlain = (octet >= '0' && octet <= '9')
-                        || (octet >= 'A' && octet <= 'Z')
-                        || (octet >= 'a' && octet <= 'z')
-                        || octet == '.'
-                        || octet == '-'
-                        || octet == '_';
-                encoded.append(isPlain ? String.valueOf((char) octet) : String.format("%%%02X", octet & 0xFF));
-            }
-            return encoded.toString();
+            // RFC 8187 §3.2.1 allows neither the plus sign for a blank nor the asterisk of HTML forms.
+            return URLEncoder.encode(plain, StandardCharsets.UTF_8)
+                    .replace("+", "%20")
+                    .replace("*", "%2A");
         } catch (IllegalArgumentException malformed) {
             throw RequestError.http(400, "the name in the path is not percent-encoded");
         }
