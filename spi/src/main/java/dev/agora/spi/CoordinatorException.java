@@ -12,7 +12,9 @@ public final class CoordinatorException extends RuntimeException {
 
     /** The kind of a failure, which says who can mend it. */
     public enum Kind {
-        /** The operator: a setting, a right, a certificate. Not retried. */
+        /**
+         * The operator: a setting, a right, a certificate. It fails a start; found later, it shows in the health and may be tried again.
+         */
         CONFIG,
         /** Time: it may be tried again. */
         TRANSIENT,

@@ -20,10 +20,11 @@ public final class CoordinatorSettings {
     }
 
     /**
-     * Validates {@code given} against {@code table}. Lists are parted by {@code ;}, durations are milliseconds.
+     * Validates {@code given} against {@code table}. Lists are parted by {@code ;}, durations are milliseconds or have a unit, such as
+     * {@code 5s}.
      *
-     * @throws CoordinatorException of kind CONFIG that names every problem: unknown keys with the nearest known one, values out of
-     *     range with the range, required keys that are absent
+     * @throws CoordinatorException of kind CONFIG that names every problem: unknown keys with the nearest known one, values out of range
+     *     with the range, required keys that are absent
      */
     public static CoordinatorSettings of(List<PropertySpec> table, Map<String, String> given) {
         return SettingsValidation.validate(table, given);

@@ -5,9 +5,10 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
- * The immutable bytes that a coordinator carries. Their length is bounded, and a coordinator never interprets them.
+ * The immutable bytes that a coordinator carries. A coordinator never interprets them.
  *
- * <p>Shape: 0 to {@link #MAX_BYTES} bytes. Copied on the way in and out, so nobody shares an array. Safe for all threads.
+ * <p>Shape: any length; core publishes 0 to {@link #MAX_BYTES} bytes. Copied on the way in and out, so nobody shares an array. Safe
+ * for all threads.
  */
 public final class Payload {
     /** Largest payload that core ever hands to a coordinator, in bytes (256 KiB). */

@@ -39,7 +39,7 @@ public record PropertySpec(
         NUMBER,
         /** true or false. */
         FLAG,
-        /** Milliseconds as a number, or "5s" in TOML and YAML. */
+        /** Milliseconds as a number, or with a unit, such as {@code 5s}. */
         DURATION,
         /** Several texts. */
         LIST,

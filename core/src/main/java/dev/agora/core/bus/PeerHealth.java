@@ -10,13 +10,14 @@ import java.util.Optional;
  * The health of the link over which this node receives one peer's events.
  *
  * @param reason why it is not {@link State#HEARD}; empty when it is
- * @param since when the state or its reason began
+ * @param since when the state or its reason last changed
  * @param lastSeen when its last frame or answer came
  * @param delivered its last frame passed on here, or the baseline from which it is followed
  * @param lag frames that it has published and that are not passed on here
  * @param repaired frames that were missing and came after all, mostly by a fetch
  * @param resyncs times that its events may have been lost for good
- * @param forged frames in its name that were refused although their seal fits: replayed, or of a start that does not run
+ * @param duplicates frames of it that came again or too late, and were dropped
+ * @param forged frames in its name that were refused although their seal fits, because they belong to an earlier start
  * @param roundTrip how long its last answer to a hello took
  */
 public record PeerHealth(

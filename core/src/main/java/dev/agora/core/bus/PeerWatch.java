@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the {@link PeerHealth} of each peer, and logs each change once. Confined to the watch lane; the list and the
- * fault are for all threads.
+ * Keeps the {@link PeerHealth} of each peer, and logs each change of state, except into and out of a repair. Confined to the watch
+ * lane; the list and the fault are for all threads.
  */
 final class PeerWatch {
     private static final Logger log = LoggerFactory.getLogger(PeerWatch.class);

@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 /**
  * Clocks that do not agree.
  *
- * @param nodes the one whose clock is off; or all that differ when no majority says who is right
+ * @param nodes the one whose clock is off; or all that were compared, when no majority agrees
  * @param ahead how far it is ahead, negative when it is behind; or how far they lie apart
  * @param than a node whose clock agrees with the majority; empty when nobody can be blamed
  */

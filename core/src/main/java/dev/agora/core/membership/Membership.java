@@ -8,7 +8,7 @@ public interface Membership {
     /** The present view; immutable. */
     MembershipView view();
 
-    /** Calls {@code listener} after each change, on the membership lane; it must not block. Close to end. */
+    /** Calls {@code listener} after each change, on the gossip lane; it must not block. Close to end. */
     Registration listen(Consumer<MembershipEvent> listener);
 
     /** Changes what this node says of itself; spread as a delta. */

@@ -18,7 +18,7 @@ public interface AccountService {
 
     /** The access that another user has to an account. */
     enum Sharing {
-        /** Nothing. */
+        /** No access. */
         NONE,
         /** Read its mail. */
         READ,

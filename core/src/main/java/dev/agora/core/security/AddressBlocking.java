@@ -34,10 +34,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Blocks addresses on all nodes. A change takes effect here at once, then goes to the other nodes over the bus, then to
- * the log. {@link BlockTable} keeps the later change, whichever arrives first. Failed logins and protocol errors are
- * counted over all nodes; the node on which a count crosses its limit blocks the address. Safe for all threads;
- * {@link #block} and {@link #unblock} wait for the log.
+ * Blocks addresses on all nodes. A change takes effect here at once, then goes to the other nodes over the bus, then to the log;
+ * only in a flood of automatic blocks do some hold on this node alone. {@link BlockTable} keeps the later change, whichever arrives
+ * first. Failed logins and protocol errors are counted over all nodes; the node on which a count crosses its limit blocks the
+ * address. Safe for all threads; {@link #block} and {@link #unblock} wait for the log.
  */
 public final class AddressBlocking implements BusListener, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(AddressBlocking.class);
@@ -125,7 +125,7 @@ public final class AddressBlocking implements BusListener, AutoCloseable {
         return table.blocking(address, _ -> true).isEmpty();
     }
 
-    /** Whether an MTA may deliver from an address: it is no matter how many logins failed there. */
+    /** Whether an MTA may deliver from an address: only the block of an administrator keeps it out, an automatic one does not. */
     public boolean mayDeliver(InetAddress address) {
         return table.blocking(address, block -> !FailureKind.isReason(block.reason()))
                 .isEmpty();

@@ -4,8 +4,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * An account's rights in the administration of the cluster. The first byte of an object of its account; the order is
- * stored.
+ * An account's rights in the administration of the cluster. The store keeps the ordinal as one byte, so a new role goes last.
  */
 public enum AdminRole {
     /** Nothing: it is a mail account only. */

@@ -6,7 +6,7 @@ import java.util.Optional;
 
 /** Verifies passwords (Argon2id), two at a time. May block: call it on a virtual thread. Safe for all threads. */
 public interface Authenticator {
-    /** Verifies a name and a password, which may be an app password; the name is the account's address, without regard to case. */
+    /** Verifies a name and a password, which may be an app password; the name is the account's address or alias, without regard to case. */
     LoginOutcome verify(String name, String password);
 
     /** The same for a client at an address, whose failures may be held against it. */

@@ -61,7 +61,10 @@ final class ClientFailures {
         return total;
     }
 
-    /** Counts of the spans within the window in which anything is not forgiven: all failures in the lower half, and in the upper one how many a good login made up for. */
+    /**
+     * Counts of the spans within the window in which a failure still counts or was made up for: all failures in the lower half, and in
+     * the upper one how many a good login made up for.
+     */
     NavigableMap<FailureSpan, Long> counts(long windowMillis, long nowMillis) {
         NavigableMap<FailureSpan, Long> counts = new TreeMap<>();
         spans.forEach((span, count) -> {

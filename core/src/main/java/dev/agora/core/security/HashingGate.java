@@ -45,7 +45,7 @@ final class HashingGate {
     enum Standing {
         /** This user logged in from there before. */
         FAMILIAR,
-        /** Nothing. */
+        /** Neither this user logged in from there, nor did a login fail there lately. */
         NEW,
         /** A login failed there lately. */
         FAILED

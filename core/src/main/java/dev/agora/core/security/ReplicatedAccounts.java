@@ -79,7 +79,7 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
             .expireAfterWrite(REFUSED)
             .build();
 
-    /** Where a login failed, and none succeeded since. */
+    /** Where a login failed within the last hour, and none succeeded since. */
     private final Cache<AddressRange, Boolean> failed = Caffeine.newBuilder()
             .maximumSize(MAX_FAMILIAR)
             .expireAfterWrite(REFUSED)

@@ -8,8 +8,8 @@ import java.util.function.Consumer;
 /**
  * Holds a coordinator's health, and reports each change of state or reason once.
  *
- * <p>Read by all threads without a lock, which serves {@link dev.agora.spi.Coordinator#health()}. Written by one thread at a time:
- * the one that keeps the connection, and after its end the one that closes.
+ * <p>Read by all threads without a lock, which serves {@link dev.agora.spi.Coordinator#health()}. Writes take no lock either, and
+ * the last one wins. As a rule the thread that keeps the connection writes, and after its end the one that closes.
  */
 public final class HealthBoard {
     private final InstantSource clock;

@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 
 /**
  * One subscription: a queue bounded in payloads and bytes, and the one thread that calls the handler. When it is full the payload
- * is dropped and a gap reported, once until there is room again.
+ * is dropped and a gap reported: once at the first drop, and once when the handler has caught up.
  */
 final class Inbox implements Subscription {
     private final LinkedBlockingQueue<Payload> waiting;

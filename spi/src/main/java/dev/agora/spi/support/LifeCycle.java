@@ -10,9 +10,9 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Tracks whether a coordinator is started or closed; each happens once. Throws the right {@link CoordinatorException}
- * for a call before the start, a call after closing, a second start, and a payload that is too large. Safe for all
- * threads; closing may overlap a start.
+ * Tracks whether a coordinator is started or closed; each happens once. Gives the right {@link CoordinatorException} for a call
+ * before the start, a call after closing, a second start, and a payload that is too large: {@link #publish} in its stage, the others
+ * by throwing. Safe for all threads; closing may overlap a start.
  */
 public final class LifeCycle {
     private enum State {

@@ -30,13 +30,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A complete coordinator that keeps one {@link Link} open at a time. Its thread dials, checks the link, and dials again
- * with a jittered back-off, for ever and whatever is thrown. It sets the health, reports each possible gap, and refuses
- * payloads while there is no link. A {@link Window} holds the payloads under way, and {@link Inboxes} call the
+ * A complete coordinator that keeps one {@link Link} open at a time. Its thread dials, checks the link, and dials again with a
+ * jittered back-off, for ever and whatever is thrown, except a failure of kind PERMANENT. It sets the health, reports each possible
+ * gap, and refuses payloads while there is no link. A {@link Window} holds the payloads under way, and {@link Inboxes} call the
  * handlers.
  *
- * <p>An absent backend fails no start: the health says so, and it heals when the backend comes. What the operator must mend does, when it is found
- * at the first attempt. Safe for all threads.
+ * <p>An absent backend fails no start: the health says so, and it heals when the backend comes. A failure of kind CONFIG at the
+ * first attempt does fail the start. Safe for all threads.
  *
  * @since 1.2
  */

@@ -11,7 +11,7 @@ import java.nio.charset.StandardCharsets;
 
 /**
  * Finds out what listens on a port after a client failed to connect there. Client libraries give no consistent error
- * for a server of another protocol. Blocks for two seconds at most.
+ * for a server of another protocol. Blocks for two seconds at most, after the name is resolved.
  *
  * @since 1.2
  */

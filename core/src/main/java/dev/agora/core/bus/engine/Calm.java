@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
  * Pure; confined to the bus lane. Source: the generic cell rate algorithm (ITU-T I.371).
  */
 public final class Calm {
-    /** What a frame counts for. */
+    /** The least average pause between frames that the publishing thread sends itself. */
     public static final int FRAME_MICROS = 8;
 
     /** How far frames may be ahead of that. */

@@ -9,9 +9,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses the node to ask for the first missing frame of one origin: the origin first, then each live peer in turn. An
- * origin that no longer has the frame is not asked again. A peer is asked again, because it may be repairing the same
- * gap. Confined to the bus lane.
+ * Chooses the node to ask for the first missing frame of one origin: the origin first, then each live peer in turn. It gives up when
+ * every node says that it lacks the frame, or after two heartbeats. If a node did not answer, another round follows. That round
+ * leaves out an origin that lacks the frame, and asks each peer again, which may have fetched it since. Confined to the bus lane.
  */
 final class FetchPlan {
     private final NodeId origin;

@@ -66,7 +66,7 @@ final class Hellos {
         }
     }
 
-    /** Sends a hello each heartbeat, to a peer that has news to hear or whose start is in doubt. */
+    /** Sends a hello each heartbeat, to a peer that has news to hear, does not answer, or whose start is in doubt. */
     void tickEachHeartbeat(long nowNanos) {
         sendUnless(nowNanos, isWanted ? heartbeatNanos / 8 : heartbeatNanos);
     }

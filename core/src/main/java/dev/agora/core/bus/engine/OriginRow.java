@@ -62,12 +62,12 @@ final class OriginRow {
         return fact.standing() != Standing.LEFT;
     }
 
-    /** Whether frames of a start can only be of the past. */
+    /** Whether the frame belongs to an earlier start of the peer. */
     boolean isPast(Frame frame) {
         return starts.isPast(frame);
     }
 
-    /** Counts a frame that was refused although its seal fits: of an earlier start or of none that runs. */
+    /** Counts a frame that was refused although its seal fits: it belongs to an earlier start. */
     void refused() {
         counts.refused();
         parts.effects().count(Count.UNPROVEN, 1);

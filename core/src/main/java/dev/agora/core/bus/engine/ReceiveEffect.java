@@ -38,7 +38,7 @@ public sealed interface ReceiveEffect {
     enum Count {
         /** Frames of a proven start of a member. */
         RECEIVED,
-        /** Frames that came before, or before the baseline. */
+        /** Frames that came before, lie before the baseline, or lie in a gap that was given up. */
         DUPLICATE,
         /** Frames that were missing and came. */
         REPAIRED,

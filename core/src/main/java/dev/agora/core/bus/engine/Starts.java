@@ -37,7 +37,7 @@ final class Starts {
         return former.contains(start);
     }
 
-    /** Whether frames of a start can only be of the past. */
+    /** Whether the frame belongs to a start that was followed earlier, or to one with a lower epoch. */
     boolean isPast(Frame frame) {
         long said = frame.batch().epoch();
         return isFormer(frame.boot()) || (said != 0 && said < epoch && !isFollowed(frame.boot()));

@@ -8,7 +8,7 @@ sealed interface TrackerEffect {
     /** Count a frame that was already received. */
     record Duplicate(long sequence) implements TrackerEffect {}
 
-    /** Frames {@code from} to {@code to}, inclusive, are found missing: fetch them. */
+    /** Frames {@code from} to {@code to}, inclusive, are missing. As an effect it names newly missing frames, to be counted. */
     record Gap(long from, long to) implements TrackerEffect {
         long frames() {
             return to - from + 1;

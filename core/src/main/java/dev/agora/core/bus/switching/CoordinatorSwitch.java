@@ -57,7 +57,7 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
 
     private int beats;
     private int leftOut;
-    /** The members at the last beat; null while a change is under way or trouble with what is in use. */
+    /** The members at the last beat; null while a change is under way or no value is known. */
     private @Nullable MembershipView calm;
 
     /** The parts of the node that the switch depends on. */

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Asks peers for the stored coordinator, which a front end or a node that was down needs, and answers the same
- * question. Remembers the latest answer. Safe for all threads.
+ * question. Remembers the answer with the highest revision. Safe for all threads.
  */
 final class ValueCalls {
     /** Node call that asks for the row; answered with no bytes where there is none. */
