@@ -20,7 +20,7 @@ record Bar(String what, double measured, boolean atLeast, double limit, String u
     }
 
     /** Whether the figure keeps the limit. */
-    public boolean isMet() {
+    boolean isMet() {
         return atLeast ? measured >= limit : measured <= limit;
     }
 

@@ -23,7 +23,7 @@ public record LedgerMail(String sender, int number, String recipient, int filler
     }
 
     /** The envelope's sender. */
-    public String from() {
+    String from() {
         return sender + "@herald.example";
     }
 

@@ -49,7 +49,7 @@ public record PeerHealth(
         GONE;
 
         /** Whether events of it arrive. */
-        public boolean isHeard() {
+        boolean isHeard() {
             return this == HEARD || this == HEARD_BY_CALLS || this == HEARD_WITHOUT_CALLS;
         }
     }

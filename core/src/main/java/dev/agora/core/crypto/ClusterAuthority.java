@@ -63,7 +63,7 @@ public final class ClusterAuthority {
     }
 
     /** The certificates of all authorities of the ring, PEM. */
-    public String trustedPem() {
+    String trustedPem() {
         return authorities.stream().map(Authority::certificatePem).collect(Collectors.joining());
     }
 

@@ -13,7 +13,7 @@ import org.bouncycastle.crypto.params.Argon2Parameters;
  */
 public final class ClusterKey {
     /** Shortest secret accepted, in characters. */
-    public static final int MIN_SECRET_CHARACTERS = 8;
+    static final int MIN_SECRET_CHARACTERS = 8;
 
     /** Length of a key. */
     public static final int BYTES = Hkdf.KEY_BYTES;

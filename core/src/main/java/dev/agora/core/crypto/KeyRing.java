@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  */
 public record KeyRing(List<ClusterKey> keys, int inUse, int accepted) {
     /** Most keys: a change each month for sixteen years. */
-    public static final int MAX_KEYS = 200;
+    static final int MAX_KEYS = 200;
 
     /** Most keys that are accepted at a time: each node tells the others of all of them. */
     static final int MAX_ACCEPTED = 8;

@@ -8,7 +8,7 @@ import java.util.BitSet;
  */
 public final class ReplayWindow {
     /** Width in counters. */
-    public static final int WIDTH = 1024;
+    static final int WIDTH = 1024;
 
     private final BitSet seen = new BitSet(WIDTH);
     private long highest = -1;

@@ -29,7 +29,7 @@ public final class WebPushCipher {
     public static final int SECRET_BYTES = 16;
 
     /** Largest message (RFC 8291 §4). */
-    public static final int MOST_BYTES = 3993;
+    static final int MOST_BYTES = 3993;
 
     private static final int POINT_BYTES = 65;
     private static final int NUMBER_BYTES = 32;

@@ -112,7 +112,7 @@ public final class Spool implements AutoCloseable {
     }
 
     /** What went wrong; the message cannot be used then. */
-    public Optional<String> failure() {
+    Optional<String> failure() {
         return Optional.ofNullable(failure);
     }
 
@@ -155,7 +155,7 @@ public final class Spool implements AutoCloseable {
     }
 
     /** The file of a message that is not in memory; whole once {@link #digest()} was asked. */
-    public Path file() {
+    Path file() {
         Path path = file;
         if (path == null) {
             throw new IllegalStateException("a message of " + octets() + " octets is in memory");

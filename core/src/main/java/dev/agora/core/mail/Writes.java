@@ -24,7 +24,7 @@ public final class Writes {
     }
 
     /** The answer when nothing was tried. */
-    public static <T> WriteResult<T> unavailable(CommitOutcome.NotLeader<?> notLeader) {
+    static <T> WriteResult<T> unavailable(CommitOutcome.NotLeader<?> notLeader) {
         return new WriteResult.Unavailable<>(notLeader
                 .leader()
                 .map(leader -> "the leader, node " + leader + ", cannot take the change now: try again")

@@ -13,14 +13,14 @@ import java.util.stream.Collectors;
  * @param ahead how far it is ahead, negative when it is behind; or how far they lie apart
  * @param than a node whose clock agrees with the majority; empty when nobody can be blamed
  */
-public record ClockFault(List<NodeId> nodes, Duration ahead, Optional<NodeId> than) {
+record ClockFault(List<NodeId> nodes, Duration ahead, Optional<NodeId> than) {
     /** Copies the list. */
-    public ClockFault {
+    ClockFault {
         nodes = List.copyOf(nodes);
     }
 
     /** What is wrong and what to do, as {@code reader} says it to its operator. */
-    public String words(NodeId reader) {
+    String words(NodeId reader) {
         long seconds = Math.round(ahead.abs().toMillis() / 1000.0);
         if (than.isEmpty()) {
             String names = nodes.stream().map(NodeId::toString).collect(Collectors.joining(" and "));

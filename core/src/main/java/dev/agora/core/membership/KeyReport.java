@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 public record KeyReport(List<KeyFingerprint> accepted, Optional<KeyFingerprint> removed) {
     /** That of a node which says nothing of its keys. */
-    public static final KeyReport NONE = new KeyReport(List.of(), Optional.empty());
+    static final KeyReport NONE = new KeyReport(List.of(), Optional.empty());
 
     /** Copies the list. */
     public KeyReport {

@@ -37,7 +37,7 @@ public record MediaType(String type, String subtype, FieldValue parameters) {
     }
 
     /** Whether it is a message that is read as one. */
-    public boolean isMessage() {
+    boolean isMessage() {
         return isType("MESSAGE") && (subtype.equalsIgnoreCase("RFC822") || subtype.equalsIgnoreCase("GLOBAL"));
     }
 }

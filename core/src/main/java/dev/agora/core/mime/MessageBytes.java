@@ -62,7 +62,7 @@ public final class MessageBytes {
     }
 
     /** A view of bytes that are in memory. @throws IllegalStateException when they are not */
-    public ByteBuffer view(int from, int count) {
+    ByteBuffer view(int from, int count) {
         if (!isInMemory()) {
             throw new IllegalStateException("the message is not in memory");
         }

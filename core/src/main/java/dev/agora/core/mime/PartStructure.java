@@ -114,7 +114,7 @@ public record PartStructure(
     }
 
     /** The structure of the same message with {@code prefix} octets of whole header lines put before it; this is the message itself. */
-    public PartStructure shifted(int prefix) {
+    PartStructure shifted(int prefix) {
         Place moved = place.moved(prefix);
         return withInside(new Place(place.headerStart, moved.headerEnd, moved.bodyEnd), prefix);
     }

@@ -16,7 +16,7 @@ public final class Slice {
     }
 
     /** The octets from {@code start} to before {@code end}. */
-    public static Slice of(MessageBytes bytes, int start, int end) {
+    static Slice of(MessageBytes bytes, int start, int end) {
         if (start < 0 || end < start || end > bytes.size()) {
             throw new IllegalArgumentException("no range " + start + " to " + end + " in " + bytes.size() + " octets");
         }
@@ -39,7 +39,7 @@ public final class Slice {
     }
 
     /** The octet at an index. */
-    public byte at(int index) {
+    byte at(int index) {
         return bytes.at(start + index);
     }
 

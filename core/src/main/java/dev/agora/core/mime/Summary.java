@@ -20,7 +20,7 @@ public record Summary(
         boolean hasAttachment,
         Optional<PartStructure> structure) {
     /** Largest size of an encoded summary. */
-    public static final int MOST_OCTETS = 16 * 1024;
+    static final int MOST_OCTETS = 16 * 1024;
 
     private static final int MOST_REFERENCES = 100;
     private static final int MOST_REFERENCE_CHARACTERS = 4096;

@@ -76,7 +76,7 @@ public final class NodeTrust {
     }
 
     /** Trusts the same authorities whatever the name: for an address whose node is not known yet. */
-    public static X509ExtendedTrustManager anyNode(TlsMaterial tls) {
+    static X509ExtendedTrustManager anyNode(TlsMaterial tls) {
         return new AnyNode(trustManager(tls));
     }
 

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class RpcDispatcher implements AutoCloseable {
     /** Calls that may run at once. */
-    public static final int MAX_RUNNING = 4096;
+    static final int MAX_RUNNING = 4096;
 
     private static final Logger log = LoggerFactory.getLogger(RpcDispatcher.class);
     private static final long CLOSE_SECONDS = 3;
@@ -48,12 +48,12 @@ public final class RpcDispatcher implements AutoCloseable {
     private record Call(NodeId caller, String method, byte[] request, CompletableFuture<byte[]> answer) {}
 
     /** Serves {@code method}. @throws IllegalStateException when it is served already */
-    public void serve(String method, NodeRpc.Handler handler) {
+    void serve(String method, NodeRpc.Handler handler) {
         register(method, call -> threads.execute(() -> run(handler, call)));
     }
 
     /** The same for a handler that does not block, on the thread that hands the call in. */
-    public void serveAsync(String method, NodeRpc.AsyncHandler handler) {
+    void serveAsync(String method, NodeRpc.AsyncHandler handler) {
         register(
                 method,
                 call -> handler.handle(call.caller, call.request)

@@ -20,7 +20,7 @@ public record MessageText(String from, String to, String cc, String bcc, String 
     private static final int MOST_OCTETS = 4 * MOST_CHARACTERS;
 
     /** Reads a message. */
-    public static MessageText of(MessageBytes bytes) {
+    static MessageText of(MessageBytes bytes) {
         MimePart message = MimePart.of(bytes);
         var envelope = message.envelope();
         var who = envelope.participants();

@@ -26,7 +26,7 @@ public record Words(Field field, String text) {
     }
 
     /** The words and phrases apart, each as the terms that must follow one another; none for a text without letters and digits. */
-    public List<List<String>> phrases() {
+    List<List<String>> phrases() {
         List<List<String>> phrases = new ArrayList<>();
         StringBuilder phrase = new StringBuilder();
         char quote = 0;

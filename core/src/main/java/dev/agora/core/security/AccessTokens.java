@@ -14,8 +14,7 @@ import java.util.Optional;
 /**
  * Issues and verifies bearer tokens (RFC 6750). A token is sealed with the cluster key and stored nowhere, so every
  * node can verify it. It ends when it expires, or with the password or app password from which it was made. It is refused while its
- * account is disabled, and is good again afterwards. Safe for
- * all threads.
+ * account is disabled, and is good again afterwards. Safe for all threads.
  */
 public record AccessTokens(SecretSealer sealer, Authenticator accounts, WallClock clock) {
     /** The purpose for which a token is valid. */

@@ -21,7 +21,7 @@ public record AddressRanges(List<AddressRange> ranges) {
     }
 
     /** Whether some address of {@code other} is in one of them. */
-    public boolean overlaps(AddressRange other) {
+    boolean overlaps(AddressRange other) {
         return ranges.stream().anyMatch(range -> range.overlaps(other));
     }
 }

@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  * Holds the latest block or unblock of each range of addresses, whether it came from this node, the bus or the log. Of two for one range the later
  * one stays, so the order of arrival does not matter. Safe for all threads: changes take its lock, {@link #blocking} takes none.
  */
-public final class BlockTable {
+final class BlockTable {
     private static final Duration KEPT = Duration.ofDays(7);
 
     private static final int TRIM_FROM = 1024;
@@ -36,18 +36,18 @@ public final class BlockTable {
     private int trimAt = TRIM_FROM;
 
     /** An empty table; addresses in {@code allowed} are never kept out. */
-    public BlockTable(WallClock clock, AddressRanges allowed) {
+    BlockTable(WallClock clock, AddressRanges allowed) {
         this.clock = clock;
         this.allowed = allowed;
     }
 
     /** Takes a word; returns whether it was later than what was known. @throws IllegalArgumentException when its range cannot be read */
-    public boolean take(BlockChange change) {
+    boolean take(BlockChange change) {
         return takeAll(List.of(change));
     }
 
     /** Takes words; returns whether one of them was later than what was known. */
-    public synchronized boolean takeAll(List<BlockChange> changes) {
+    synchronized boolean takeAll(List<BlockChange> changes) {
         boolean isNews = false;
         for (BlockChange change : changes) {
             AddressRange range = AddressRange.parse(change.range());
@@ -68,14 +68,14 @@ public final class BlockTable {
      * A version later than the last word on a range: the clock's time, or one more than that word's where clocks differ. Only words on one range
      * are ever compared, so a clock that is ahead moves the versions of the ranges that it spoke of, and no others.
      */
-    public synchronized long nextVersion(AddressRange range) {
+    synchronized long nextVersion(AddressRange range) {
         BlockChange last = words.get(range);
         long now = BlockChange.versionAt(clock.instant());
         return last == null ? now : Math.max(last.version() + 1, now);
     }
 
     /** The last word on a range; empty when none is known. */
-    public synchronized Optional<BlockChange> word(AddressRange range) {
+    synchronized Optional<BlockChange> word(AddressRange range) {
         return Optional.ofNullable(words.get(range));
     }
 
@@ -85,12 +85,12 @@ public final class BlockTable {
     }
 
     /** Number of words. */
-    public synchronized int size() {
+    synchronized int size() {
         return words.size();
     }
 
     /** The blocks in force, in ascending order of their range's text. */
-    public List<BlockChange> inForce() {
+    List<BlockChange> inForce() {
         Instant now = clock.instant();
         return words().stream()
                 .filter(change -> change.isInForce(now))
@@ -99,7 +99,7 @@ public final class BlockTable {
     }
 
     /** Number of blocks in force. */
-    public long countInForce() {
+    long countInForce() {
         Instant now = clock.instant();
         return words().stream().filter(change -> change.isInForce(now)).count();
     }

@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
  * The kinds of failure that count against an address, each with its own count. Nodes tell one another counts under
  * {@link FailureSpan#key}.
  */
-public enum FailureKind {
+enum FailureKind {
     /** A login with a wrong name or password. */
     LOGIN("", "failed logins"),
     /** Something that is no protocol at all: see {@link ProtocolWatch}. */

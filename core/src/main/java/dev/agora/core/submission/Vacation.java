@@ -74,7 +74,7 @@ public record Vacation(
     }
 
     /** Whether messages that come in at {@code now} are answered. */
-    public boolean isOn(Instant now) {
+    boolean isOn(Instant now) {
         return isEnabled
                 && from.filter(now::isBefore).isEmpty()
                 && to.filter(end -> !now.isBefore(end)).isEmpty();

@@ -10,10 +10,10 @@ import java.util.concurrent.TimeUnit;
  */
 public final class Calm {
     /** The least average pause between frames that the publishing thread sends itself. */
-    public static final int FRAME_MICROS = 8;
+    static final int FRAME_MICROS = 8;
 
     /** How far frames may be ahead of that. */
-    public static final int BURST_MICROS = 4000;
+    static final int BURST_MICROS = 4000;
 
     private static final long FRAME_NANOS = TimeUnit.MICROSECONDS.toNanos(FRAME_MICROS);
     private static final long BURST_NANOS = TimeUnit.MICROSECONDS.toNanos(BURST_MICROS);

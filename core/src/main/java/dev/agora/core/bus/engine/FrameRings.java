@@ -18,7 +18,7 @@ public final class FrameRings {
     private long bytes;
 
     /** Empty rings. */
-    public FrameRings(BusBounds bounds) {
+    FrameRings(BusBounds bounds) {
         this.bounds = bounds;
     }
 
@@ -53,7 +53,7 @@ public final class FrameRings {
     }
 
     /** Bytes kept of all origins. */
-    public long bytes() {
+    long bytes() {
         return bytes;
     }
 

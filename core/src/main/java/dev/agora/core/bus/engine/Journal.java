@@ -41,7 +41,7 @@ public final class Journal {
     }
 
     /** Bytes kept now. */
-    public long bytes() {
+    long bytes() {
         return bytes;
     }
 

@@ -11,9 +11,9 @@ import java.util.Optional;
  * Queues counts of failed logins apart from other events, so that a flood of logins never evicts those. It keeps the largest cumulative count for each key, which names a client and a span of time. At most {@value #MAX_ADDRESSES} keys
  * wait. A further key is left out; the client's next failure sends its whole count. Pure; confined to its owner.
  */
-public final class LoginFailures {
+final class LoginFailures {
     /** Most addresses that wait. */
-    public static final int MAX_ADDRESSES = 8192;
+    static final int MAX_ADDRESSES = 8192;
 
     /** Most bytes of one event. */
     static final int MAX_EVENT_BYTES = 64 * 1024;
@@ -24,7 +24,7 @@ public final class LoginFailures {
     private final Map<String, Long> counts = new LinkedHashMap<>();
 
     /** Takes the counts; returns how many addresses were left out. */
-    public int offer(AuthenticationFailures failures) {
+    int offer(AuthenticationFailures failures) {
         int leftOut = 0;
         for (Map.Entry<String, Long> count : failures.counts().entrySet()) {
             if (counts.size() >= MAX_ADDRESSES && !counts.containsKey(count.getKey())) {
@@ -37,12 +37,12 @@ public final class LoginFailures {
     }
 
     /** Whether none waits. */
-    public boolean isEmpty() {
+    boolean isEmpty() {
         return counts.isEmpty();
     }
 
     /** The next event, of the addresses that waited longest; empty when none waits. */
-    public Optional<AuthenticationFailures> drain() {
+    Optional<AuthenticationFailures> drain() {
         Map<String, Long> drained = new LinkedHashMap<>();
         Iterator<Map.Entry<String, Long>> rest = counts.entrySet().iterator();
         int bytes = 0;

@@ -50,7 +50,7 @@ public final class Outgoing {
     }
 
     /** Events that wait, without failed logins; those merged into one count as one. */
-    public synchronized int size() {
+    synchronized int size() {
         return inFull + filling.size();
     }
 

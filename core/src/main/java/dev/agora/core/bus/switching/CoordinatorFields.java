@@ -29,7 +29,7 @@ public final class CoordinatorFields {
     }
 
     /** A value to store. @throws IllegalArgumentException when it is larger than may be stored */
-    public CoordinatorValue seal(String type, Map<String, String> fields) {
+    CoordinatorValue seal(String type, Map<String, String> fields) {
         try {
             byte[] json = JSON.writeValueAsBytes(new TreeMap<>(fields));
             return new CoordinatorValue(type, ByteString.copyFrom(sealer.seal(json, StoredCoordinator.OBJECT)));
@@ -52,7 +52,7 @@ public final class CoordinatorFields {
     }
 
     /** The fields of a stored value; empty when they were sealed with a cluster key that this node does not have. */
-    public Optional<Map<String, String>> open(CoordinatorValue value) {
+    Optional<Map<String, String>> open(CoordinatorValue value) {
         return sealer.open(value.sealedFields().toByteArray(), StoredCoordinator.OBJECT)
                 .map(CoordinatorFields::parse);
     }

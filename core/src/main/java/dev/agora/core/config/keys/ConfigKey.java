@@ -47,7 +47,7 @@ public record ConfigKey(
     }
 
     /** Name of the environment variable, such as {@code AGORA_CLUSTER_KEY}. */
-    public String environmentName() {
+    String environmentName() {
         return environmentName(name);
     }
 

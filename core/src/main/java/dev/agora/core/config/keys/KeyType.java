@@ -38,7 +38,7 @@ public enum KeyType {
     }
 
     /** What is allowed, in words. */
-    public String words() {
+    String words() {
         return words;
     }
 }

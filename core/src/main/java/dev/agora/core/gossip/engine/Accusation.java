@@ -12,7 +12,7 @@ import java.util.Optional;
  */
 public record Accusation(List<NodeId> accusers, Optional<Silence> silence) {
     /** Nobody accused it. */
-    public static final Accusation NONE = new Accusation(List.of(), Optional.empty());
+    static final Accusation NONE = new Accusation(List.of(), Optional.empty());
 
     /** Copies the list. */
     public Accusation {

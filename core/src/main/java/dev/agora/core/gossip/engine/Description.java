@@ -8,7 +8,7 @@ public record Description(long version, ByteString bytes) {
     public static final int MAX_BYTES = 1000;
 
     /** Says nothing. */
-    public static final Description NONE = new Description(0, ByteString.EMPTY);
+    static final Description NONE = new Description(0, ByteString.EMPTY);
 
     /** Checks the bounds. */
     public Description {
@@ -19,7 +19,7 @@ public record Description(long version, ByteString bytes) {
     }
 
     /** Whether there is anything in it. */
-    public boolean isPresent() {
+    boolean isPresent() {
         return version > 0;
     }
 }

@@ -22,7 +22,7 @@ public record Silence(
         List<Duration> roundTrips,
         int ownDoubt) {
     /** Most round trips told. */
-    public static final int MAX_ROUND_TRIPS = 8;
+    static final int MAX_ROUND_TRIPS = 8;
 
     /** Copies the list. */
     public Silence {

@@ -85,7 +85,7 @@ public final class BlobFiles {
     }
 
     /** A new name in {@code tmp}, for a message that comes in. */
-    public Path newTemporary() {
+    Path newTemporary() {
         return temporary.resolve("spool-" + names.incrementAndGet());
     }
 

@@ -136,7 +136,7 @@ public final class Blobs implements BlobListener, AutoCloseable {
     }
 
     /** Number of blobs that this replica's rows name and its disk lacks, as far as it has looked. */
-    public int missing() {
+    int missing() {
         return fetcher.missing();
     }
 

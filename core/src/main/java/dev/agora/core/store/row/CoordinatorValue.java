@@ -11,10 +11,10 @@ import com.google.protobuf.ByteString;
  */
 public record CoordinatorValue(String type, ByteString sealedFields) {
     /** Longest type, in characters. */
-    public static final int MAX_TYPE = 128;
+    static final int MAX_TYPE = 128;
 
     /** Largest sealed fields. */
-    public static final int MAX_SEALED_BYTES = 256 * 1024;
+    static final int MAX_SEALED_BYTES = 256 * 1024;
 
     /** Checks the bounds. */
     public CoordinatorValue {

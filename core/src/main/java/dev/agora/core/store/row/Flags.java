@@ -27,7 +27,7 @@ public final class Flags {
     public static final int MAX_FLAGS = 128;
 
     /** Characters a flag may have. */
-    public static final int MAX_FLAG_CHARACTERS = 255;
+    static final int MAX_FLAG_CHARACTERS = 255;
 
     private static final List<String> SYSTEM = List.of(SEEN, DELETED, ANSWERED, FLAGGED, DRAFT);
 

@@ -117,7 +117,7 @@ public final class OperationWriter implements AutoCloseable {
     }
 
     /** Writes an operation; one whose id was applied before gets the first result. */
-    public CommitOutcome<Applied> write(Operation operation) {
+    CommitOutcome<Applied> write(Operation operation) {
         CommitOutcome<Applied> outcome = commit(operation, deadline());
         if (outcome instanceof CommitOutcome.Committed<Applied>(Applied applied)) {
             store.awaitApplied(applied.entryIndex(), times.whole());

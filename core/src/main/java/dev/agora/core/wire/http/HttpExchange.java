@@ -59,7 +59,7 @@ public final class HttpExchange {
     }
 
     /** Whether an answer was begun. */
-    public boolean isBegun() {
+    boolean isBegun() {
         return isBegun;
     }
 

@@ -9,7 +9,7 @@ public final class ListenException extends RuntimeException {
     private static final int FIRST_UNPRIVILEGED_PORT = 1024;
 
     /** Describes why {@code config} could not be bound. */
-    public ListenException(ListenerConfig config, Throwable cause) {
+    ListenException(ListenerConfig config, Throwable cause) {
         super(describe(config, cause), cause);
     }
 

@@ -149,7 +149,7 @@ public class TcpServer implements AutoCloseable {
     }
 
     /** Number of connections now. */
-    public int connections() {
+    int connections() {
         return connections.size();
     }
 

@@ -43,7 +43,7 @@ public enum Capability {
     }
 
     /** The capability with that URI; empty when this server has none. */
-    public static Optional<Capability> of(String uri) {
+    static Optional<Capability> of(String uri) {
         for (Capability capability : values()) {
             if (capability.uri.equals(uri)) {
                 return Optional.of(capability);

@@ -14,7 +14,7 @@ import java.util.Optional;
  */
 public record QueryWindow(long position, Optional<String> anchor, long offset, long limit, boolean calculatesTotal) {
     /** Results that are given at once. */
-    public static final int MOST = 50_000;
+    static final int MOST = 50_000;
 
     /** What a call asks for. */
     public static QueryWindow of(Arguments arguments, CallContext context) {
