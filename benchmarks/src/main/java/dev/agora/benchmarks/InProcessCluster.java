@@ -203,11 +203,5 @@ public final class InProcessCluster implements AutoCloseable {
             }
             return handler.handle(self, request);
         }
-
-        @Override
-        public CompletionStage<byte[]> callAddress(HostPort address, String method, byte[] request, Duration timeout) {
-            return CompletableFuture.failedFuture(
-                    new RpcException(RpcException.Kind.NOT_SENT, "no address " + address, null));
-        }
     }
 }

@@ -18,7 +18,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import javax.net.ssl.X509ExtendedKeyManager;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -31,16 +30,14 @@ import org.slf4j.LoggerFactory;
 public final class GrpcNodeRpc implements NodeRpc, AutoCloseable {
 
     private static final Logger log = LoggerFactory.getLogger(GrpcNodeRpc.class);
-    private static final int MAX_ADDRESS_CHANNELS = 64;
     private static final Duration CLOSE_LIMIT = Duration.ofSeconds(2);
 
     private final NodeId self;
     private final Function<NodeId, Optional<HostPort>> addresses;
     private final RpcDispatcher dispatcher;
-    private volatile Tls tls; // Published to the callers.
+    private volatile SslContext tls; // Published to the callers.
     private final Duration inactivity;
     private final Map<NodeId, RpcChannel> byNode = new ConcurrentHashMap<>();
-    private final Map<HostPort, RpcChannel> byAddress = new ConcurrentHashMap<>();
     private final List<Consumer<NodeId>> disconnects = new CopyOnWriteArrayList<>();
     private final DeathCheck deaths;
     private volatile boolean closed;
@@ -62,24 +59,17 @@ public final class GrpcNodeRpc implements NodeRpc, AutoCloseable {
         this.dispatcher = dispatcher;
         this.deaths = new DeathCheck(addresses);
         this.inactivity = inactivity;
-        this.tls = Tls.of(tls);
+        this.tls = context(tls);
     }
 
-    /** TLS to a node whose name is known, and to an address whose node is not known yet. */
-    private record Tls(SslContext named, SslContext any) {
-        static Tls of(TlsMaterial material) {
-            X509ExtendedKeyManager key = NodeTrust.keyManager(material);
-            return new Tls(
-                    RpcChannel.tls(key, NodeTrust.trustManager(material)),
-                    RpcChannel.tls(key, NodeTrust.anyNode(material)));
-        }
+    private static SslContext context(TlsMaterial material) {
+        return RpcChannel.tls(NodeTrust.keyManager(material), NodeTrust.trustManager(material));
     }
 
     /** Goes on with another certificate and other authorities: the next calls open new connections, calls under way end on the old ones. */
     public void renew(TlsMaterial changed) {
-        tls = Tls.of(changed);
+        tls = context(changed);
         byNode.keySet().forEach(node -> retire(byNode.remove(node)));
-        byAddress.keySet().forEach(address -> retire(byAddress.remove(address)));
     }
 
     private static void retire(@Nullable RpcChannel channel) {
@@ -136,28 +126,6 @@ public final class GrpcNodeRpc implements NodeRpc, AutoCloseable {
         return call(address.get(), () -> channel(node, address.get()), method, request, timeout);
     }
 
-    @Override
-    public CompletionStage<byte[]> callAddress(HostPort address, String method, byte[] request, Duration timeout) {
-        Optional<RpcException> refused = check(method, request);
-        if (refused.isPresent()) {
-            return CompletableFuture.failedFuture(refused.get());
-        }
-        if (byAddress.size() >= MAX_ADDRESS_CHANNELS && !byAddress.containsKey(address)) {
-            byAddress.values().forEach(RpcChannel::close);
-            byAddress.clear();
-        }
-        return call(address, () -> byAddress.compute(address, this::channel), method, request, timeout);
-    }
-
-    private RpcChannel channel(HostPort address, @Nullable RpcChannel present) {
-        SslContext now = tls.any;
-        if (present != null && present.isOf(now)) {
-            return present;
-        }
-        retire(present);
-        return new RpcChannel(address, null, now, inactivity, () -> {});
-    }
-
     private static CompletionStage<byte[]> call(
             HostPort address, Supplier<RpcChannel> to, String method, byte[] request, Duration timeout) {
         RpcChannel channel;
@@ -188,7 +156,7 @@ public final class GrpcNodeRpc implements NodeRpc, AutoCloseable {
 
     private RpcChannel channel(NodeId node, HostPort address) {
         return byNode.compute(node, (id, present) -> {
-            SslContext now = tls.named;
+            SslContext now = tls;
             if (present != null && present.isOf(now)) {
                 if (present.address().equals(address)) {
                     return present;
@@ -233,7 +201,6 @@ public final class GrpcNodeRpc implements NodeRpc, AutoCloseable {
     public void close() {
         closed = true;
         List<RpcChannel> all = new ArrayList<>(byNode.values());
-        all.addAll(byAddress.values());
         all.forEach(RpcChannel::close);
         try {
             for (RpcChannel channel : all) {

@@ -1,6 +1,5 @@
 package dev.agora.core.rpc;
 
-import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
@@ -26,9 +25,6 @@ public interface NodeRpc {
      * stays open longer than {@code timeout}. What depends on it runs on a thread of the connection, so it must not block.
      */
     CompletionStage<byte[]> call(NodeId node, String method, byte[] request, Duration timeout);
-
-    /** Calls whoever listens at an address, before it is known as a member. */
-    CompletionStage<byte[]> callAddress(HostPort address, String method, byte[] request, Duration timeout);
 
     /** Answers calls of one method. Runs on a virtual thread and may block. */
     @FunctionalInterface

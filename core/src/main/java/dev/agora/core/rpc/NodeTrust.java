@@ -3,7 +3,6 @@ package dev.agora.core.rpc;
 import dev.agora.spi.TlsMaterial;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -12,13 +11,11 @@ import java.security.PrivateKey;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
-import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Base64;
 import java.util.Collection;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedKeyManager;
@@ -75,11 +72,6 @@ public final class NodeTrust {
         }
     }
 
-    /** Trusts the same authorities whatever the name: for an address whose node is not known yet. */
-    static X509ExtendedTrustManager anyNode(TlsMaterial tls) {
-        return new AnyNode(trustManager(tls));
-    }
-
     private static Collection<? extends Certificate> certificates(String pem) throws CertificateException {
         return CertificateFactory.getInstance("X.509")
                 .generateCertificates(new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII)));
@@ -97,53 +89,5 @@ public final class NodeTrust {
             }
         }
         throw last;
-    }
-
-    /** Checks the chain and leaves out the name. */
-    private static final class AnyNode extends X509ExtendedTrustManager {
-        private final X509ExtendedTrustManager chain;
-
-        AnyNode(X509ExtendedTrustManager chain) {
-            this.chain = chain;
-        }
-
-        @Override
-        public void checkClientTrusted(X509Certificate[] certificates, String type, Socket socket)
-                throws CertificateException {
-            chain.checkClientTrusted(certificates, type);
-        }
-
-        @Override
-        public void checkServerTrusted(X509Certificate[] certificates, String type, Socket socket)
-                throws CertificateException {
-            chain.checkServerTrusted(certificates, type);
-        }
-
-        @Override
-        public void checkClientTrusted(X509Certificate[] certificates, String type, SSLEngine engine)
-                throws CertificateException {
-            chain.checkClientTrusted(certificates, type);
-        }
-
-        @Override
-        public void checkServerTrusted(X509Certificate[] certificates, String type, SSLEngine engine)
-                throws CertificateException {
-            chain.checkServerTrusted(certificates, type);
-        }
-
-        @Override
-        public void checkClientTrusted(X509Certificate[] certificates, String type) throws CertificateException {
-            chain.checkClientTrusted(certificates, type);
-        }
-
-        @Override
-        public void checkServerTrusted(X509Certificate[] certificates, String type) throws CertificateException {
-            chain.checkServerTrusted(certificates, type);
-        }
-
-        @Override
-        public X509Certificate[] getAcceptedIssuers() {
-            return chain.getAcceptedIssuers();
-        }
     }
 }

@@ -23,7 +23,6 @@ import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContextBuilder;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One connection to another node, kept and re-used until nobody used it for long; gRPC re-opens it when it is needed or broke. A host name is
@@ -43,18 +42,18 @@ final class RpcChannel {
     private volatile boolean silent; // Written by whichever thread ends a call.
 
     /**
-     * Makes a channel whose peer must prove {@code serverName}, or any name of the cluster when null.
+     * Makes a channel whose peer must prove {@code serverName}.
      *
      * @throws IllegalArgumentException when the host is neither a name nor an IP address
      */
-    RpcChannel(
-            HostPort address, @Nullable String serverName, SslContext tls, Duration inactivity, Runnable onDisconnect) {
+    RpcChannel(HostPort address, String serverName, SslContext tls, Duration inactivity, Runnable onDisconnect) {
         this.address = address;
         this.tls = tls;
         this.onDisconnect = onDisconnect;
         NettyChannelBuilder builder = NettyChannelBuilder.forTarget(target(address))
                 .sslContext(tls)
                 .disableServiceConfigLookUp()
+                .overrideAuthority(serverName)
                 .proxyDetector(target -> null)
                 .directExecutor() // Whoever waits for an answer is woken by the thread that read it.
                 .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
@@ -62,9 +61,6 @@ final class RpcChannel {
                 .disableRetry()
                 .flowControlWindow(WINDOW_BYTES)
                 .maxInboundMessageSize(NodeRpc.MAX_MESSAGE_BYTES + 1024);
-        if (serverName != null) {
-            builder.overrideAuthority(serverName);
-        }
         this.channel = builder.build();
         watch(channel.getState(false));
     }

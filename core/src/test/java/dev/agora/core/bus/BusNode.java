@@ -245,11 +245,5 @@ final class BusNode implements AutoCloseable {
                 return handler.handle(id, request);
             });
         }
-
-        @Override
-        public CompletionStage<byte[]> callAddress(HostPort address, String method, byte[] request, Duration timeout) {
-            return CompletableFuture.failedFuture(
-                    new RpcException(RpcException.Kind.NOT_SENT, "no address " + address, null));
-        }
     }
 }

@@ -174,11 +174,6 @@ class ClusterClockTest {
         }
 
         @Override
-        public CompletionStage<byte[]> callAddress(HostPort address, String method, byte[] request, Duration timeout) {
-            return CompletableFuture.failedFuture(new RpcException(RpcException.Kind.NOT_SENT, "no " + address, null));
-        }
-
-        @Override
         public Registration listen(Consumer<MembershipEvent> listener) {
             return () -> {};
         }

@@ -58,23 +58,24 @@ class AuthorityChangeIT {
                 }
                 return request;
             });
+            NodeId leader = server.status().leader().orElseThrow();
             HostPort address = server.address("127.0.0.1");
             try (GrpcNodeRpc stranger = new GrpcNodeRpc(
                     STRANGER, issue(KeyRing.of(OLD), STRANGER), _ -> Optional.of(address), new RpcDispatcher(), LONG)) {
-                assertThat(isAnswered(stranger, address)).isTrue();
+                assertThat(isAnswered(stranger, leader)).isTrue();
 
                 renew(cluster, ADDED);
                 cluster.commit("added");
                 renew(cluster, CHANGED);
                 cluster.commit("changed");
-                assertThat(isAnswered(stranger, address)).isTrue();
-                var underWay = stranger.callAddress(address, "hang", new byte[1], LONG.multipliedBy(10))
+                assertThat(isAnswered(stranger, leader)).isTrue();
+                var underWay = stranger.call(leader, "hang", new byte[1], LONG.multipliedBy(10))
                         .toCompletableFuture();
 
                 renew(cluster, CHANGED.remove(OLD.fingerprint()));
 
                 await().atMost(LONG).until(underWay::isCompletedExceptionally);
-                assertThat(isAnswered(stranger, address)).isFalse();
+                assertThat(isAnswered(stranger, leader)).isFalse();
                 cluster.commit("alone");
                 cluster.awaitEntries("before", "added", "changed", "alone");
             }
@@ -89,9 +90,9 @@ class AuthorityChangeIT {
         return new ClusterAuthority(ring, RandomSource.secure()).issue(node, List.of());
     }
 
-    private static boolean isAnswered(GrpcNodeRpc rpc, HostPort address) {
+    private static boolean isAnswered(GrpcNodeRpc rpc, NodeId node) {
         try {
-            return rpc.callAddress(address, "echo", new byte[1], LONG)
+            return rpc.call(node, "echo", new byte[1], LONG)
                             .toCompletableFuture()
                             .join()
                             .length

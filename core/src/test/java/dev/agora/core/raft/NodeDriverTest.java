@@ -202,11 +202,5 @@ class NodeDriverTest {
             return CompletableFuture.failedFuture(
                     new RpcException(RpcException.Kind.NOT_SENT, "no node " + node, null));
         }
-
-        @Override
-        public CompletionStage<byte[]> callAddress(HostPort address, String method, byte[] request, Duration timeout) {
-            return CompletableFuture.failedFuture(
-                    new RpcException(RpcException.Kind.NOT_SENT, "no address " + address, null));
-        }
     }
 }

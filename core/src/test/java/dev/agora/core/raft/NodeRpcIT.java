@@ -135,7 +135,7 @@ class NodeRpcIT {
                                 .join())
                         .asString(StandardCharsets.UTF_8)
                         .isEqualTo("7hello");
-                assertThat(rpc.callAddress(address, "echo", new byte[9 << 20], LONG)
+                assertThat(rpc.call(ONE, "echo", new byte[9 << 20], LONG)
                                 .toCompletableFuture()
                                 .join())
                         .hasSize((9 << 20) + 1);

@@ -125,10 +125,10 @@ class NodeRpcNamesIT {
 
     @Test
     void takesAddressesOfBothKindsAndRefusesWhatIsNone() {
+        try (GrpcNodeRpc rpc = caller(new HostPort("127.0.0.1", port))) {
+            assertThat(call(rpc)).succeedsWithin(LONG);
+        }
         try (GrpcNodeRpc rpc = caller(new HostPort("::1", port))) {
-            assertThat(rpc.callAddress(new HostPort("127.0.0.1", port), "echo", new byte[] {1}, LONG)
-                            .toCompletableFuture())
-                    .succeedsWithin(LONG);
             assertThat(call(rpc)) // The server listens at 127.0.0.1 only.
                     .failsWithin(LONG)
                     .withThrowableThat()

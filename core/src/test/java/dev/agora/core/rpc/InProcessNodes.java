@@ -1,6 +1,5 @@
 package dev.agora.core.rpc;
 
-import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
 import java.time.Duration;
 import java.util.Map;
@@ -42,13 +41,6 @@ public final class InProcessNodes {
                             new RpcException(RpcException.Kind.NOT_SENT, "node " + node + " is cut off", null));
                 }
                 return CompletableFuture.supplyAsync(() -> handler.handle(self, request));
-            }
-
-            @Override
-            public CompletionStage<byte[]> callAddress(
-                    HostPort address, String method, byte[] request, Duration timeout) {
-                return CompletableFuture.failedFuture(
-                        new RpcException(RpcException.Kind.NOT_SENT, "no node at " + address, null));
             }
         };
     }

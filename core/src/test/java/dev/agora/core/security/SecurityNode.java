@@ -173,11 +173,6 @@ final class SecurityNode implements AutoCloseable, NodeRpc, Membership, Replicat
     }
 
     @Override
-    public CompletionStage<byte[]> callAddress(HostPort address, String method, byte[] request, Duration timeout) {
-        return CompletableFuture.failedFuture(new RpcException(RpcException.Kind.NOT_SENT, "no " + address, null));
-    }
-
-    @Override
     public MembershipView view() {
         List<Member> members = new ArrayList<>();
         network.forEach(node -> members.add(node.member()));

@@ -1,6 +1,5 @@
 package dev.agora.core.store;
 
-import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.rpc.RpcException;
@@ -16,10 +15,5 @@ public final class NoOtherNodes implements NodeRpc {
     @Override
     public CompletionStage<byte[]> call(NodeId node, String method, byte[] request, Duration timeout) {
         return CompletableFuture.failedFuture(new RpcException(RpcException.Kind.NOT_SENT, "no node " + node, null));
-    }
-
-    @Override
-    public CompletionStage<byte[]> callAddress(HostPort address, String method, byte[] request, Duration timeout) {
-        return CompletableFuture.failedFuture(new RpcException(RpcException.Kind.NOT_SENT, "no node " + address, null));
     }
 }

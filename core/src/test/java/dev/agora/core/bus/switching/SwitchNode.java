@@ -213,11 +213,5 @@ final class SwitchNode implements AutoCloseable {
                 return handler.handle(id, request);
             });
         }
-
-        @Override
-        public CompletionStage<byte[]> callAddress(HostPort address, String method, byte[] request, Duration timeout) {
-            return CompletableFuture.failedFuture(
-                    new RpcException(RpcException.Kind.NOT_SENT, "no address " + address, null));
-        }
     }
 }

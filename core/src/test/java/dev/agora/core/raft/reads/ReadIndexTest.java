@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
-import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.wireformat.raft.TermAnswer;
@@ -97,11 +96,6 @@ class ReadIndexTest {
             open.put(node, answer);
             made.incrementAndGet();
             return answer;
-        }
-
-        @Override
-        public CompletionStage<byte[]> callAddress(HostPort address, String method, byte[] request, Duration timeout) {
-            throw new AssertionError("voters are called by their node ids");
         }
     }
 }

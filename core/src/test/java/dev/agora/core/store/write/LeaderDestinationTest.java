@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.model.CommitOutcome;
-import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.OperationId;
 import dev.agora.core.rpc.NodeRpc;
@@ -145,11 +144,6 @@ class LeaderDestinationTest {
                     ? CompletableFuture.failedFuture(
                             new RpcException(RpcException.Kind.NOT_SENT, "no such method", null))
                     : network.thenApply(_ -> handler.handle(node, request));
-        }
-
-        @Override
-        public CompletionStage<byte[]> callAddress(HostPort address, String method, byte[] request, Duration timeout) {
-            return call(LEADER, method, request, timeout);
         }
     }
 }
