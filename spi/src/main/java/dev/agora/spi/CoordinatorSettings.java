@@ -20,10 +20,11 @@ public final class CoordinatorSettings {
     }
 
     /**
-     * Validates {@code given} against {@code table}. Lists are parted by {@code ;}, durations are milliseconds.
+     * Validates {@code given} against {@code table}. Lists are parted by {@code ;}, durations are milliseconds or have a unit, such as
+     * {@code 5s}.
      *
-     * @throws CoordinatorException of kind CONFIG that names every problem: unknown keys with the nearest known one, values out of
-     *     range with the range, required keys that are absent
+     * @throws CoordinatorException of kind CONFIG that names every problem: unknown keys with the nearest known one, values out of range
+     *     with the range, required keys that are absent
      */
     public static CoordinatorSettings of(List<PropertySpec> table, Map<String, String> given) {
         return SettingsValidation.validate(table, given);
@@ -60,14 +61,17 @@ public final class CoordinatorSettings {
     }
 
     /**
-     * The servers of an {@link PropertySpec.Type#ADDRESSES}, without what stood before their hosts; empty when it has neither value nor default.
+     * The servers of an {@link PropertySpec.Type#ADDRESSES}, without their schemes; empty when it has neither value nor default.
      *
      * @param defaultPort the port where none is given
+     * @throws CoordinatorException of kind CONFIG for a URL that holds more, such as a password; read such URLs with {@link #list}
      * @since 1.2
      */
     public List<ServerAddress> addresses(String key, int defaultPort) {
         return list(key).stream()
-                .flatMap(entry -> ServerAddress.parse(entry, defaultPort).stream())
+                .map(entry -> ServerAddress.parse(entry, defaultPort)
+                        .orElseThrow(() -> CoordinatorException.config(
+                                "INVALID_SETTINGS", SettingsValidation.noAddress(spec(key), entry))))
                 .distinct()
                 .toList();
     }

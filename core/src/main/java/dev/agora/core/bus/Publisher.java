@@ -9,6 +9,9 @@ import dev.agora.core.event.ClusterEvent;
 import dev.agora.core.event.ClusterEvent.AuthenticationFailures;
 import dev.agora.core.event.EventBatch;
 import dev.agora.core.event.EventCodec;
+import dev.agora.core.runtime.LaneTimer;
+import dev.agora.core.runtime.Repeats;
+import dev.agora.core.runtime.Stages;
 import dev.agora.core.runtime.Throttle;
 import dev.agora.spi.Coordinator;
 import dev.agora.spi.CoordinatorException;
@@ -19,9 +22,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -52,15 +53,15 @@ final class Publisher {
     private final Throttle gathering;
     private final AtomicBoolean flushPlanned = new AtomicBoolean();
     private final Outgoing outgoing = new Outgoing(MAX_WAITING_EVENTS);
+    private final Repeats overflows = new Repeats(Duration.ofSeconds(10));
     private final Calm calm = new Calm();
     private final Journal journal = new Journal(JOURNAL_FRAMES, JOURNAL_BYTES);
     private final Echoes echoes = new Echoes(journal);
     private IdentityHashMap<Coordinator, SendWindow> windows = new IdentityHashMap<>();
-    private boolean lookPlanned;
+    private @Nullable LaneTimer nextLook;
+    private long nextLookNanos;
     private boolean saidFailing;
     private long failedNanos;
-    /** When an overflow was said last. */
-    private OptionalLong overflowNanos = OptionalLong.empty();
     /** Why the last frame that failed did; empty for one that was late. */
     private String trouble = "";
 
@@ -169,9 +170,7 @@ final class Publisher {
     private void noteOverflow(ClusterEvent event) {
         parts.tally().count(BusCounter.OVERFLOWS);
         onFailure.run();
-        long now = parts.nanos();
-        if (overflowNanos.isEmpty() || now - overflowNanos.getAsLong() > CALM_NANOS) {
-            overflowNanos = OptionalLong.of(now);
+        if (overflows.next() > 0) {
             log.warn(
                     "bus: more than {} events waited to be sent, or an event {} did not fit into a frame; what waited is dropped, and all "
                             + "peers read the truth anew",
@@ -214,7 +213,7 @@ final class Publisher {
     private void hand(Coordinator target, SendWindow window, Payload payload) {
         long mark = window.sent(parts.nanos());
         CompletableFuture<Void> stage = target.publish(payload).toCompletableFuture();
-        if (stage.isDone()) {
+        if (stage.isDone() && !stage.isCancelled()) { // exceptionNow throws for a cancelled one.
             ended(window, mark, stage.isCompletedExceptionally() ? stage.exceptionNow() : null, parts.nanos());
             return;
         }
@@ -237,8 +236,7 @@ final class Publisher {
     }
 
     private static String words(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        Throwable cause = Stages.cause(failure);
         return cause instanceof CoordinatorException told ? told.getMessage() : cause.toString();
     }
 
@@ -271,21 +269,27 @@ final class Publisher {
 
     /** Looks once when the oldest frame under way would be late, or given up. */
     private void planLook() {
-        if (lookPlanned) {
-            return;
-        }
         long now = parts.nanos();
         windows.values().stream()
                 .flatMapToLong(window -> window.nextNanos(now).stream())
                 .min()
-                .ifPresent(next -> {
-                    lookPlanned = true;
-                    var _ = parts.lane().after(Duration.ofNanos(Math.max(0, next - now) + 1), this::look);
-                });
+                .ifPresent(next -> lookBy(next, now));
+    }
+
+    /** A planned look may be seconds away, for a late frame that has ended since; an earlier one takes its place. */
+    private void lookBy(long dueNanos, long nowNanos) {
+        if (nextLook != null) {
+            if (nextLookNanos - dueNanos <= 0) {
+                return;
+            }
+            nextLook.cancel();
+        }
+        nextLookNanos = dueNanos;
+        nextLook = parts.lane().after(Duration.ofNanos(Math.max(0, dueNanos - nowNanos) + 1), this::look);
     }
 
     private void look() {
-        lookPlanned = false;
+        nextLook = null;
         long now = parts.nanos();
         for (SendWindow window : windows.values()) {
             for (int lost = window.giveUp(now); lost > 0; lost--) {

@@ -2,12 +2,11 @@ package dev.agora.core.rpc;
 
 import dev.agora.core.model.NodeId;
 import dev.agora.core.runtime.Repeats;
+import dev.agora.core.runtime.Stages;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -26,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class RpcDispatcher implements AutoCloseable {
     /** Calls that may run at once. */
-    public static final int MAX_RUNNING = 4096;
+    static final int MAX_RUNNING = 4096;
 
     private static final Logger log = LoggerFactory.getLogger(RpcDispatcher.class);
     private static final long CLOSE_SECONDS = 3;
@@ -49,12 +48,12 @@ public final class RpcDispatcher implements AutoCloseable {
     private record Call(NodeId caller, String method, byte[] request, CompletableFuture<byte[]> answer) {}
 
     /** Serves {@code method}. @throws IllegalStateException when it is served already */
-    public void serve(String method, NodeRpc.Handler handler) {
+    void serve(String method, NodeRpc.Handler handler) {
         register(method, call -> threads.execute(() -> run(handler, call)));
     }
 
     /** The same for a handler that does not block, on the thread that hands the call in. */
-    public void serveAsync(String method, NodeRpc.AsyncHandler handler) {
+    void serveAsync(String method, NodeRpc.AsyncHandler handler) {
         register(
                 method,
                 call -> handler.handle(call.caller, call.request)
@@ -113,8 +112,7 @@ public final class RpcDispatcher implements AutoCloseable {
     private void end(Call call, byte @Nullable [] reply, @Nullable Throwable failure) {
         running.release();
         if (failure != null) {
-            Throwable cause = failure instanceof CompletionException ? failure.getCause() : null;
-            call.answer.completeExceptionally(failed(call, Objects.requireNonNullElse(cause, failure)));
+            call.answer.completeExceptionally(failed(call, Stages.cause(failure)));
         } else if (reply != null) {
             sayInTime(call.method);
             call.answer.complete(reply);

@@ -15,18 +15,13 @@ public record AddressRanges(List<AddressRange> ranges) {
         return new AddressRanges(texts.stream().map(AddressRange::parse).toList());
     }
 
-    /** Whether there are none. */
-    public boolean isEmpty() {
-        return ranges.isEmpty();
-    }
-
     /** Whether an address is in one of them. */
     public boolean contains(InetAddress address) {
         return ranges.stream().anyMatch(range -> range.contains(address));
     }
 
     /** Whether some address of {@code other} is in one of them. */
-    public boolean overlaps(AddressRange other) {
+    boolean overlaps(AddressRange other) {
         return ranges.stream().anyMatch(range -> range.overlaps(other));
     }
 }

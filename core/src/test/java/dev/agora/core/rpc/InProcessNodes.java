@@ -1,6 +1,5 @@
 package dev.agora.core.rpc;
 
-import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
 import java.time.Duration;
 import java.util.Map;
@@ -50,13 +49,6 @@ public final class InProcessNodes {
                         ? answer
                         : answer.thenCompose(InProcessNodes.this::carried)
                                 .orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS);
-            }
-
-            @Override
-            public CompletionStage<byte[]> callAddress(
-                    HostPort address, String method, byte[] request, Duration timeout) {
-                return CompletableFuture.failedFuture(
-                        new RpcException(RpcException.Kind.NOT_SENT, "no node at " + address, null));
             }
         };
     }

@@ -9,11 +9,11 @@ import java.util.concurrent.TimeUnit;
  * Pure; confined to the bus lane. Source: the generic cell rate algorithm (ITU-T I.371).
  */
 public final class Calm {
-    /** What a frame counts for. */
-    public static final int FRAME_MICROS = 8;
+    /** The least average pause between frames that the publishing thread sends itself. */
+    static final int FRAME_MICROS = 8;
 
     /** How far frames may be ahead of that. */
-    public static final int BURST_MICROS = 4000;
+    static final int BURST_MICROS = 4000;
 
     private static final long FRAME_NANOS = TimeUnit.MICROSECONDS.toNanos(FRAME_MICROS);
     private static final long BURST_NANOS = TimeUnit.MICROSECONDS.toNanos(BURST_MICROS);

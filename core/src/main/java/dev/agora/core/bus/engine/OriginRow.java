@@ -62,15 +62,15 @@ final class OriginRow {
         return fact.standing() != Standing.LEFT;
     }
 
-    /** Whether frames of a start can only be of the past. */
+    /** Whether the frame belongs to an earlier start of the peer. */
     boolean isPast(Frame frame) {
         return starts.isPast(frame);
     }
 
-    /** Counts a frame that was refused although its seal fits: of an earlier start or of none that runs. */
-    void refused(long more) {
-        counts.refused(more);
-        parts.effects().count(Count.UNPROVEN, more);
+    /** Counts a frame that was refused although its seal fits: it belongs to an earlier start. */
+    void refused() {
+        counts.refused();
+        parts.effects().count(Count.UNPROVEN, 1);
     }
 
     /** Takes the peer's present membership state. */
@@ -252,7 +252,6 @@ final class OriginRow {
                 fact.standing(),
                 fact.why(),
                 starts.followed(),
-                starts.epoch(),
                 tracker.next() - 1,
                 Math.max(tracker.highest(), claim.last()),
                 gapSinceNanos,
@@ -358,7 +357,7 @@ final class OriginRow {
         if (gapSinceNanos.isEmpty()) {
             gapSinceNanos = OptionalLong.of(nowNanos);
         }
-        switch (plan.decide(gap.get(), parts.candidates().forOrigin(node), nowNanos)) {
+        switch (plan.decide(gap.get(), parts.candidates().apply(node), nowNanos)) {
             case FetchPlan.Decision.Wait _ -> {}
             case FetchPlan.Decision.Ask ask ->
                 parts.effects()

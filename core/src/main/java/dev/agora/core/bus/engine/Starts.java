@@ -2,7 +2,7 @@ package dev.agora.core.bus.engine;
 
 import dev.agora.core.model.BootId;
 import java.util.LinkedHashSet;
-import java.util.Set;
+import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 final class Starts {
     private static final int MAX_FORMER = 16;
 
-    private final Set<BootId> former = new LinkedHashSet<>();
+    private final SequencedSet<BootId> former = new LinkedHashSet<>();
     private @Nullable BootId followed;
     private long epoch;
     private long formerEpoch;
@@ -37,7 +37,7 @@ final class Starts {
         return former.contains(start);
     }
 
-    /** Whether frames of a start can only be of the past. */
+    /** Whether the frame belongs to a start that was followed earlier, or to one with a lower epoch. */
     boolean isPast(Frame frame) {
         long said = frame.batch().epoch();
         return isFormer(frame.boot()) || (said != 0 && said < epoch && !isFollowed(frame.boot()));
@@ -72,7 +72,7 @@ final class Starts {
         formerEpoch = Math.max(formerEpoch, epoch);
         former.add(before);
         if (former.size() > MAX_FORMER) {
-            former.remove(former.iterator().next());
+            former.removeFirst();
         }
     }
 }

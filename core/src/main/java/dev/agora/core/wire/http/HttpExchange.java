@@ -59,7 +59,7 @@ public final class HttpExchange {
     }
 
     /** Whether an answer was begun. */
-    public boolean isBegun() {
+    boolean isBegun() {
         return isBegun;
     }
 
@@ -71,10 +71,6 @@ public final class HttpExchange {
     /** Whether the client is gone; what is written is dropped. */
     public boolean isClosed() {
         return connection.isClosing();
-    }
-
-    boolean keepsConnection() {
-        return keepsConnection;
     }
 
     /** The connection ends with this answer. */
