@@ -89,6 +89,10 @@ class WebIT {
         assertThatThrownBy(() -> node.ask("x:Account/signIn", mailOnly)).hasMessageContaining("without a role");
         assertThatThrownBy(() -> node.ask("x:Coordinator/test", none)).hasMessageContaining("no connection to test");
         assertThatThrownBy(() -> node.ask("x:Coordinator/test", misshapen)).hasMessageContaining("must be an object");
+        misshapen.removeAll().putObject("fields").put("addresses", "host:4222");
+        assertThatThrownBy(() -> node.ask("x:Coordinator/test", misshapen)).hasMessageContaining("need a type");
+        assertThatThrownBy(() -> node.ask("x:Account/delete", mailOnly.put("ifinstate", "0")))
+                .hasMessageContaining("did you mean 'ifInState'?");
     }
 
     /** Each node has made its own. */
@@ -104,7 +108,7 @@ class WebIT {
         ObjectNode account =
                 JsonNodeFactory.instance.objectNode().put("address", OTHER).put("password", ProcessCluster.PASSWORD);
         cluster.node(2).ask("x:Account/add", account);
-        cluster.node(2).ask("x:Account/disable", account);
+        cluster.node(2).ask("x:Account/disable", account.retain("address"));
         page.awaitText("None of the last events fits.");
         page.fill("Account or words", OTHER);
         page.select("Kind", "CredentialRevoked");

@@ -30,6 +30,11 @@ public final class AdminException extends Exception {
         return new AdminException("stateMismatch", reason);
     }
 
+    /** An argument is missing or unknown (RFC 8620 §3.6.2). */
+    static AdminException invalidArguments(String reason) {
+        return new AdminException("invalidArguments", reason);
+    }
+
     /** The type of the error in the API. */
     public String type() {
         return type;

@@ -19,7 +19,7 @@ public interface AdminHandler {
     static String required(JsonNode arguments, String name) throws AdminException {
         String value = arguments.path(name).asText("");
         if (value.isEmpty()) {
-            throw new AdminException("the argument '" + name + "' is missing");
+            throw AdminException.invalidArguments("the argument '" + name + "' is missing");
         }
         return value;
     }

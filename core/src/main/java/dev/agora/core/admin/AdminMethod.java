@@ -1,6 +1,7 @@
 package dev.agora.core.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -16,7 +17,8 @@ public enum AdminMethod {
             Access.READ,
             "The cluster as this node sees it: is mail taken, who leads, who lives and why we think so, what is wrong on which node. What the others say of themselves may be a second old; with fresh they are asked first.",
             "{}",
-            ""),
+            "",
+            "fresh"),
     /** What happened lately. */
     HAPPENING_GET(
             "x:Happening/get",
@@ -86,7 +88,8 @@ public enum AdminMethod {
             Access.CHANGE,
             "Removes a cluster key that is not in use, on all nodes: whoever has no other key is shut out. A key that never was in use is removed from this node alone.",
             "{\"fingerprint\":\"77e0b4d1\"}",
-            "removed the cluster key {fingerprint}"),
+            "removed the cluster key {fingerprint}",
+            "except"),
     /** Choices after a disaster. */
     RECOVERY_GET("x:Recovery/get", Access.READ, "What each node in sight holds, when no leader can be had.", "{}", ""),
     /** A choice after a disaster. */
@@ -104,42 +107,49 @@ public enum AdminMethod {
             Access.CHANGE,
             "Adds an account. A password of fewer than 8 characters needs force: true.",
             "{\"address\":\"ada@example.org\",\"password\":\"long and secret\"}",
-            "added the account {address}"),
+            "added the account {address}",
+            "force"),
     /** A password. */
     ACCOUNT_SET_PASSWORD(
             "x:Account/setPassword",
             Access.CHANGE,
             "Sets a password; the sessions of the old one end on all nodes. App passwords stay. One of fewer than 8 characters needs force: true.",
             "{\"address\":\"ada@example.org\",\"password\":\"longer and secret\"}",
-            "set the password of {address}"),
+            "set the password of {address}",
+            "force",
+            StateCheck.ARGUMENT),
     /** No login. */
     ACCOUNT_DISABLE(
             "x:Account/disable",
             Access.CHANGE,
             "Lets an account not log in any more; mail still comes to it.",
             "{\"address\":\"ada@example.org\"}",
-            "disabled {address}"),
+            "disabled {address}",
+            StateCheck.ARGUMENT),
     /** Login again. */
     ACCOUNT_ENABLE(
             "x:Account/enable",
             Access.CHANGE,
             "Lets a disabled account log in again, with the password it had.",
             "{\"address\":\"ada@example.org\"}",
-            "enabled {address}"),
+            "enabled {address}",
+            StateCheck.ARGUMENT),
     /** A quota. */
     ACCOUNT_SET_QUOTA(
             "x:Account/setQuota",
             Access.CHANGE,
             "Bounds the octets of an account's messages; 0 for no bound.",
             "{\"address\":\"ada@example.org\",\"octets\":5000000000}",
-            "set the quota of {address} to {octets} octets"),
+            "set the quota of {address} to {octets} octets",
+            StateCheck.ARGUMENT),
     /** An alias. */
     ACCOUNT_SET_ALIAS(
             "x:Account/setAlias",
             Access.CHANGE,
             "Gives an account another address, or takes it away.",
             "{\"address\":\"ada@example.org\",\"alias\":\"info@example.org\",\"present\":true}",
-            "changed the alias {alias} of {address}"),
+            "changed the alias {alias} of {address}",
+            StateCheck.ARGUMENT),
     /** Sharing. */
     ACCOUNT_SHARE(
             "x:Account/share",
@@ -153,7 +163,8 @@ public enum AdminMethod {
             Access.CHANGE,
             "Lets an account administer (admin), see everything but secrets (viewer), or neither (none).",
             "{\"address\":\"ada@example.org\",\"role\":\"viewer\"}",
-            "gave {address} the role {role}"),
+            "gave {address} the role {role}",
+            StateCheck.ARGUMENT),
     /** A token. */
     ACCOUNT_ISSUE_TOKEN(
             "x:Account/issueToken",
@@ -174,7 +185,8 @@ public enum AdminMethod {
             Access.CHANGE,
             "Deletes an account with all its mail, for good.",
             "{\"address\":\"ada@example.org\"}",
-            "deleted {address} with its mail"),
+            "deleted {address} with its mail",
+            StateCheck.ARGUMENT),
     /** App passwords. */
     APP_PASSWORD_GET(
             "x:AppPassword/get",
@@ -225,7 +237,8 @@ public enum AdminMethod {
             Access.READ,
             "The certificates that clients are shown, by which nodes, until when, and when the cluster renews the one that it orders. Of other nodes it gives their last answer; with fresh they are asked first.",
             "{}",
-            ""),
+            "",
+            "fresh"),
     /** A certificate. */
     CERTIFICATE_ADD(
             "x:Certificate/add",
@@ -270,7 +283,8 @@ public enum AdminMethod {
             Access.CHANGE,
             "Switches all nodes to a coordinator, and back when one of them cannot open it. x:Coordinator/get tells meanwhile how far they are.",
             "{\"type\":\"Nats\",\"fields\":{\"addresses\":\"nats.example.org:4222\"}}",
-            "switched to the coordinator {type}"),
+            "switched to the coordinator {type}",
+            StateCheck.ARGUMENT),
     /** Settings. */
     SETTING_GET(
             "x:Setting/get",
@@ -317,7 +331,14 @@ public enum AdminMethod {
             "made a backup"),
     /** Its return. */
     BACKUP_RESTORE(
-            "x:Backup/restore", Access.LOCAL, "Takes a backup from the command line.", "{}", "restored a backup");
+            "x:Backup/restore",
+            Access.LOCAL,
+            "Takes a backup from the command line.",
+            "{}",
+            "restored a backup",
+            "cluster",
+            "key",
+            "merge");
 
     /** An argument in a deed: {@code {name}}, or {@code {name|words when it is not given}}. */
     private static final Pattern ARGUMENT = Pattern.compile("\\{(\\w+)\\|?([^}]*)}");
@@ -328,13 +349,17 @@ public enum AdminMethod {
     private final String example;
     private final String deed;
 
-    /** The deed is what the record of changes says of it, with names of arguments in braces; empty for what changes and gives away nothing. */
-    AdminMethod(String wireName, Access access, String summary, String example, String deed) {
+    @SuppressWarnings("ImmutableEnumChecker") // List.of makes it.
+    private final List<String> otherArguments;
+
+    /** The deed is what the record of changes says of it, with names of arguments in braces; empty for what changes and gives away nothing. The method takes the arguments of its example and {@code otherArguments}, and refuses all others. */
+    AdminMethod(String wireName, Access access, String summary, String example, String deed, String... otherArguments) {
         this.wireName = wireName;
         this.access = access;
         this.summary = summary;
         this.example = example;
         this.deed = deed;
+        this.otherArguments = List.of(otherArguments);
     }
 
     /** Who may call a method. */
@@ -365,6 +390,11 @@ public enum AdminMethod {
     /** Arguments as somebody would give them, a JSON object. */
     public String example() {
         return example;
+    }
+
+    /** The names of the arguments that the method takes and its example does not show. */
+    List<String> otherArguments() {
+        return otherArguments;
     }
 
     /** What somebody did who called it so: {@code disabled ada@example.org}; empty when that is not worth a record. */

@@ -21,11 +21,14 @@ public final class ApiPage {
             whose `description` says why and what to do. `/events` is an event source (`text/event-stream`) of what the nodes tell each other. `/healthz/live` and
             `/healthz/ready` need no login.
 
+            A method takes the arguments that the table names for it. A call with any other argument, or without a text that it needs, is not carried out; its error has the
+            type `invalidArguments` and names the argument. So a node also refuses an argument that only a later version knows.
+
             The command line sends the same methods to the node's socket in `data.path`, one JSON object a line: `{"command":"x:Cluster/get","arguments":{}}`. What
             only it may call carries files, or ends the node.
 
-            | method | who may | what it does | arguments, for example |
-            |---|---|---|---|
+            | method | who may | what it does | arguments, for example | other arguments |
+            |---|---|---|---|---|
             """;
 
     private static final String STATES = """
@@ -46,7 +49,8 @@ public final class ApiPage {
 
     /** The text of the page. */
     public static String render() {
-        String checked = StateCheck.METHODS.stream()
+        String checked = Arrays.stream(AdminMethod.values())
+                .filter(method -> method.otherArguments().contains(StateCheck.ARGUMENT))
                 .map(method -> "`" + method.wireName() + "`")
                 .collect(Collectors.joining(", "));
         return HEAD
@@ -56,7 +60,9 @@ public final class ApiPage {
 
     private static String row(AdminMethod method) {
         return "| `" + method.wireName() + "` | " + who(method.access()) + " | " + method.summary() + " | `"
-                + method.example() + "` |\n";
+                + method.example() + "` | "
+                + method.otherArguments().stream().map(name -> "`" + name + "`").collect(Collectors.joining(", "))
+                + " |\n";
     }
 
     private static String who(Access access) {

@@ -11,6 +11,7 @@ import dev.agora.core.bootstrap.terminal.Environment;
 import dev.agora.core.bootstrap.terminal.Meter;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Map;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -43,7 +44,8 @@ final class RestoreCommand extends NodeCommand implements Runnable {
         BackupDirectory backup = new BackupDirectory(path);
         try {
             ObjectNode arguments = NodeOptions.noArguments().put("merge", isMerged);
-            backup.label().forEach(arguments::put);
+            Map<String, String> label = backup.label();
+            arguments.put("cluster", label.get("cluster")).put("key", label.get("key"));
             try (PartChannel parts = node.transfer(environment, "x:Backup/restore", arguments)) {
                 JsonNode done = send(backup, parts);
                 NodeOptions.print(

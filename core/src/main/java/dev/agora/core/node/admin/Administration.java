@@ -8,7 +8,7 @@ import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.AdminHandler;
 import dev.agora.core.admin.AdminServer;
 import dev.agora.core.admin.AdminTransfer;
-import dev.agora.core.admin.StateCheck;
+import dev.agora.core.admin.ArgumentCheck;
 import dev.agora.core.admin.web.AdminApi;
 import dev.agora.core.admin.web.AdminSite;
 import dev.agora.core.admin.web.HealthService;
@@ -131,7 +131,7 @@ public final class Administration {
                 .handlers());
         Map<String, AdminTransfer> transfers = transfers(imports);
         replication.rows().refuse(handlers, transfers);
-        return StateCheck.guard(commands.all(handlers, verification(sources), transfers));
+        return ArgumentCheck.guard(commands.all(handlers, verification(sources), transfers));
     }
 
     /** Lets other nodes verify this node's replica; returns the command that verifies all replicas. */

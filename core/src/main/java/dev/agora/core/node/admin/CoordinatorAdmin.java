@@ -116,6 +116,10 @@ public final class CoordinatorAdmin {
 
     JsonNode test(JsonNode arguments) throws AdminException {
         String given = arguments.path("type").asText("");
+        if (given.isEmpty() && !fields(arguments).isEmpty()) {
+            throw new AdminException(
+                    "the fields need a type: give one, or leave them out to test the coordinator in use");
+        }
         String type = given.isEmpty() ? coordinator.follower().presentType() : given;
         if (type.equals(CoordinatorLoader.DISABLED)) {
             throw new AdminException("without a coordinator there is no connection to test: the nodes call each other");

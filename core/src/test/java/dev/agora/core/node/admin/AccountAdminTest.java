@@ -8,8 +8,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.admin.AdminException;
-import dev.agora.core.admin.AdminServer;
-import dev.agora.core.admin.StateCheck;
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.security.AccountEditor;
 import dev.agora.core.security.AccountService;
@@ -17,7 +15,6 @@ import dev.agora.core.security.AdminRole;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -130,11 +127,6 @@ class AccountAdminTest {
         assertThat(answers).containsExactlyInAnyOrder("quota " + ada().quota(), "stateMismatch");
     }
 
-    @Test
-    void refusesAStateThatTheMethodWouldIgnore() {
-        assertThatThrownBy(() -> call("add", read())).hasMessageContaining("leave out ifInState");
-    }
-
     private static ObjectNode given(String password) {
         return JsonNodeFactory.instance.objectNode().put("password", password);
     }
@@ -165,9 +157,7 @@ class AccountAdminTest {
 
     /** Each call has handlers of its own, as if it were made on another node. */
     private JsonNode call(String method, ObjectNode arguments) throws AdminException {
-        AdminServer.Commands guarded = StateCheck.guard(
-                new AdminServer.Commands(new AccountAdmin(node.accounts).handlers(), Map.of(), Map.of()));
-        return Objects.requireNonNull(guarded.handlers().get("x:Account/" + method))
+        return Objects.requireNonNull(new AccountAdmin(node.accounts).handlers().get("x:Account/" + method))
                 .handle(arguments);
     }
 }
