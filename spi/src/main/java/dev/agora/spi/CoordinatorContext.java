@@ -20,7 +20,7 @@ public interface CoordinatorContext {
     /** Where this node's own coordinator transport shall listen: the advertised host, or {@code cluster.bind-addr} when that host is not this machine's. Local, never part of the singleton. */
     PeerAddress localAddress();
 
-    /** The live members other than this node, read anew at each call. */
+    /** The live members other than this node, read anew at each call. A member that has not opened its coordinator yet may be missing. */
     List<PeerAddress> peers();
 
     /**

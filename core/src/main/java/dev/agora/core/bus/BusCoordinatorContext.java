@@ -1,6 +1,8 @@
 package dev.agora.core.bus;
 
+import dev.agora.core.membership.CoordinatorState;
 import dev.agora.core.membership.Member;
+import dev.agora.core.membership.MembershipView;
 import dev.agora.core.model.HostPort;
 import dev.agora.spi.CoordinatorContext;
 import dev.agora.spi.CoordinatorSettings;
@@ -35,9 +37,15 @@ record BusCoordinatorContext(CoordinatorLoan loan, CoordinatorSettings settings)
         return new PeerAddress(nodeId(), address.host(), address.port());
     }
 
+    /**
+     * A member whose bus does not run yet is not missed: it connects when it opens its coordinator. Only a node that starts itself is told of such members, so that
+     * nodes which start together dial each other.
+     */
     @Override
     public List<PeerAddress> peers() {
-        return loan.membership().view().livePeers().stream()
+        MembershipView view = loan.membership().view();
+        return view.livePeers().stream()
+                .filter(member -> !isStarting(member) || isStarting(view.self()))
                 .filter(member -> member.metadata().bus().port() > 0)
                 .map(BusCoordinatorContext::address)
                 .toList();
@@ -66,6 +74,10 @@ record BusCoordinatorContext(CoordinatorLoan loan, CoordinatorSettings settings)
     @Override
     public EventReporter reporter() {
         return loan.reporter();
+    }
+
+    private static boolean isStarting(Member member) {
+        return member.metadata().coordinator().code() == CoordinatorState.Code.STARTING;
     }
 
     private static PeerAddress address(Member member) {

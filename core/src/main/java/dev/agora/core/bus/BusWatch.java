@@ -3,13 +3,16 @@ package dev.agora.core.bus;
 import dev.agora.core.bus.engine.MemberFact;
 import dev.agora.core.bus.engine.PeerView;
 import dev.agora.core.bus.engine.ReceiveEvent;
+import dev.agora.core.membership.CoordinatorState;
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.Membership;
 import dev.agora.core.membership.MembershipEvent;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.SoleTask;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -24,6 +27,9 @@ final class BusWatch implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(BusWatch.class);
     /** Changes of membership are told at once; a look only keeps what people read. */
     private static final int LOOKS_PER_HEARTBEAT = 2;
+
+    /** A coordinator needs a moment to connect. Only trouble that lasts longer is logged; the health tells of it at once. */
+    private static final Duration GRACE = Duration.ofMillis(1_500);
 
     private final Lane lane = new Lane("bus-watch");
     private final BusParts parts;
@@ -45,6 +51,9 @@ final class BusWatch implements AutoCloseable {
     private String announced = "";
 
     private String remarked = "";
+
+    /** When the coordinator stopped being up; empty while it is. */
+    private OptionalLong troubledSince = OptionalLong.empty();
 
     /** @param position last sequence published, asked on the bus lane */
     BusWatch(BusParts parts, Backends backends, Receiver receiver, LongSupplier position) {
@@ -117,11 +126,10 @@ final class BusWatch implements AutoCloseable {
     }
 
     private void describe(long last) {
+        boolean isInUse = backends.isInUse();
         BusHealth health = backends.health();
-        String words = health.words();
-        if (backends.isInUse() && !words.equals(announced)) {
-            announced = words;
-            log.atLevel(health.isUp() ? Level.INFO : Level.WARN).log("bus: coordinator {}", words);
+        if (isInUse) {
+            announce(health);
         }
         if (!health.remark().equals(remarked)) {
             remarked = health.remark();
@@ -129,11 +137,27 @@ final class BusWatch implements AutoCloseable {
                 log.warn("bus: coordinator {} remarks: {}", health.type(), remarked);
             }
         }
+        CoordinatorState state = isInUse ? health.state() : CoordinatorState.STARTING;
         Member self = parts.membership().view().self();
         if (self.metadata().busPosition() != last
-                || !self.metadata().coordinator().equals(health.state())) {
+                || !self.metadata().coordinator().equals(state)) {
             parts.membership()
-                    .describe(metadata -> metadata.withBusPosition(last).withCoordinator(health.state()));
+                    .describe(metadata -> metadata.withBusPosition(last).withCoordinator(state));
+        }
+    }
+
+    private void announce(BusHealth health) {
+        long now = parts.nanos();
+        if (health.isUp()) {
+            troubledSince = OptionalLong.empty();
+        } else if (troubledSince.isEmpty()) {
+            troubledSince = OptionalLong.of(now);
+            var _ = lane.after(GRACE, this::describe);
+        }
+        boolean mayPass = troubledSince.isPresent() && now - troubledSince.getAsLong() < GRACE.toNanos();
+        if (!mayPass && !health.words().equals(announced)) {
+            announced = health.words();
+            log.atLevel(health.isUp() ? Level.INFO : Level.WARN).log("bus: coordinator {}", announced);
         }
     }
 

@@ -6,6 +6,7 @@ import dev.agora.core.crypto.Plane;
 import dev.agora.core.crypto.PlaneSealer;
 import dev.agora.core.crypto.TestKeys;
 import dev.agora.core.event.ClusterEvent;
+import dev.agora.core.membership.CoordinatorState;
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.Membership;
 import dev.agora.core.membership.MembershipEvent;
@@ -117,6 +118,11 @@ final class BusNode implements AutoCloseable {
     /** The coordinator in use, whose publishing a test can break. */
     SteeredCoordinator steered() {
         return Objects.requireNonNull(steered, "not connected yet");
+    }
+
+    /** What it tells the others of its coordinator. */
+    CoordinatorState told() {
+        return new View().view().self().metadata().coordinator();
     }
 
     /** How many events it heard. */

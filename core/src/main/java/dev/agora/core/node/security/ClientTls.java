@@ -42,11 +42,18 @@ final class ClientTls {
             DurableFiles.replace(files.key(), made.privateKeyPem().getBytes(StandardCharsets.US_ASCII));
             DurableFiles.replace(files.certificate(), made.chainPem().getBytes(StandardCharsets.US_ASCII));
         }
-        log.warn(
-                "client listeners show a self-signed certificate ({}) unless one is stored; store one that clients trust with"
-                        + " 'agora certificate add', or set tls.cert-path and tls.key-path",
-                files.certificate());
         return files;
+    }
+
+    /** Warns when the node begins with its own certificate, unless the cluster orders a better one by itself. */
+    static void warnOfSelfSigned(AgoraConfig config, ClientCertificates.Source shown) {
+        if (shown == ClientCertificates.Source.SELF_SIGNED
+                && config.acme().names().isEmpty()) {
+            log.warn(
+                    "client listeners show a self-signed certificate ({}) unless one is stored; store one that clients trust with"
+                            + " 'agora certificate add', or set tls.cert-path and tls.key-path",
+                    config.dataPath().resolve(CERTIFICATE));
+        }
     }
 
     /** Earlier versions did not sync these files, so a power failure may have left them empty. */

@@ -138,6 +138,7 @@ public final class NodeSecurity implements ChangeListener {
                 "certificates",
                 ClientCertificates.start(
                         shown, ClientTls.files(config, sources.clock(), sources.random()), fileUse(config)));
+        ClientTls.warnOfSelfSigned(config, certificates.shown().getFirst().source());
         AcmeRenewal.Parts orders = new AcmeRenewal.Parts(
                 stored, new AcmeMemory(parts.store, parts.secrets), certificates::announce, sources);
         CertificateAdmin certificateAdmin = new CertificateAdmin(

@@ -8,6 +8,7 @@ import dev.agora.core.config.load.ConfigLoader;
 import dev.agora.core.config.load.LoadResult;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.WallClock;
+import dev.agora.spi.tck.LogLines;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,9 +23,25 @@ class ClientTlsTest {
     Path folder;
 
     private TlsFiles start() throws IOException {
-        AgoraConfig config =
-                ((LoadResult.Loaded) ConfigLoader.load(List.of("--data.path=" + folder), Map.of(), folder)).config();
-        return ClientTls.files(config, WallClock.system(), RandomSource.secure());
+        return ClientTls.files(config("--data.path=" + folder), WallClock.system(), RandomSource.secure());
+    }
+
+    private AgoraConfig config(String... flags) {
+        return ((LoadResult.Loaded) ConfigLoader.load(List.of(flags), Map.of(), folder)).config();
+    }
+
+    @Test
+    void warnsOnlyWhenClientsWillKeepSeeingIt() {
+        AgoraConfig ordering = config("--acme.names=mail.example.org", "--cluster.key=0b6f1c9e4a7d2358e1f09c3b");
+
+        try (LogLines log = new LogLines(ClientTls.class.getName())) {
+            ClientTls.warnOfSelfSigned(config(), ClientCertificates.Source.STORED);
+            ClientTls.warnOfSelfSigned(ordering, ClientCertificates.Source.SELF_SIGNED);
+            assertThat(log.all()).isEmpty();
+
+            ClientTls.warnOfSelfSigned(config(), ClientCertificates.Source.SELF_SIGNED);
+            assertThat(log.with("WARN", "self-signed", "agora certificate add")).hasSize(1);
+        }
     }
 
     @Test
