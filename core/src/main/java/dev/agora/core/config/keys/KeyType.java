@@ -17,13 +17,13 @@ public enum KeyType {
     /** IP address or host name. */
     ADDRESS("an IP address or a host name, without a port"),
     /** List of {@code host[:port]}. */
-    HOST_PORTS("a list of host[:port], as an array or parted by ';'"),
+    HOST_PORTS("a list of host[:port], as an array or parted by ',' or ';'"),
     /** List of host names, wildcards included. */
-    HOST_NAMES("a list of host names such as mail.example.org or *.example.org, as an array or parted by ';'"),
+    HOST_NAMES("a list of host names such as mail.example.org or *.example.org, as an array or parted by ',' or ';'"),
     /** List of node ids. */
-    NODE_IDS("a list of node ids (positive integers), as an array or parted by ';'"),
+    NODE_IDS("a list of node ids (positive integers), as an array or parted by ',' or ';'"),
     /** List of IP addresses and CIDR ranges. */
-    ADDRESS_RANGES("a list of IP addresses or ranges such as 10.0.0.0/8, as an array or parted by ';'"),
+    ADDRESS_RANGES("a list of IP addresses or ranges such as 10.0.0.0/8, as an array or parted by ',' or ';'"),
     /** One of a few words. */
     CHOICE("one of"),
     /** File or directory. */
