@@ -128,7 +128,7 @@ public record PropertySpec(
     }
 
     /**
-     * One of several words; the first is the default.
+     * One of several words; the first is the default. After {@link #asOptional()} there is no default, and an empty value is none.
      *
      * @since 1.2
      */

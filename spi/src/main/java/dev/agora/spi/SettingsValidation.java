@@ -68,6 +68,9 @@ final class SettingsValidation {
     }
 
     private Optional<String> choice(PropertySpec spec, String value) {
+        if (value.isBlank() && spec.defaultValue().isEmpty()) {
+            return Optional.empty(); // An empty value is none, as it is for a text.
+        }
         return spec.choices().stream()
                 .filter(value.strip()::equalsIgnoreCase)
                 .findFirst()

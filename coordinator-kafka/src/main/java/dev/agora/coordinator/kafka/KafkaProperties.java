@@ -34,7 +34,11 @@ final class KafkaProperties {
                     "securityProtocol",
                     List.of("PLAINTEXT", "SSL", "SASL_PLAINTEXT", "SASL_SSL"),
                     "As the brokers' listener has it"),
-            PropertySpec.text("saslMechanism", "PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512; needed with SASL"),
+            PropertySpec.choice(
+                            "saslMechanism",
+                            List.of("PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512"),
+                            "As the brokers offer it; needed with SASL")
+                    .asOptional(),
             PropertySpec.text("saslUsername", "User name; needed with SASL"),
             PropertySpec.text("saslPassword", "Password; needed with SASL").asSecret(),
             PropertySpec.number(

@@ -14,7 +14,6 @@ import java.util.Map;
  * @param client what Kafka's clients are told; holds secrets
  */
 record Security(String protocol, String user, Map<String, String> client) {
-    private static final List<String> MECHANISMS = List.of("PLAIN", "SCRAM-SHA-256", "SCRAM-SHA-512");
     private static final List<String> SASL_KEYS = List.of("saslMechanism", "saslUsername", "saslPassword");
 
     /** Our properties that hold PEM, and Kafka's names of them. */
@@ -78,9 +77,6 @@ record Security(String protocol, String user, Map<String, String> client) {
             }
         }
         String mechanism = given.given("saslMechanism").orElse("");
-        if (!mechanism.isEmpty() && !MECHANISMS.contains(mechanism)) {
-            problems.add("property 'saslMechanism' must be one of " + MECHANISMS + ", was '" + mechanism + "'");
-        }
         String module = mechanism.equals("PLAIN") ? "plain.PlainLoginModule" : "scram.ScramLoginModule";
         client.put("sasl.mechanism", mechanism);
         client.put(

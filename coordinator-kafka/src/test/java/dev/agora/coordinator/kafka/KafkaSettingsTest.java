@@ -62,6 +62,21 @@ class KafkaSettingsTest {
     }
 
     @Test
+    void takesTheMechanismAsAChoiceThatMayBeEmpty() {
+        Map<String, String> given = Map.of(
+                "brokers", "k:1",
+                "securityProtocol", "SASL_SSL",
+                "saslMechanism", " scram-sha-256",
+                "saslUsername", "u",
+                "saslPassword", "p");
+
+        assertThat(of(given).security().client()).containsEntry("sasl.mechanism", "SCRAM-SHA-256");
+        assertThat(of(Map.of("brokers", "k:1", "saslMechanism", "")).security().usesSasl())
+                .isFalse();
+        refused(Map.of("brokers", "k:1", "saslMechanism", "GSSAPI"), "one of PLAIN, SCRAM-SHA-256, SCRAM-SHA-512");
+    }
+
+    @Test
     void secretsDoNotPrintAndQuotesDoNotEscape() {
         Map<String, String> given = Map.of(
                 "brokers", "k:1",

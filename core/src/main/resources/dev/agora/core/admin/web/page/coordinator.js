@@ -44,7 +44,8 @@ function field(property, fields) {
   const hint = secret && value === KEPT ? 'stored; type to replace it' : '';
   const input = type === 'choice'
     ? html`<select name=${key} aria-describedby="help-${key}">
-        ${property.choices.map(choice => html`<option ?selected=${choice === (value || property.default)}>${choice}</option>`)}</select>`
+        ${property.default === '' ? html`<option value="">none</option>` : nothing}
+        ${property.choices.map(choice => html`<option ?selected=${choice.toLowerCase() === (value.trim() || property.default).toLowerCase()}>${choice}</option>`)}</select>`
     : type === 'pem' || (type === 'text' && property.maximum > LONG_TEXT)
     ? html`<textarea name=${key} rows="3" spellcheck="false" placeholder=${hint} .value=${value === KEPT ? '' : value} aria-describedby="help-${key}"></textarea>`
     : html`<input name=${key} type=${secret ? 'password' : 'text'} autocomplete="off" spellcheck="false" ?required=${required && value !== KEPT}
