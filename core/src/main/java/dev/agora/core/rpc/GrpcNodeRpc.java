@@ -16,7 +16,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import javax.net.ssl.X509ExtendedKeyManager;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.jspecify.annotations.Nullable;
@@ -132,7 +131,7 @@ public final class GrpcNodeRpc implements NodeRpc, AutoCloseable {
             return CompletableFuture.failedFuture(
                     new RpcException(RpcException.Kind.NOT_SENT, "node " + node + " is not a known member", null));
         }
-        return call(address.get(), () -> channel(node, address.get()), method, request, timeout);
+        return channel(node, address.get()).call(method, request, timeout);
     }
 
     @Override
@@ -145,7 +144,7 @@ public final class GrpcNodeRpc implements NodeRpc, AutoCloseable {
             byAddress.values().forEach(RpcChannel::close);
             byAddress.clear();
         }
-        return call(address, () -> byAddress.compute(address, this::channel), method, request, timeout);
+        return byAddress.compute(address, this::channel).call(method, request, timeout);
     }
 
     private RpcChannel channel(HostPort address, @Nullable RpcChannel present) {
@@ -155,21 +154,6 @@ public final class GrpcNodeRpc implements NodeRpc, AutoCloseable {
         }
         retire(present);
         return new RpcChannel(address, null, now, inactivity, () -> {});
-    }
-
-    private static CompletionStage<byte[]> call(
-            HostPort address, Supplier<RpcChannel> to, String method, byte[] request, Duration timeout) {
-        RpcChannel channel;
-        try {
-            channel = to.get();
-        } catch (IllegalArgumentException noHost) {
-            return CompletableFuture.failedFuture(new RpcException(
-                    RpcException.Kind.NOT_SENT,
-                    "'" + method + "' on " + address + ": its host is neither a name nor an IP address ("
-                            + noHost.getMessage() + "); give that node another rpc-advertise-addr",
-                    noHost));
-        }
-        return channel.call(method, request, timeout);
     }
 
     private Optional<RpcException> check(String method, byte[] request) {

@@ -1,8 +1,6 @@
 package dev.agora.core.rpc;
 
 import dev.agora.core.model.HostPort;
-import java.net.URI;
-import java.net.URISyntaxException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -42,17 +40,13 @@ final class RpcChannel {
     private volatile boolean closing;
     private volatile boolean silent; // Written by whichever thread ends a call.
 
-    /**
-     * Makes a channel whose peer must prove {@code serverName}, or any name of the cluster when null.
-     *
-     * @throws IllegalArgumentException when the host is neither a name nor an IP address
-     */
+    /** Makes a channel whose peer must prove {@code serverName}, or any name of the cluster when null. */
     RpcChannel(
             HostPort address, @Nullable String serverName, SslContext tls, Duration inactivity, Runnable onDisconnect) {
         this.address = address;
         this.tls = tls;
         this.onDisconnect = onDisconnect;
-        NettyChannelBuilder builder = NettyChannelBuilder.forTarget(target(address))
+        NettyChannelBuilder builder = HostResolver.channelTo(address)
                 .sslContext(tls)
                 .disableServiceConfigLookUp()
                 .proxyDetector(target -> null)
@@ -67,15 +61,6 @@ final class RpcChannel {
         }
         this.channel = builder.build();
         watch(channel.getState(false));
-    }
-
-    /** What gRPC looks up by DNS; an IP address it takes as it is. */
-    private static String target(HostPort address) {
-        try {
-            return new URI("dns", "", "/" + address, null).toString();
-        } catch (URISyntaxException malformed) {
-            throw new IllegalArgumentException("no address: " + address, malformed);
-        }
     }
 
     /** TLS 1.3 with this node's certificate. */

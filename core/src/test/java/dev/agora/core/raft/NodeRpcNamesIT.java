@@ -95,6 +95,17 @@ class NodeRpcNamesIT {
     }
 
     @Test
+    void callsANameWithAnUnderscore() {
+        SteeredNames.steer("mail_1.node.test", () -> InetAddress.getByName("127.0.0.1"));
+        HostPort named = new HostPort("mail_1.node.test", port);
+
+        try (GrpcNodeRpc rpc = caller(named)) {
+            assertThat(call(rpc)).succeedsWithin(LONG);
+            assertThat(rpc.callAddress(named, "echo", new byte[] {1}, LONG)).succeedsWithin(LONG);
+        }
+    }
+
+    @Test
     void looksANameUpAgainAfterAFailure() {
         AtomicBoolean known = new AtomicBoolean();
         SteeredNames.steer("late.node.test", () -> {

@@ -101,10 +101,6 @@ final class Relations {
             values.refuse(
                     "cluster.advertise-addr",
                     "is no address at which others can reach this node; give one of this machine's");
-        } else if (hasSeeds && advertiseAddr().contains("_")) {
-            values.refuse(
-                    "cluster.advertise-addr",
-                    "has an underscore, which other nodes cannot call; give another name or an IP address");
         }
         if (values.find("cluster.advertise-addr", String.class).isEmpty() && !specific(bindAddr())) {
             if (hasSeeds) {

@@ -108,8 +108,15 @@ class ConfigLoaderTest {
         assertThat(config.cluster().seeds()).containsExactly(new HostPort("a", 1), new HostPort("b", 2));
     }
 
+    @Test
+    void advertisesANameWithAnUnderscore() {
+        AgoraConfig config = loaded("--encryption-key=" + KEY, "--seed-nodes=mail_2", "--rpc-advertise-addr=mail_1");
+
+        assertThat(config.cluster().advertiseAddr()).isEqualTo("mail_1");
+    }
+
     @ParameterizedTest
-    @ValueSource(strings = {"0.0.0.0", "::", "mail_1"})
+    @ValueSource(strings = {"0.0.0.0", "::"})
     void refusesToAdvertiseWhatNobodyCanCall(String address) {
         LoadResult result = load("--encryption-key=" + KEY, "--seed-nodes=a", "--rpc-advertise-addr=" + address);
 
