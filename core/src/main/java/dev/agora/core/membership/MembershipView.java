@@ -25,4 +25,9 @@ public record MembershipView(Member self, List<Member> members) {
     public List<Member> livePeers() {
         return live().stream().filter(member -> !member.id().equals(self.id())).toList();
     }
+
+    /** Those of these nodes that are no members. Membership is not stored, so a node that was down when all others started is among them. */
+    public List<NodeId> unseen(List<NodeId> nodes) {
+        return nodes.stream().filter(node -> member(node).isEmpty()).toList();
+    }
 }

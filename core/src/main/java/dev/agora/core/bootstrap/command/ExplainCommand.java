@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -63,9 +64,14 @@ final class ExplainCommand extends NodeCommand implements Callable<Integer> {
     }
 
     private static List<JsonNode> troubles(JsonNode status, String only) {
-        List<String> known = status.path("members")
-                .valueStream()
-                .map(member -> member.path("id").asText())
+        List<String> known = Stream.concat(
+                        status.path("members")
+                                .valueStream()
+                                .map(member -> member.path("id").asText()),
+                        status.path("troubles")
+                                .valueStream()
+                                .map(trouble -> trouble.path("node").asText()))
+                .distinct()
                 .toList();
         if (!only.isEmpty() && !known.contains(only)) {
             throw new CommandFailure("there is no node " + only + "; there are " + String.join(", ", known));

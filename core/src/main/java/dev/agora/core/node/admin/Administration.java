@@ -127,6 +127,7 @@ public final class Administration {
                         replication.served(),
                         parts.writer::write,
                         replication.membership(),
+                        () -> replication.raft().status().replicas(),
                         Ticker.system())
                 .handlers());
         Map<String, AdminTransfer> transfers = transfers(imports);

@@ -46,12 +46,14 @@ import java.util.stream.Stream;
  *
  * @param secret what seals secrets in {@code store}, with the keys
  * @param writer changes the store
+ * @param replicas the nodes that the log counts, of which membership may not know all
  */
 record ClusterKeyAdmin(
         StoreSecret secret,
         Store store,
         Function<Command, CommitOutcome<Applied>> writer,
         Membership membership,
+        Supplier<List<NodeId>> replicas,
         Ticker ticker) {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
     /** Gossip tells all nodes within a few heartbeats. */
@@ -113,10 +115,12 @@ record ClusterKeyAdmin(
     }
 
     private void refuseToCutOff(KeyFingerprint inUse, Set<NodeId> except) throws AdminException {
-        String lacking = others(except)
+        Stream<String> known = others(except)
                 .filter(member -> !member.metadata().keys().accepted().contains(inUse))
-                .map(member -> member.id() + (member.state().isLive() ? "" : " (not running)"))
-                .collect(Collectors.joining(", "));
+                .map(member -> member.id() + (member.state().isLive() ? "" : " (not running)"));
+        Stream<String> unknown = unseen().filter(node -> !except.contains(node))
+                .map(node -> node + " (not running, and its keys are not known)");
+        String lacking = Stream.concat(known, unknown).collect(Collectors.joining(", "));
         if (!lacking.isEmpty()) {
             throw new AdminException(
                     "nothing was changed, for these nodes lack the key " + inUse + " and would be cut off: " + lacking
@@ -132,6 +136,11 @@ record ClusterKeyAdmin(
 
     private Stream<Member> members() {
         return membership.view().members().stream().filter(member -> member.state() != MemberState.LEFT);
+    }
+
+    /** Nobody knows which keys these nodes have, so they count as lacking each. */
+    private Stream<NodeId> unseen() {
+        return membership.view().unseen(replicas.get()).stream();
     }
 
     private static <T> T checked(Supplier<T> step) throws AdminException {
@@ -200,6 +209,7 @@ record ClusterKeyAdmin(
         put(row, "sealing", report -> report.sealsWith(key));
         put(row, "having", report -> report.accepted().contains(key));
         put(row, "lacking", report -> !report.accepted().contains(key));
+        unseen().forEach(node -> row.withArrayProperty("lacking").add(node.value()));
         return row;
     }
 

@@ -47,7 +47,7 @@ record Departure(GossipMembership membership, RaftNode raft, Runnable stop) {
     /** Refuses a node that neither gossip nor the group knows. A front end is in gossip alone, a voter that died long ago in the group alone. */
     static void requireKnown(NodeId node, MembershipView view, LogStatus group) throws AdminException {
         List<NodeId> members = view.members().stream().map(Member::id).toList();
-        List<Integer> known = Stream.of(members, group.voters(), group.listeners())
+        List<Integer> known = Stream.of(members, group.replicas())
                 .flatMap(List::stream)
                 .map(NodeId::value)
                 .distinct()

@@ -57,6 +57,7 @@ public record NodeStatus(
         ArrayNode members = status.putArray("members");
         membership.view().members().forEach(member -> members.add(member(member)));
         troubles(status, tasks);
+        unseen(status, membership.view().unseen(log.replicas()));
         status.set("coordinator", coordinator());
         status.set("feeds", feeds());
         ObjectNode events = status.putObject("bus");
@@ -89,6 +90,20 @@ public record NodeStatus(
         }
     }
 
+    /** Adds the replicas that are in no table, because this node has not heard of them since it started. */
+    static void unseen(ObjectNode status, List<NodeId> nodes) {
+        for (NodeId node : nodes) {
+            Trouble trouble =
+                    new Trouble(Trouble.SILENT, true, "nothing was heard of it since this node started" + remedy(node));
+            status.withArrayProperty("troubles").add(trouble.json().put("node", node.value()));
+            status.withArrayProperty("warnings").add("node " + node + ": " + trouble.reason());
+        }
+    }
+
+    private static String remedy(NodeId silent) {
+        return "; start it again, or take it out with 'agora cluster remove " + silent + "' when it is gone for good";
+    }
+
     /** All nodes see the same about tasks, so only the one that is asked tells of them. */
     private List<Trouble> ownTroubles(List<String> tasks) {
         return Stream.concat(vitals.troubles().stream(), tasks.stream().map(words -> new Trouble("task", false, words)))
@@ -102,8 +117,7 @@ public record NodeStatus(
                 .flatMap(Happenings.Happening::reason)
                 .map(": "::concat)
                 .orElse("");
-        String remedy = "; start it again, or take it out with 'agora cluster remove " + member.id()
-                + "' when it is gone for good";
+        String remedy = remedy(member.id());
         return switch (member.state()) {
             case ALIVE ->
                 vitals.of(member.id()).stream()

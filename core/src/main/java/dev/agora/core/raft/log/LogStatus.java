@@ -4,6 +4,7 @@ import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.NodeId;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * State of the log on this node.
@@ -24,6 +25,11 @@ public record LogStatus(
         long appliedIndex,
         List<NodeId> voters,
         List<NodeId> listeners) {
+    /** The nodes that hold a replica: the voters, then the listeners. */
+    public List<NodeId> replicas() {
+        return Stream.concat(voters.stream(), listeners.stream()).toList();
+    }
+
     /** Part of this node in the group. */
     public enum Role {
         /** Not in a group. */

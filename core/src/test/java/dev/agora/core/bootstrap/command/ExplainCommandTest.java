@@ -37,6 +37,13 @@ final class ExplainCommandTest {
     }
 
     @Test
+    void explainsAReplicaThatIsNoMember() throws IOException {
+        JsonNode status = status("{\"node\":4,\"reason\":\"nothing was heard of it\"}");
+
+        assertThat(ExplainCommand.words(status, "4", Colours.NONE)).isEqualTo("node 4: nothing was heard of it\n");
+    }
+
+    @Test
     void refusesANodeThatIsNone() {
         assertThatThrownBy(() -> ExplainCommand.words(status(""), "9", Colours.NONE))
                 .isInstanceOf(CommandFailure.class)

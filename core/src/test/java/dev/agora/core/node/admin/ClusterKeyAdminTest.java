@@ -54,6 +54,7 @@ class ClusterKeyAdminTest {
     private static final String OLD_NAME = OLD.fingerprint().toString();
     private static final String NEW_NAME = NEW.fingerprint().toString();
     private static final KeyRing ADDED = KeyRing.of(OLD).add(NEW);
+    private static final List<NodeId> REPLICAS = List.of(new NodeId(1), new NodeId(2), new NodeId(3));
     private static final HostPort ADDRESS = new HostPort("127.0.0.1", 1);
 
     private final Map<Integer, Member> members = new TreeMap<>();
@@ -110,6 +111,18 @@ class ClusterKeyAdminTest {
     }
 
     @Test
+    void countsAReplicaThatNobodyHasSeenAsLackingTheKey() throws Exception {
+        members.remove(3);
+        say(2, MemberState.ALIVE, ADDED.use(NEW.fingerprint()));
+
+        assertThat(ask("add", "key", SECRET).path("lacking").toString()).isEqualTo("[3]");
+        assertThatThrownBy(() -> ask("use", "fingerprint", NEW_NAME)).hasMessageContaining("cut off: 3 (not running");
+        ask("use", "fingerprint", NEW_NAME, 3);
+
+        assertThat(keychain.ring().primary()).isEqualTo(NEW);
+    }
+
+    @Test
     void changesNothingWhileTheClusterTakesNoChanges() throws Exception {
         ask("add", "key", SECRET);
         outcome = new CommitOutcome.Unknown<>("no leader");
@@ -134,8 +147,8 @@ class ClusterKeyAdminTest {
         for (int node : except) {
             arguments.withArray("except").add(Integer.toString(node));
         }
-        ClusterKeyAdmin admin =
-                new ClusterKeyAdmin(stored, StoreSecretTest.EMPTY, this::write, new Members(), Ticker.system());
+        ClusterKeyAdmin admin = new ClusterKeyAdmin(
+                stored, StoreSecretTest.EMPTY, this::write, new Members(), () -> REPLICAS, Ticker.system());
         return Objects.requireNonNull(admin.handlers().get("x:ClusterKey/" + verb))
                 .handle(arguments);
     }
