@@ -31,6 +31,10 @@ final class ForeignDatagrams {
     /** What came of a sender since it was named. */
     private static final class Count {
         private final LongAdder datagrams = new LongAdder();
+
+        /** Whether the sender's last datagram had a key of this node. Published to whoever reads the status. */
+        private volatile boolean isMended;
+
         /** Confined to the gossip lane, as is the next. */
         private boolean wasNamed;
 
@@ -43,9 +47,19 @@ final class ForeignDatagrams {
         HostPort address = AddressBook.numeric(from);
         Sender sender = new Sender(isNode ? address.toString() : address.host(), isNode);
         boolean isKnown = bySender.containsKey(sender) || bySender.size() < MAX_SENDERS;
-        bySender.computeIfAbsent(isKnown ? sender : OTHERS, _ -> new Count())
-                .datagrams
-                .increment();
+        Count count = bySender.computeIfAbsent(isKnown ? sender : OTHERS, _ -> new Count());
+        count.isMended = false;
+        count.datagrams.increment();
+    }
+
+    /** Notes a datagram that could be opened: its sender has no other key any more. */
+    void opened(InetSocketAddress from) {
+        Count count = bySender.isEmpty()
+                ? null
+                : bySender.get(new Sender(AddressBook.numeric(from).toString(), true));
+        if (count != null) {
+            count.isMended = true;
+        }
     }
 
     long total() {
@@ -54,14 +68,14 @@ final class ForeignDatagrams {
 
     /** Whether a node with another cluster key was lately heard at this address. */
     boolean hasOtherKey(HostPort address) {
-        return bySender.containsKey(new Sender(address.toString(), true));
+        return otherKeys().contains(address.toString());
     }
 
-    /** Where nodes with another cluster key were heard within the last minute or two. */
+    /** Where nodes with another cluster key were heard within the last minute or two, and not since with a key of this node. */
     List<String> otherKeys() {
-        return bySender.keySet().stream()
-                .filter(Sender::isNode)
-                .map(Sender::address)
+        return bySender.entrySet().stream()
+                .filter(heard -> heard.getKey().isNode() && !heard.getValue().isMended)
+                .map(heard -> heard.getKey().address())
                 .sorted()
                 .toList();
     }
@@ -78,7 +92,9 @@ final class ForeignDatagrams {
             }
             count.wasNamed = true;
             count.quietUntilNanos = nowNanos + PAUSE_NANOS;
-            if (sender.isNode()) {
+            if (count.isMended) {
+                log.info("node at {} had another cluster key, and has one of this node now", sender.address());
+            } else if (sender.isNode()) {
                 log.warn(
                         "node at {} has another cluster key, or one that was removed, so this node ignores it: if it belongs here, give it the key in use",
                         sender.address());

@@ -25,11 +25,13 @@ final class SeedProbe {
 
     private final int ownPort;
     private final Predicate<HostPort> hasOtherKey;
+    private final Predicate<InetSocketAddress> isOwn;
 
     /** {@code hasOtherKey} tells whether a node with another cluster key was heard at an address. */
-    SeedProbe(int ownPort, Predicate<HostPort> hasOtherKey) {
+    SeedProbe(int ownPort, Predicate<HostPort> hasOtherKey, Predicate<InetSocketAddress> isOwn) {
         this.ownPort = ownPort;
         this.hasOtherKey = hasOtherKey;
+        this.isOwn = isOwn;
     }
 
     /** What is at an address, the most telling first. */
@@ -41,7 +43,8 @@ final class SeedProbe {
         NO_NODE(
                 "no node: a program listens there on TCP and none on UDP; name the port of gossip, cluster.bind-port of that node"),
         CLOSED("nothing listens there: start the node, or correct the address"),
-        UNREACHABLE("no way leads there: correct the address, or the routes of this machine");
+        UNREACHABLE("no way leads there: correct the address, or the routes of this machine"),
+        OWN("this node itself");
 
         private final String words;
 
@@ -70,6 +73,9 @@ final class SeedProbe {
     }
 
     private Finding look(InetSocketAddress address) {
+        if (isOwn.test(address)) {
+            return Finding.OWN;
+        }
         if (hasOtherKey.test(AddressBook.numeric(address))) {
             return Finding.OTHER_KEY;
         }

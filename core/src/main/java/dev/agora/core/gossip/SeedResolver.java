@@ -79,7 +79,8 @@ final class SeedResolver {
         }
     }
 
-    private boolean isOwn(InetAddress address, int port) {
+    /** Whether this node itself listens there. */
+    boolean isOwn(InetAddress address, int port) {
         if (port != bound.getPort()) {
             return false;
         }

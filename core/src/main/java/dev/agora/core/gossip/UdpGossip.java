@@ -79,8 +79,9 @@ public final class UdpGossip implements AutoCloseable {
         long now = ticker.nanos();
         this.socket = new UdpSocket(settings.bind());
         int port = socket.bound().getPort();
-        this.loneliness = new Loneliness(settings.seeds(), new SeedProbe(port, foreign::hasOtherKey), now);
         this.seeds = new SeedResolver(settings.seeds(), socket.bound());
+        SeedProbe probe = new SeedProbe(port, foreign::hasOtherKey, at -> seeds.isOwn(at.getAddress(), at.getPort()));
+        this.loneliness = new Loneliness(settings.seeds(), probe, now);
         HostPort advertised = AddressBook.canonical(
                 settings.advertise().port() == 0
                         ? new HostPort(settings.advertise().host(), port)
@@ -272,6 +273,7 @@ public final class UdpGossip implements AutoCloseable {
         if (inside.plaintext().length == 0) {
             return; // It only shows which key is in use, and the sealer has seen that.
         }
+        foreign.opened(sender);
         Optional<Packet> packet = GossipCodec.decode(inside.plaintext());
         if (packet.isEmpty()) {
             malformed.increment();

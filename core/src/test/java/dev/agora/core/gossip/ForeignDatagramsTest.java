@@ -51,6 +51,20 @@ class ForeignDatagramsTest {
     }
 
     @Test
+    void stopsNamingANodeOnceItHasTheKey() {
+        foreign.note(address(2, 1179), true);
+        foreign.note(address(3, 1179), true);
+
+        foreign.opened(address(2, 1179));
+        foreign.tell(0);
+
+        assertThat(foreign.otherKeys()).containsExactly("10.0.0.3:1179");
+        assertThat(lines.with("WARN", "10.0.0.2")).isEmpty();
+        foreign.note(address(2, 1179), true);
+        assertThat(foreign.otherKeys()).hasSize(2);
+    }
+
+    @Test
     void bringsForgedAddressesUnderOneName() {
         for (int port = 1; port <= 10_000; port++) {
             foreign.note(address(2, port), true);

@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 class SeedProbeTest {
     private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
-    private final SeedProbe probe = new SeedProbe(1179, address -> address.port() == 5);
+    private final SeedProbe probe =
+            new SeedProbe(1179, address -> address.port() == 5, address -> address.getPort() == 6);
 
     @Test
     void tellsAWebServerFromAClosedPort() throws IOException {
@@ -36,6 +37,11 @@ class SeedProbeTest {
     @Test
     void saysThatANameHasNoAddress() {
         assertThat(probe.describe("mail-2.invalid")).startsWith("mail-2.invalid (the name has no address");
+    }
+
+    @Test
+    void blamesNoFirewallForThisNodesOwnAddress() {
+        assertThat(probe.describe("127.0.0.1:6")).isEqualTo("127.0.0.1:6 (this node itself)");
     }
 
     @Test
