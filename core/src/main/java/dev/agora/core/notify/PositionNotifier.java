@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -43,7 +44,7 @@ public final class PositionNotifier implements Notifier {
      */
     public PositionNotifier(AppliedPositions applied, Executor executor) {
         this.applied = applied;
-        this.executor = executor;
+        this.executor = telling -> unlessStopping(executor, telling);
         for (Feed feed : Feed.values()) {
             first.put(feed, new AtomicLong());
             late.put(feed, new AtomicLong());
@@ -124,6 +125,15 @@ public final class PositionNotifier implements Notifier {
                 told.forEach(telling -> telling.tell(news, served));
             }
         }));
+    }
+
+    /** The executor ends before the bus and the log do, and the sessions have ended by then. */
+    private static void unlessStopping(Executor executor, Runnable telling) {
+        try {
+            executor.execute(telling);
+        } catch (RejectedExecutionException stopping) {
+            log.debug("no session is told of a change: this node stops");
+        }
     }
 
     @Override

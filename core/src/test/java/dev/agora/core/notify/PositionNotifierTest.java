@@ -1,6 +1,7 @@
 package dev.agora.core.notify;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.agora.core.model.AccountId;
@@ -12,6 +13,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
 
 /** Positions from two feeds: the first wins, listeners hear once the store has them. */
@@ -50,6 +52,15 @@ class PositionNotifierTest {
         run();
 
         assertThat(told).containsExactly("[EMAIL]@10");
+    }
+
+    @Test
+    void takesAReReadWhileTheNodeStops() {
+        PositionNotifier stopping = new PositionNotifier(store, _ -> {
+            throw new RejectedExecutionException();
+        });
+
+        assertThatCode(stopping::reread).doesNotThrowAnyException();
     }
 
     @Test
