@@ -11,6 +11,7 @@ import java.security.Signature;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.security.interfaces.RSAKey;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
 import java.time.Instant;
@@ -19,6 +20,7 @@ import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * A certificate chain and its private key, which were found to belong together. Never printed. Source: RFC 7468, RFC 5280 §4.2.1.6.
@@ -36,6 +38,8 @@ public record KeyedChain(
     private static final Duration SOON = Duration.ofDays(14);
     private static final int LATE_SHARE = 6;
 
+    private static final Duration CLOCK_SKEW = Duration.ofMinutes(1);
+    private static final int LEAST_RSA_BITS = 2048;
     private static final byte[] PROBE = "agora key check".getBytes(StandardCharsets.US_ASCII);
 
     /** Copies the list. */
@@ -77,6 +81,24 @@ public record KeyedChain(
     /** Whether it is valid at that time. */
     public boolean isValid(Instant now) {
         return !now.isBefore(begins) && now.isBefore(ends);
+    }
+
+    /** Why clients would refuse it now, with the remedy; empty when no reason is known. */
+    public Optional<String> flaw(Instant now) {
+        if (!now.isBefore(ends)) {
+            return Optional.of("the certificate expired at " + ends + ": bring one that is valid");
+        }
+        if (now.plus(CLOCK_SKEW).isBefore(begins)) {
+            return Optional.of(
+                    "the certificate is not valid before " + begins + ": bring it then, or set this node's clock");
+        }
+        if (own(chainPem).getPublicKey() instanceof RSAKey key
+                && key.getModulus().bitLength() < LEAST_RSA_BITS) {
+            return Optional.of(
+                    "the certificate's RSA key has " + key.getModulus().bitLength()
+                            + " bits, which clients refuse: bring one with at least " + LEAST_RSA_BITS);
+        }
+        return Optional.empty();
     }
 
     /** Whether its issuer is another than its subject, so that it is not self-signed. */

@@ -52,6 +52,27 @@ class KeyedChainTest {
     }
 
     @Test
+    void findsAFlawOutsideItsTime() {
+        KeyedChain chain = KeyedChain.of(ONE.chainPem(), ONE.privateKeyPem());
+
+        assertThat(chain.flaw(chain.begins().minusSeconds(60))).isEmpty();
+        assertThat(chain.flaw(chain.begins().minusSeconds(61))).get().asString().contains("not valid before");
+        assertThat(chain.flaw(chain.ends())).get().asString().contains("expired at");
+    }
+
+    @Test
+    void findsAFlawInAShortRsaKey() throws Exception {
+        KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
+        generator.initialize(1024);
+        KeyPair pair = generator.generateKeyPair();
+
+        KeyedChain chain = KeyedChain.of(
+                selfSigned(pair), Pem.encode("PRIVATE KEY", pair.getPrivate().getEncoded()));
+
+        assertThat(chain.flaw(NOW)).get().asString().contains("1024 bits", "at least 2048");
+    }
+
+    @Test
     void refusesWhatIsNoPairAndSaysWhy() {
         assertThatThrownBy(() -> KeyedChain.of(ONE.chainPem(), OTHER.privateKeyPem()))
                 .isInstanceOf(IllegalArgumentException.class)
@@ -76,12 +97,7 @@ class KeyedChainTest {
     @ValueSource(strings = {"RSA", "EC"})
     void takesAnOlderFormOfKeyFromOneFileWithTheChain(String algorithm) throws Exception {
         KeyPair pair = KeyPairGenerator.getInstance(algorithm).generateKeyPair();
-        X500Name name = new X500Name("CN=mail.example.org");
-        X509CertificateHolder certificate = new JcaX509v3CertificateBuilder(
-                        name, BigInteger.ONE, Date.from(NOW), Date.from(NOW.plusSeconds(1)), name, pair.getPublic())
-                .build(new JcaContentSignerBuilder(algorithm.equals("RSA") ? "SHA256withRSA" : "SHA256withECDSA")
-                        .build(pair.getPrivate()));
-        String chainPem = Pem.encode("CERTIFICATE", certificate.getEncoded());
+        String chainPem = selfSigned(pair);
         PrivateKeyInfo key = PrivateKeyInfo.getInstance(pair.getPrivate().getEncoded());
         ASN1Object bare = algorithm.equals("RSA")
                 ? key.parsePrivateKey().toASN1Primitive()
@@ -135,5 +151,15 @@ class KeyedChainTest {
 
     private static TlsMaterial make(int seed, String... names) {
         return SelfSigned.certificate(List.of(names), CLOCK, RandomSource.seeded(seed));
+    }
+
+    private static String selfSigned(KeyPair pair) throws Exception {
+        X500Name name = new X500Name("CN=mail.example.org");
+        X509CertificateHolder certificate = new JcaX509v3CertificateBuilder(
+                        name, BigInteger.ONE, Date.from(NOW), Date.from(NOW.plusSeconds(1)), name, pair.getPublic())
+                .build(new JcaContentSignerBuilder(
+                                pair.getPublic().getAlgorithm().equals("RSA") ? "SHA256withRSA" : "SHA256withECDSA")
+                        .build(pair.getPrivate()));
+        return Pem.encode("CERTIFICATE", certificate.getEncoded());
     }
 }

@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /**
@@ -60,8 +61,9 @@ record CertificateAdmin(
         try {
             KeyedChain chain =
                     KeyedChain.of(AdminHandler.required(arguments, "chain"), AdminHandler.required(arguments, "key"));
-            if (!clock.instant().isBefore(chain.ends())) {
-                throw new AdminException("the certificate expired at " + chain.ends() + ": bring one that is valid");
+            Optional<String> flaw = chain.flaw(clock.instant());
+            if (flaw.isPresent()) {
+                throw new AdminException(flaw.get());
             }
             certificates.add(chain);
             return row(chain, "stored").put("shownHere", certificates.wouldShow(chain));
