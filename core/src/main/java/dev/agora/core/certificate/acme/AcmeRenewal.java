@@ -14,6 +14,7 @@ import dev.agora.core.role.Tenure;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.store.command.Command;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
@@ -184,7 +185,8 @@ public final class AcmeRenewal implements Task.Work {
             } catch (AcmeException
                     | AcmeLazyLoadingException
                     | AcmeProtocolException
-                    | IllegalArgumentException failed) {
+                    | IllegalArgumentException
+                    | UncheckedIOException failed) {
                 if (AcmeServer.root(failed) instanceof InterruptedException) {
                     throw new InterruptedException("this node stops");
                 }

@@ -6,6 +6,7 @@ import dev.agora.core.config.AcmeConfig;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,9 +17,12 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
@@ -28,6 +32,9 @@ import org.shredzone.acme4j.Login;
 import org.shredzone.acme4j.Problem;
 import org.shredzone.acme4j.RenewalInfo;
 import org.shredzone.acme4j.Session;
+import org.shredzone.acme4j.connector.Connection;
+import org.shredzone.acme4j.connector.DefaultConnection;
+import org.shredzone.acme4j.connector.HttpConnector;
 import org.shredzone.acme4j.connector.NetworkSettings;
 import org.shredzone.acme4j.connector.Resource;
 import org.shredzone.acme4j.exception.AcmeException;
@@ -39,12 +46,24 @@ import org.shredzone.acme4j.provider.GenericAcmeProvider;
 
 /** The ACME server of the settings. Blocks; for one run of the task. */
 final class AcmeServer implements AutoCloseable {
+    private static final Duration LONGEST_REQUEST = Duration.ofMinutes(2);
+
     private final AcmeConfig settings;
+    private final Duration longestRequest;
     private final Session session;
+
+    /** Whether a request took too long. Published by the timer to the thread of the task. */
+    private volatile boolean isLate;
 
     /** Connects to nobody yet. @throws AcmeFailure when {@code acme.trust} cannot be used */
     AcmeServer(AcmeConfig settings) throws AcmeFailure {
+        this(settings, LONGEST_REQUEST);
+    }
+
+    /** The same with another limit for a request and its whole answer. */
+    AcmeServer(AcmeConfig settings, Duration longestRequest) throws AcmeFailure {
         this.settings = settings;
+        this.longestRequest = longestRequest;
         Optional<SSLContext> trust = settings.trust().isPresent()
                 ? Optional.of(trusting(settings.trust().get()))
                 : Optional.empty();
@@ -52,7 +71,7 @@ final class AcmeServer implements AutoCloseable {
     }
 
     /** Connects with the operator's authorities where there are some. */
-    private static final class Provider extends GenericAcmeProvider {
+    private final class Provider extends GenericAcmeProvider {
         private final Optional<SSLContext> trust;
 
         Provider(Optional<SSLContext> trust) {
@@ -67,6 +86,32 @@ final class AcmeServer implements AutoCloseable {
                     .proxy(network.getProxySelector());
             trust.ifPresent(client::sslContext);
             return client.build();
+        }
+
+        @Override
+        public Connection connect(URI server, NetworkSettings network, java.net.http.HttpClient client) {
+            return new TimedConnection(createHttpConnector(network, client));
+        }
+    }
+
+    /** One request with a deadline. The library's timeout ends with the header of the answer, so a body that stalls would hold the task for ever. */
+    private final class TimedConnection extends DefaultConnection {
+        private final CompletableFuture<Void> deadline;
+
+        TimedConnection(HttpConnector connector) {
+            super(connector);
+            this.deadline = CompletableFuture.runAsync(
+                    () -> {
+                        isLate = true;
+                        connector.getHttpClient().shutdownNow();
+                    },
+                    CompletableFuture.delayedExecutor(longestRequest.toMillis(), TimeUnit.MILLISECONDS));
+        }
+
+        @Override
+        public void close() {
+            deadline.cancel(false);
+            super.close();
         }
     }
 
@@ -142,6 +187,12 @@ final class AcmeServer implements AutoCloseable {
     AcmeFailure failure(Exception failed) {
         Throwable cause = failed instanceof AcmeLazyLoadingException ? failed.getCause() : failed;
         String host = settings.directory().getHost();
+        if (isLate) {
+            return new AcmeFailure(
+                    host + " is too slow: its answer did not end within " + longestRequest.toSeconds() + " s",
+                    cause,
+                    Optional.empty());
+        }
         return switch (cause) {
             case AcmeFailure known -> known;
             case AcmeNetworkException lost ->

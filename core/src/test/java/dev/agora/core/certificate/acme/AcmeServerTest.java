@@ -5,12 +5,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.agora.core.certificate.KeyedChain;
+import dev.agora.core.certificate.StoredCertificates;
 import dev.agora.core.certificate.acme.AcmeServer.Told;
 import dev.agora.core.certificate.acme.Suggestion.Window;
 import dev.agora.core.config.AcmeConfig;
 import dev.agora.core.config.PortSetting;
+import dev.agora.core.crypto.KeyRing;
+import dev.agora.core.crypto.SecretSealer;
 import dev.agora.core.crypto.SelfSigned;
+import dev.agora.core.crypto.TestKeys;
+import dev.agora.core.mail.SingleNodeMail;
+import dev.agora.core.role.Task;
+import dev.agora.core.role.Tenure;
 import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.spi.TlsMaterial;
 import java.io.IOException;
@@ -18,6 +26,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -27,11 +36,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** What a server says of renewals (RFC 9773), which Debian's pebble does not know yet. */
 class AcmeServerTest {
     private final Map<String, String> documents = new ConcurrentHashMap<>();
     private HttpServer http;
+    private AcmeConfig settings;
     private AcmeServer server;
 
     @BeforeEach
@@ -51,7 +63,7 @@ class AcmeServerTest {
             exchange.close();
         });
         http.start();
-        AcmeConfig settings = new AcmeConfig(
+        settings = new AcmeConfig(
                 List.of("mail.example.org"),
                 URI.create(url("/directory")),
                 Optional.empty(),
@@ -104,6 +116,46 @@ class AcmeServerTest {
         assertThatThrownBy(() -> server.renewal(chain(), AcmeKey.create()))
                 .isInstanceOf(AcmeFailure.class)
                 .hasMessageStartingWith("127.0.0.1 cannot be reached from this node");
+    }
+
+    @Test
+    @Timeout(30)
+    void givesUpAnAnswerThatStallsAfterItsHeader() throws AcmeFailure {
+        http.createContext("/directory", exchange -> {
+            exchange.getResponseHeaders().set("Content-Type", "application/json");
+            exchange.sendResponseHeaders(200, 1000);
+            exchange.getResponseBody().write('{');
+            exchange.getResponseBody().flush();
+        });
+
+        try (AcmeServer impatient = new AcmeServer(settings, Duration.ofSeconds(1))) {
+            assertThatThrownBy(() -> impatient.renewal(chain(), AcmeKey.create()))
+                    .isInstanceOf(AcmeFailure.class)
+                    .hasMessageEndingWith("its answer did not end within 1 s");
+        }
+    }
+
+    @Test
+    void notesAnOrderWhoseAnswerBreaksOff(@TempDir Path folder) {
+        http.createContext("/directory", exchange -> {
+            exchange.getResponseHeaders().set("Content-Type", "application/json");
+            exchange.sendResponseHeaders(200, 1000);
+            exchange.getResponseBody().write('{');
+            exchange.getResponseBody().flush();
+            exchange.close();
+        });
+        SecretSealer sealer =
+                new SecretSealer(KeyRing.of(TestKeys.named("a key of these tests")), RandomSource.secure()::bytes);
+
+        try (SingleNodeMail node = new SingleNodeMail(folder)) {
+            AcmeMemory memory = new AcmeMemory(node.store, sealer);
+            var stored = new StoredCertificates(node.store, node.writer, sealer, WallClock.system());
+            Task task = AcmeRenewal.task(settings, new AcmeRenewal.Parts(stored, memory, _ -> {}, Sources.system()));
+
+            assertThatThrownBy(() -> task.work().run(new Tenure(node.writer, command -> command)))
+                    .hasMessageContaining("the next order is made after");
+            assertThat(memory.outlook().problem()).isPresent();
+        }
     }
 
     @Test
