@@ -15,7 +15,10 @@ public final class Secrets {
     public static final String HIDDEN = EffectiveSetting.HIDDEN;
 
     private static final Pattern MACRO = Pattern.compile("%\\{(env|file):(.+)}%");
-    private static final Pattern USER_INFO = Pattern.compile("://[^/@\\s]*@");
+
+    /** Up to the last {@code @}, since people leave the {@code /} and {@code @} of a password unescaped. */
+    private static final Pattern USER_INFO = Pattern.compile("://\\S*@");
+
     private static final int MAX_SECRET_BYTES = 64 * 1024;
 
     private final Map<String, String> environment;

@@ -13,6 +13,7 @@ import dev.agora.core.config.keys.ReferencePage;
 import dev.agora.core.config.keys.SampleFile;
 import dev.agora.core.config.load.ConfigProblem;
 import dev.agora.core.config.load.LoadResult;
+import dev.agora.core.node.coordinator.CoordinatorListing;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -116,7 +117,8 @@ final class ConfigCommand implements Runnable {
             AgoraConfig config = Settings.load(settings, environment);
             TextTable table = new TextTable("KEY", "VALUE", "FROM");
             ArrayNode array = JsonNodeFactory.instance.arrayNode();
-            for (EffectiveSetting setting : config.effective()) {
+            for (EffectiveSetting setting :
+                    CoordinatorListing.withoutSecrets(config.effective(), CoordinatorListing.find())) {
                 table.row(
                         setting.name(),
                         setting.value().isEmpty() ? "-" : setting.value(),

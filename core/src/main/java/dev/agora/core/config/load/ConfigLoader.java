@@ -297,7 +297,8 @@ public final class ConfigLoader {
                     ? values.text(key.name())
                     : derived.getOrDefault(key.name(), values.text(key.name()));
             boolean hide = key.secret() && !value.isEmpty();
-            effective.add(new EffectiveSetting(key.name(), hide ? Secrets.HIDDEN : value, origin));
+            effective.add(
+                    new EffectiveSetting(key.name(), hide ? Secrets.HIDDEN : Secrets.withoutUserInfo(value), origin));
         }
         if (!given.containsKey(ConfigKeys.COORDINATOR_TYPE)) {
             effective.add(new EffectiveSetting(ConfigKeys.COORDINATOR_TYPE, "Default", Origin.DEFAULT));

@@ -21,6 +21,7 @@ import dev.agora.core.mail.Bodies;
 import dev.agora.core.mail.importing.MessageImport;
 import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.node.clients.MailServices;
+import dev.agora.core.node.coordinator.CoordinatorListing;
 import dev.agora.core.node.metrics.History;
 import dev.agora.core.node.metrics.MetricsService;
 import dev.agora.core.node.replica.Replication;
@@ -168,7 +169,8 @@ public final class Administration {
 
     private JsonNode settings() {
         ArrayNode list = JsonNodeFactory.instance.arrayNode();
-        for (EffectiveSetting setting : config.effective()) {
+        for (EffectiveSetting setting :
+                CoordinatorListing.withoutSecrets(config.effective(), CoordinatorListing.find())) {
             list.addObject()
                     .put("key", setting.name())
                     .put("value", setting.value())

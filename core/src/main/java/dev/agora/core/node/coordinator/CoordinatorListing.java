@@ -4,10 +4,14 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.bus.CoordinatorLoader;
+import dev.agora.core.config.EffectiveSetting;
 import dev.agora.spi.CoordinatorProvider;
 import dev.agora.spi.PropertySpec;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The plug-ins found and their tables of properties, as JSON. Pure; needs no running node. */
@@ -53,6 +57,20 @@ public final class CoordinatorListing {
             list.addObject().put("type", "").put("broken", broken);
         }
         return list;
+    }
+
+    /** The settings with each field hidden that a plug-in calls secret. The loader of the settings knows no plug-in, and goes by the sound of a name. */
+    public static List<EffectiveSetting> withoutSecrets(List<EffectiveSetting> settings, CoordinatorLoader loader) {
+        Set<String> secret = loader.providers().stream()
+                .flatMap(provider -> provider.properties().stream())
+                .filter(PropertySpec::secret)
+                .map(property -> "coordinator." + property.key())
+                .collect(Collectors.toSet());
+        return settings.stream()
+                .map(one -> secret.contains(one.name())
+                        ? new EffectiveSetting(one.name(), EffectiveSetting.HIDDEN, one.origin())
+                        : one)
+                .toList();
     }
 
     private static void builtIn(ArrayNode list, String type, String inUse, String doc) {

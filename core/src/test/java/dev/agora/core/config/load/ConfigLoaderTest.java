@@ -329,6 +329,18 @@ class ConfigLoaderTest {
     }
 
     @Test
+    void showsNoPasswordInsideAnAddress() {
+        AgoraConfig config = loaded(
+                "--metrics.otlp-url=https://me:sesame@otel.example.org",
+                "--coordinator.@type=Nats",
+                "--coordinator.addresses=nats://me:a/sesame@sesame@nats.example.org");
+
+        assertThat(config.effective().toString())
+                .contains("https://***@otel.example.org", "nats://***@nats.example.org")
+                .doesNotContain("sesame");
+    }
+
+    @Test
     void refusesAnAbsentCertificateUnlessJmapIsOnThisHost() {
         assertThat(problems(load(
                         "--jmap.url=https://mail.example.org",
