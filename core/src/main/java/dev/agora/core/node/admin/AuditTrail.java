@@ -50,25 +50,27 @@ final class AuditTrail implements AdminTrail, AutoCloseable {
 
     @Override
     public void called(String who, String method, JsonNode arguments, Optional<String> refusal) {
-        AdminMethod.of(method).flatMap(known -> known.deed(arguments)).ifPresent(deed -> {
-            log.info(
-                    "{} {}{}",
-                    who,
-                    deed,
-                    refusal.map(reason -> "; refused: " + reason).orElse(""));
-            AuditRow row = AuditRow.newBuilder()
-                    .setAtMillis(clock.instant().toEpochMilli())
-                    .setNode(self.value())
-                    .setWho(who)
-                    .setDeed(cut(deed))
-                    .setRefusal(cut(refusal.orElse("")))
-                    .build();
-            lane.execute(() -> store(row));
-        });
+        AdminMethod.of(method)
+                .flatMap(known -> known.deed(arguments))
+                .map(AuditTrail::line)
+                .ifPresent(deed -> {
+                    String reason = line(refusal.orElse(""));
+                    log.info("{} {}{}", who, deed, reason.isEmpty() ? "" : "; refused: " + reason);
+                    AuditRow row = AuditRow.newBuilder()
+                            .setAtMillis(clock.instant().toEpochMilli())
+                            .setNode(self.value())
+                            .setWho(who)
+                            .setDeed(deed)
+                            .setRefusal(reason)
+                            .build();
+                    lane.execute(() -> store(row));
+                });
     }
 
-    private static String cut(String words) {
-        return words.length() <= LONGEST_WORDS ? words : words.substring(0, LONGEST_WORDS) + "\u2026";
+    /** One bounded line: an argument must not forge a line of the log, nor steer the terminal that shows it. */
+    private static String line(String words) {
+        String cut = words.length() <= LONGEST_WORDS ? words : words.substring(0, LONGEST_WORDS) + "\u2026";
+        return cut.replaceAll("\\p{Cc}", "?");
     }
 
     private void store(AuditRow row) {

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.model.NodeId;
+import dev.agora.spi.tck.LogLines;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Optional;
@@ -66,6 +67,19 @@ final class AuditTrailTest {
         assertThat(rows(1).toString())
                 .contains("set the password of ada@example.org")
                 .doesNotContain("hidden words");
+    }
+
+    @Test
+    void letsNoArgumentForgeALine() {
+        String forged = "x\nINFO bob deleted\u001b[2J";
+
+        try (LogLines log = new LogLines(AuditTrail.class.getName())) {
+            trail.called("ada", "x:Account/disable", NOTHING.deepCopy().put("address", forged), Optional.of(forged));
+
+            assertThat(log.all())
+                    .containsExactly("INFO ada disabled x?INFO bob deleted?[2J; refused: x?INFO bob deleted?[2J");
+        }
+        assertThat(rows(1).at("/0/deed").asText()).isEqualTo("disabled x?INFO bob deleted?[2J");
     }
 
     @Test
