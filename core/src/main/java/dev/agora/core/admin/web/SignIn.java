@@ -158,10 +158,11 @@ public final class SignIn {
                 .findFirst();
     }
 
+    /** Without a path, a browser takes the folder of the page: below a proxy, the other sites of that host do not get the cookie (RFC 6265 §5.1.4). */
     private Map<String, String> setCookie(String value, Duration age) {
         return Map.of(
                 "Set-Cookie",
-                name() + "=" + value + "; Path=/; Max-Age=" + age.toSeconds() + "; HttpOnly; Secure; SameSite=Strict");
+                name() + "=" + value + "; Max-Age=" + age.toSeconds() + "; HttpOnly; Secure; SameSite=Strict");
     }
 
     private String name() {

@@ -134,7 +134,10 @@ final class AdminSiteTest {
                 "POST", "/session", "{\"name\":\"" + name + "\",\"password\":\"" + PASSWORD + "\"}", "Origin", site);
         assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
         String cookie = answer.headers().firstValue("Set-Cookie").orElseThrow();
-        assertThat(cookie).startsWith("agora-test=").contains("HttpOnly", "Secure", "SameSite=Strict");
+        assertThat(cookie)
+                .startsWith("agora-test=")
+                .contains("HttpOnly", "Secure", "SameSite=Strict")
+                .doesNotContain("Path=");
         return cookie.substring(0, cookie.indexOf(';'));
     }
 

@@ -6,16 +6,17 @@ export class SignedOut extends Error {}
 
 async function ask(path, method, body) {
   let response;
+  let answer;
   try {
     response = await fetch(path, {
       method,
       headers: body === undefined ? {} : { 'Content-Type': 'application/json' },
       body: body === undefined ? undefined : JSON.stringify(body),
     });
+    answer = await response.json(); // Fails too when a proxy answers for the node with a page of its own.
   } catch {
     throw new Error('This node does not answer. The page tries again by itself; the other nodes have this page too.');
   }
-  const answer = await response.json();
   if (response.status === 401) throw new SignedOut(answer.detail);
   if (!response.ok) throw new Error(answer.detail);
   return answer;
