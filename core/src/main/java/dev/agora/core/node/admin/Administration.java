@@ -8,7 +8,7 @@ import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.AdminHandler;
 import dev.agora.core.admin.AdminServer;
 import dev.agora.core.admin.AdminTransfer;
-import dev.agora.core.admin.StateCheck;
+import dev.agora.core.admin.ArgumentCheck;
 import dev.agora.core.admin.web.AdminApi;
 import dev.agora.core.admin.web.AdminSite;
 import dev.agora.core.admin.web.HealthService;
@@ -21,6 +21,7 @@ import dev.agora.core.mail.Bodies;
 import dev.agora.core.mail.importing.MessageImport;
 import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.node.clients.MailServices;
+import dev.agora.core.node.coordinator.CoordinatorListing;
 import dev.agora.core.node.metrics.History;
 import dev.agora.core.node.metrics.MetricsService;
 import dev.agora.core.node.replica.Replication;
@@ -127,11 +128,12 @@ public final class Administration {
                         replication.served(),
                         parts.writer::write,
                         replication.membership(),
+                        () -> replication.raft().status().replicas(),
                         Ticker.system())
                 .handlers());
         Map<String, AdminTransfer> transfers = transfers(imports);
         replication.rows().refuse(handlers, transfers);
-        return StateCheck.guard(commands.all(handlers, verification(sources), transfers));
+        return ArgumentCheck.guard(commands.all(handlers, verification(sources), transfers));
     }
 
     /** Lets other nodes verify this node's replica; returns the command that verifies all replicas. */
@@ -167,7 +169,8 @@ public final class Administration {
 
     private JsonNode settings() {
         ArrayNode list = JsonNodeFactory.instance.arrayNode();
-        for (EffectiveSetting setting : config.effective()) {
+        for (EffectiveSetting setting :
+                CoordinatorListing.withoutSecrets(config.effective(), CoordinatorListing.find())) {
             list.addObject()
                     .put("key", setting.name())
                     .put("value", setting.value())
