@@ -7,7 +7,7 @@ import java.time.Duration;
  *
  * @param electionTimeout silence of the leader after which an election starts ({@code raft.election-timeout})
  * @param commitTimeout time without a majority after which a submitter hears Unknown ({@code raft.commit-timeout})
- * @param batchMaxBytes most bytes per append to a follower ({@code raft.batch-max}); never below the largest entry
+ * @param batchMaxBytes most bytes per append to a follower ({@code raft.batch-max}); an entry that is larger goes alone
  * @param rpcTimeout silence after which a call between nodes fails ({@code rpc.timeout})
  * @param maxVoters how many nodes vote at most ({@code raft.max-voters})
  * @param snapshotEntries entries after which a snapshot is taken and the log before it purged ({@code raft.snapshot-entries})

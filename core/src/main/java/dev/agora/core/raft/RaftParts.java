@@ -57,6 +57,8 @@ record RaftParts(GrpcNodeRpc rpc, PeerTls tls, NextEntry next, IncomingSnapshots
                 })
                 .setProperties(RatisProperties.properties(settings.raft(), settings.listen(), storage))
                 .setParameters(RatisProperties.parameters(
+                        settings.raft(),
+                        sources.ticker(),
                         peerTls,
                         next,
                         new SnapshotOffers(rpc, settings.raft().rpcTimeout()),

@@ -5,6 +5,7 @@ import dev.agora.core.raft.peer.PeerNames;
 import dev.agora.core.raft.peer.PeerTls;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.grpc.GrpcConfigKeys;
@@ -14,12 +15,14 @@ import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.rpc.RpcFactory;
 import org.apache.ratis.rpc.RpcType;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.leader.FollowerInfo;
 import org.apache.ratis.server.leader.LeaderState;
 import org.apache.ratis.server.leader.LogAppender;
+import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.util.AwaitForSignal;
@@ -69,6 +72,7 @@ public final class PromptAppenders implements RpcType {
         private final Staging staging;
         private final NextEntry next;
         private final SnapshotOffers offers;
+        private final AppendSize size;
         private volatile long told = -1;
 
         Appender(RaftServer.Division server, LeaderState leader, FollowerInfo follower, Parameters parameters) {
@@ -76,6 +80,7 @@ public final class PromptAppenders implements RpcType {
             this.staging = new Staging(server, leader, follower);
             this.next = parameters.getNonNull(NextEntry.PARAMETER, NextEntry.class);
             this.offers = parameters.getNonNull(SnapshotOffers.PARAMETER, SnapshotOffers.class);
+            this.size = new AppendSize(parameters.getNonNull(AppendSize.Bounds.PARAMETER, AppendSize.Bounds.class));
         }
 
         /**
@@ -155,9 +160,19 @@ public final class PromptAppenders implements RpcType {
             long news = hasPendingDataRequests() ? told : news();
             AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
             if (request != null) {
+                request = request.getEntriesCount() == 0 ? request : cut(request, callId);
                 told = Math.max(news, request.getLeaderCommit());
             }
             return request;
+        }
+
+        /** Ratis makes the shorter request itself, because what it says of commits depends on its last entry. */
+        private AppendEntriesRequestProto cut(AppendEntriesRequestProto whole, long callId) {
+            List<LogEntryProto> entries = size.cut(whole.getEntriesList());
+            TermIndex previous = whole.hasPreviousLog() ? TermIndex.valueOf(whole.getPreviousLog()) : null;
+            return entries.size() == whole.getEntriesCount()
+                    ? whole
+                    : getLeaderState().newAppendEntriesRequestProto(getFollower(), entries, previous, callId);
         }
     }
 }

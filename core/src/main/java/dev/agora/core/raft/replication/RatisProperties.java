@@ -5,6 +5,7 @@ import dev.agora.core.model.HostPort;
 import dev.agora.core.raft.log.ReplicatedLog;
 import dev.agora.core.raft.peer.PeerTls;
 import dev.agora.core.rpc.NodeRpc;
+import dev.agora.core.runtime.Ticker;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -29,8 +30,8 @@ public final class RatisProperties {
     /** Pauses between failed appends to a follower: Ratis' own go up to 5 s, which a returning node would wait for. */
     private static final String APPEND_RETRIES = "1ms,10, 200ms," + Integer.MAX_VALUE / 2;
 
-    /** After this time entries are sent again, although their connection has not broken. The largest append needs it at 2.5 Mbit/s. */
-    private static final TimeDuration APPEND_TIMEOUT = TimeDuration.valueOf(30, TimeUnit.SECONDS);
+    /** After this time entries are sent again, although their connection has not broken. The largest entry needs that long at 5 Mbit/s. */
+    private static final TimeDuration APPEND_TIMEOUT = TimeDuration.valueOf(15, TimeUnit.SECONDS);
 
     private RatisProperties() {}
 
@@ -116,12 +117,17 @@ public final class RatisProperties {
 
     /** The objects that Ratis hands to {@link PromptAppenders}, and the customizer of its port. */
     public static Parameters parameters(
+            RaftConfig settings,
+            Ticker ticker,
             PeerTls tls,
             NextEntry next,
             SnapshotOffers offers,
             IncomingSnapshots incoming,
             GrpcServices.Customizer port) {
         Parameters parameters = new Parameters();
+        var bounds = new AppendSize.Bounds(
+                settings.batchMaxBytes(), settings.electionTimeout().dividedBy(2), ticker);
+        parameters.put(AppendSize.Bounds.PARAMETER, bounds, AppendSize.Bounds.class);
         parameters.put(PeerTls.PARAMETER, tls, PeerTls.class);
         parameters.put(NextEntry.PARAMETER, next, NextEntry.class);
         parameters.put(SnapshotOffers.PARAMETER, offers, SnapshotOffers.class);
