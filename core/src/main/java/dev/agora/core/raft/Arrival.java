@@ -22,6 +22,9 @@ import org.slf4j.LoggerFactory;
  */
 final class Arrival {
     private static final Logger log = LoggerFactory.getLogger(Arrival.class);
+    /** After so many election timeouts without a leader the operator is told what to look at. */
+    private static final int FAILED_ELECTIONS = 10;
+
     private static final Duration REPORT = Duration.ofSeconds(5);
     /** Between heartbeats: in its first seconds a member looks until it has joined, and later whenever it has no leader. */
     private static final Duration STEP = Duration.ofMillis(50);
@@ -97,7 +100,7 @@ final class Arrival {
             }
         } else if (!isLed) {
             if (now - lostNanos > electionTimeout.toNanos()) {
-                readiness.hinder(Kind.NO_MAJORITY, Leaderless.words(status.voters(), membership.view()));
+                readiness.hinder(Kind.NO_MAJORITY, leaderless(status, lostNanos));
             }
             lookAgainSoon();
         }
@@ -116,9 +119,14 @@ final class Arrival {
         return readiness.now().isJoined();
     }
 
+    private String leaderless(LogStatus status, long sinceNanos) {
+        boolean lasts = ticker.nanos() - sinceNanos > FAILED_ELECTIONS * electionTimeout.toNanos();
+        return Leaderless.words(status.voters(), membership.view(), lasts);
+    }
+
     private void prove(LogStatus status) {
         if (status.leader().isEmpty()) {
-            memberWaits("waits: " + Leaderless.words(status.voters(), membership.view()));
+            memberWaits("waits: " + leaderless(status, Math.max(memberNanos, lostNanos)));
         } else if (readIndex.isPresent()) {
             joinIfCaughtUp(status);
         } else if (!isProving) {

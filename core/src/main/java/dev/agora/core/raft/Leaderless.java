@@ -9,9 +9,14 @@ import java.util.stream.Collectors;
 
 /** Says why a group has no leader, as far as membership tells. Pure. */
 final class Leaderless {
+    /** A vote is written to the disks of both sides, so slow disks can make each election outlast its timeout. */
+    private static final String REMEDY =
+            "; enough of them live, so look at their disks and the links between them, or raise raft.election-timeout";
+
     private Leaderless() {}
 
-    static String words(List<NodeId> voters, MembershipView view) {
+    /** @param lasts whether several elections should have been over by now */
+    static String words(List<NodeId> voters, MembershipView view, boolean lasts) {
         List<NodeId> live = view.members().stream()
                 .filter(member -> member.state() == MemberState.ALIVE)
                 .map(Member::id)
@@ -23,7 +28,8 @@ final class Leaderless {
         boolean isMajority = 2 * (voters.size() - missing.size()) > voters.size();
         String group = "the voters " + list(voters);
         return (isMajority ? group + " have no leader yet" : "no majority of " + group + " is in sight")
-                + (missing.isEmpty() ? "" : "; missing: " + list(missing));
+                + (missing.isEmpty() ? "" : "; missing: " + list(missing))
+                + (isMajority && lasts ? REMEDY : "");
     }
 
     private static String list(List<NodeId> nodes) {

@@ -103,6 +103,16 @@ class ArrivalTest {
     }
 
     @Test
+    void namesARemedyWhenVotersWhoLiveElectNobodyForLong() {
+        log.voters = List.of(new NodeId(1));
+        assertThat(beat(arrival::member).isolation().orElseThrow()).endsWith("have no leader yet");
+
+        nanos.addAndGet(11 * ELECTION.toNanos());
+
+        assertThat(beat(arrival::member).isolation().orElseThrow()).endsWith("raise raft.election-timeout");
+    }
+
+    @Test
     void seesANewLeaderBeforeTheNextHeartbeat() {
         log.leader = Optional.of(new NodeId(2));
         log.confirms = true;
@@ -136,6 +146,7 @@ class ArrivalTest {
     /** A log that does what the test says. */
     private static final class Log implements ReplicatedLog {
         private volatile Optional<NodeId> leader = Optional.empty();
+        private volatile List<NodeId> voters = List.of(new NodeId(1), new NodeId(2), new NodeId(3));
         private volatile boolean confirms;
         private volatile long committed = 1;
         private volatile long applied = 1;
@@ -153,7 +164,6 @@ class ArrivalTest {
 
         @Override
         public LogStatus status() {
-            List<NodeId> voters = List.of(new NodeId(1), new NodeId(2), new NodeId(3));
             return new LogStatus(Optional.empty(), LogStatus.Role.FOLLOWER, leader, 1, applied, voters, List.of());
         }
     }

@@ -13,7 +13,6 @@ final class RowCounts {
     private long refused;
 
     void frame(long nowNanos) {
-
         lastFrameNanos = OptionalLong.of(nowNanos);
     }
 

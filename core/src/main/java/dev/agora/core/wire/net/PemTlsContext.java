@@ -5,6 +5,7 @@ import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ApplicationProtocolConfig.Protocol;
 import io.netty.handler.ssl.ApplicationProtocolConfig.SelectedListenerFailureBehavior;
 import io.netty.handler.ssl.ApplicationProtocolConfig.SelectorFailureBehavior;
+import io.netty.handler.ssl.ReferenceCountedOpenSslContext;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
 import java.io.ByteArrayInputStream;
@@ -22,6 +23,9 @@ import javax.net.ssl.SSLException;
 public final class PemTlsContext implements TlsContextSource {
     private static final ApplicationProtocolConfig ACME = new ApplicationProtocolConfig(
             Protocol.ALPN, SelectorFailureBehavior.NO_ADVERTISE, SelectedListenerFailureBehavior.ACCEPT, "acme-tls/1");
+
+    /** Each connection holds this buffer for life, 2 KiB by default. Handshake messages that do not fit go out with the next write. */
+    private static final int HANDSHAKE_BUFFER_BYTES = 512;
 
     private final Function<String, Optional<KeyedChain>> proofs;
 
@@ -60,10 +64,14 @@ public final class PemTlsContext implements TlsContextSource {
 
     private static SslContext context(KeyedChain chain, ApplicationProtocolConfig protocols) {
         try {
-            return SslContextBuilder.forServer(stream(chain.chainPem()), stream(chain.keyPem()))
+            SslContext context = SslContextBuilder.forServer(stream(chain.chainPem()), stream(chain.keyPem()))
                     .protocols("TLSv1.3", "TLSv1.2")
                     .applicationProtocolConfig(protocols)
                     .build();
+            if (context instanceof ReferenceCountedOpenSslContext boring) {
+                boring.setBioNonApplicationBufferSize(HANDSHAKE_BUFFER_BYTES);
+            }
+            return context;
         } catch (SSLException | IllegalArgumentException broken) {
             throw new IllegalArgumentException(
                     "the certificate chain and key cannot be used for TLS: " + broken.getMessage()
