@@ -33,9 +33,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -103,11 +105,27 @@ public final class DirectoryImport {
                     source.folder(),
                     common + 1,
                     store.history().lastIndex());
+            if (own.isEmpty()) {
+                skipIds(store);
+            }
             if (common < store.history().lastIndex()) {
                 importFrom(source, store, common);
             }
         }
         return accounts + " accounts made, " + counts;
+    }
+
+    /** Clients remember the ids that the source has given out, so none of them may name something else here. */
+    private void skipIds(Store source) throws IOException {
+        OptionalLong highest = source.read(reads -> reads.accounts()).stream()
+                .flatMapToLong(account -> LongStream.of(
+                        account.id().value(),
+                        account.counters().mailbox(),
+                        account.counters().email()))
+                .max();
+        if (highest.isPresent()) {
+            var _ = write(new Command.SkipIds(highest.getAsLong()));
+        }
     }
 
     private void importFrom(UnusedReplica source, RocksStore store, long common) throws IOException {

@@ -35,8 +35,10 @@ final class AccountCommands {
             throw new Refusal(Reason.EXISTS, "account '" + command.address() + "' exists already");
         }
         byte[] last = writes.get(Table.META, Keys.LAST_ACCOUNT);
-        AccountId id = new AccountId((last == null ? 0 : Keys.number(last)) + 1);
-        writes.put(Table.META, Keys.LAST_ACCOUNT, Keys.number(id.value()));
+        long count = (last == null ? 0 : Keys.number(last)) + 1;
+        long skipped = SkippedIds.read(writes);
+        AccountId id = new AccountId(skipped + count);
+        writes.put(Table.META, Keys.LAST_ACCOUNT, Keys.number(count));
         writes.put(Table.ADDRESSES, Keys.text(command.address()), Keys.number(id.value()));
         return new StoredAccount(
                 id,
@@ -44,7 +46,7 @@ final class AccountCommands {
                 List.of(),
                 command.passwordHash(),
                 StoredAccount.Positions.NONE,
-                new StoredAccount.Counters(0, 0, 0, 0),
+                new StoredAccount.Counters(skipped, skipped, 0, 0),
                 StoredAccount.Storage.EMPTY);
     }
 

@@ -165,6 +165,7 @@ public final class EntryApplier {
                     yield run(c.command(), index);
                 }
                 case Command.RemoveTombstones c -> Tombstones.remove(writes, c);
+                case Command.SkipIds c -> SkippedIds.apply(writes, c, place.now());
                 case Command.PutSetting c -> putSetting(c);
                 case Command.FormatVersion c -> formatVersion(c);
                 case Command.ChangeBlock c -> BlockCommands.apply(writes, c.change(), place.now());

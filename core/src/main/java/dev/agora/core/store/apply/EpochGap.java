@@ -16,7 +16,7 @@ import java.time.Instant;
  */
 public final class EpochGap {
     /** More than an account is taken to have got in what was lost. */
-    private static final long LEAST = 1_000_000;
+    static final long LEAST = 1_000_000;
 
     private EpochGap() {}
 

@@ -203,6 +203,9 @@ public sealed interface Command {
     /** Forgets messages, and bytes that nothing names, that were removed {@code graceMillis} of command time ago. Does some, the oldest first. */
     record Purge(long graceMillis) implements Command {}
 
+    /** Lets new ids of accounts, mailboxes and messages begin beyond all that another cluster can have given out; {@code highest} is the highest that is known of it. */
+    record SkipIds(long highest) implements Command {}
+
     /** Switches on a format of the log. */
     record FormatVersion(int version) implements Command {}
 

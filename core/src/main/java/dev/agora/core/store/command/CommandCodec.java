@@ -25,6 +25,7 @@ import dev.agora.core.wireformat.store.SetAliasRecord;
 import dev.agora.core.wireformat.store.SetEnabledRecord;
 import dev.agora.core.wireformat.store.SetPasswordRecord;
 import dev.agora.core.wireformat.store.SetQuotaRecord;
+import dev.agora.core.wireformat.store.SkipIdsRecord;
 import dev.agora.core.wireformat.store.UploadRecord;
 import java.time.Instant;
 import java.util.List;
@@ -102,6 +103,8 @@ public final class CommandCodec {
             case Command.IfInState c -> record.setIfInState(record(c));
             case Command.IfAccountInState c -> record.setIfAccountInState(record(c));
             case Command.Continue c -> record.setContinue(record(c));
+            case Command.SkipIds c ->
+                record.setSkipIds(SkipIdsRecord.newBuilder().setHighest(c.highest()));
             case Command.Purge c -> record.setPurge(PurgeRecord.newBuilder().setGraceMillis(c.graceMillis()));
             case Command.Announced c ->
                 record.setAnnounced(AnnouncedRecord.newBuilder()
@@ -164,6 +167,7 @@ public final class CommandCodec {
             case IF_IN_STATE -> ifInState(id, r.getIfInState());
             case IF_ACCOUNT_IN_STATE -> ifAccountInState(id, r.getIfAccountInState());
             case CONTINUE -> continueJob(r.getContinue());
+            case SKIP_IDS -> new Command.SkipIds(r.getSkipIds().getHighest());
             case PURGE -> new Command.Purge(r.getPurge().getGraceMillis());
             case ANNOUNCED ->
                 new Command.Announced(

@@ -29,9 +29,12 @@ public record LogFormats(int highest, Map<Class<? extends Command>, Integer> sin
     /** From this format on, the change of an account may name the state that it expects. */
     public static final int ACCOUNT_STATES = 8;
 
+    /** From this format on, a restore skips the ids that clients may remember. */
+    public static final int SKIPPED_IDS = 9;
+
     /** The formats of this version. */
     public static final LogFormats CURRENT = new LogFormats(
-            ACCOUNT_STATES,
+            SKIPPED_IDS,
             Map.ofEntries(
                     Map.entry(Command.ChangeEmails.class, 3),
                     Map.entry(Command.ChangeMailbox.class, 3),
@@ -43,7 +46,8 @@ public record LogFormats(int highest, Map<Class<? extends Command>, Integer> sin
                     Map.entry(Command.ReportTask.class, 4),
                     Map.entry(Command.AsHolder.class, 4),
                     Map.entry(Command.RemoveTombstones.class, 4),
-                    Map.entry(Command.IfAccountInState.class, ACCOUNT_STATES)));
+                    Map.entry(Command.IfAccountInState.class, ACCOUNT_STATES),
+                    Map.entry(Command.SkipIds.class, SKIPPED_IDS)));
 
     /** Copies the map. */
     public LogFormats {

@@ -76,8 +76,11 @@ public final class Keys {
     /** Epoch of the log that the last entries came from: 8 bytes. */
     public static final byte[] EPOCH = text("epoch");
 
-    /** Last account id given out. */
+    /** How many accounts were ever made. The id of the last one is this number plus the ids that were skipped before it. */
     public static final byte[] LAST_ACCOUNT = text("last-account");
+
+    /** New ids of accounts, mailboxes and messages are higher than this number; absent until a restore has set it. */
+    public static final byte[] SKIPPED_IDS = text("skipped-ids");
 
     private static final String TASK = "task ";
 

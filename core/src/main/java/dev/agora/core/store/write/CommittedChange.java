@@ -76,6 +76,7 @@ public record CommittedChange(
                     Command.PutSetting _,
                     Command.ChangeBlock _,
                     Command.Purge _,
+                    Command.SkipIds _,
                     Command.ClaimTask _,
                     Command.ReportTask _,
                     Command.RemoveTombstones _,

@@ -81,11 +81,18 @@ class DirectoryImportTest {
                 new Command.Change.SetFlags(Command.FlagMode.ADD, List.of(flag), Optional.empty())));
     }
 
+    /** Ann's id, which an import from another cluster gives anew. */
+    private static AccountId ann(SingleNodeMail node) {
+        return node.store.read(reads -> reads.account(ANN)).orElseThrow().id();
+    }
+
     private static List<StoredEmail> inbox(SingleNodeMail node) {
+        AccountId ann = ann(node);
+        MailboxId inbox = node.mail.mailbox(ann, "INBOX").orElseThrow().id();
         List<StoredEmail> emails = new ArrayList<>();
         node.store.<Boolean>read(reads -> {
-            MessageReads messages = reads.messages(ACCOUNT);
-            messages.emails(INBOX, messages.uids(INBOX, UidBlock.Bit.PRESENT, 1), (uid, email) -> emails.add(email));
+            MessageReads messages = reads.messages(ann);
+            messages.emails(inbox, messages.uids(inbox, UidBlock.Bit.PRESENT, 1), (uid, email) -> emails.add(email));
             return true;
         });
         return emails;
@@ -116,7 +123,7 @@ class DirectoryImportTest {
                         .contains("bob@example.net", ANN);
             });
             assertThat(inbox(kept).getLast().content().octets()).isGreaterThan(LARGE.length());
-            assertThat(kept.mail.mailbox(ACCOUNT, "work/now").orElseThrow().messages())
+            assertThat(kept.mail.mailbox(ann(kept), "work/now").orElseThrow().messages())
                     .isOne();
         }
     }
@@ -129,8 +136,7 @@ class DirectoryImportTest {
         try (SingleNodeMail old = open("old")) {
             List.of("gone@example.org", bob, ANN).forEach(name -> old.write(new Command.CreateAccount(name, "hash")));
             old.write(new Command.DeleteAccount("gone@example.org"));
-            AccountId ann =
-                    old.store.read(reads -> reads.account(ANN)).orElseThrow().id();
+            AccountId ann = ann(old);
             for (long id : new long[] {ObjectChange.ONLY, 0}) {
                 byte[] value = id == 0 ? identity : new byte[] {3};
                 old.write(new Command.SetObjects(
@@ -148,8 +154,7 @@ class DirectoryImportTest {
                 new DirectoryImport(into, Progress.NONE).whole().run(source, Optional.empty());
             }
 
-            AccountId ann =
-                    kept.store.read(reads -> reads.account(ANN)).orElseThrow().id();
+            AccountId ann = ann(kept);
             List<StoredObject> identities = kept.store.read(reads -> reads.objects(ann, ObjectKind.IDENTITY));
             assertThat(identities).extracting(StoredObject::value).containsExactly(new byte[] {3}, identity);
             int annotations = kept.store.read(reads -> reads.metadata(ann).size());
@@ -210,7 +215,7 @@ class DirectoryImportTest {
             restore(kept);
 
             assertThat(inbox(kept)).hasSize(1);
-            assertThat(kept.mail.mailbox(ACCOUNT, "Junk")).isEmpty();
+            assertThat(kept.mail.mailbox(ann(kept), "Junk")).isEmpty();
         }
     }
 
@@ -223,7 +228,7 @@ class DirectoryImportTest {
         try (SingleNodeMail kept = open("kept")) {
             restore(kept);
 
-            assertThat(kept.accounts.role(ACCOUNT)).isEqualTo(AdminRole.ADMIN);
+            assertThat(kept.accounts.role(ann(kept))).isEqualTo(AdminRole.ADMIN);
         }
     }
 
@@ -256,7 +261,8 @@ class DirectoryImportTest {
 
     /** All that a user sees of each mailbox. */
     private static List<String> mailboxes(SingleNodeMail node) {
-        List<StoredMailbox> all = node.store.read(reads -> reads.mailboxes(ACCOUNT));
+        AccountId ann = ann(node);
+        List<StoredMailbox> all = node.store.read(reads -> reads.mailboxes(ann));
         MailboxTree tree = new MailboxTree(all);
         return all.stream()
                 .map(box -> List.of(tree.nameOf(box), box.role(), box.sortOrder(), box.isSubscribed(), box.totals())
@@ -279,7 +285,8 @@ class DirectoryImportTest {
                 new DirectoryImport(into, Progress.NONE).whole().run(source, Optional.empty());
             }
 
-            List<StoredObject> stored = kept.store.read(reads -> reads.objects(ACCOUNT, ObjectKind.APP_PASSWORD));
+            AccountId ann = ann(kept);
+            List<StoredObject> stored = kept.store.read(reads -> reads.objects(ann, ObjectKind.APP_PASSWORD));
             assertThat(stored).hasSize(1);
             assertThat(kept.accounts.verify(ANN, ((WriteResult.Done<String>) made).value()))
                     .isInstanceOf(LoginOutcome.Accepted.class);

@@ -20,6 +20,7 @@ import dev.agora.core.mail.Spool;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.EmailId;
+import dev.agora.core.model.Ids;
 import dev.agora.core.node.CommandLine;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.WallClock;
@@ -33,6 +34,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -105,6 +107,17 @@ class BackupsTest {
                     .toList();
         }
 
+        /** Ann's ids as clients know them. */
+        List<String> ids() {
+            AccountId id = account().id();
+            List<String> ids = new ArrayList<>(List.of(Ids.of(id)));
+            mail.store.read(reads -> reads.mailboxes(id)).forEach(mailbox -> ids.add(Ids.of(mailbox.id())));
+            mail.store
+                    .read(reads -> reads.messages(id).from(new EmailId(1), 1000))
+                    .forEach(email -> ids.addAll(List.of(Ids.of(email.id()), Ids.of(email.thread()))));
+            return ids;
+        }
+
         List<String> mailboxes() {
             AccountId id = account().id();
             return mail.store.read(reads -> reads.mailboxes(id)).stream()
@@ -175,6 +188,44 @@ class BackupsTest {
             assertThat(run("restore", "saved", "--merge", "--data.path=data/target"))
                     .isZero();
             assertThat(target.messages()).hasSize(2);
+        }
+    }
+
+    @Test
+    void givesNoIdAgainThatClientsMayRemember() throws Exception {
+        try (Node source = new Node("source", 1, KEY);
+                Node first = new Node("first", 2, KEY);
+                Node second = new Node("second", 3, KEY)) {
+            fill(source);
+            assertThat(run("backup", "saved", "--data.path=data/source")).isZero();
+            source.deliver("after the backup");
+
+            assertThat(run("restore", "saved", "--data.path=data/first")).isZero();
+            first.deliver("after the restore");
+            assertThat(run("restore", "saved", "--data.path=data/second")).isZero();
+
+            assertThat(first.ids()).doesNotContainAnyElementsOf(source.ids());
+            assertThat(second.ids()).doesNotContainAnyElementsOf(source.ids()).doesNotContainAnyElementsOf(first.ids());
+        }
+    }
+
+    @Test
+    void givesMergedMailNoIdOfTheOtherCluster() throws Exception {
+        try (Node source = new Node("source", 1, KEY);
+                Node target = new Node("target", 2, KEY)) {
+            fill(source);
+            target.mail.write(new Command.CreateAccount(ANN, "hash"));
+            List<String> own = target.ids();
+            assertThat(run("backup", "saved", "--data.path=data/source")).isZero();
+
+            assertThat(run("restore", "saved", "--merge", "--data.path=data/target"))
+                    .isZero();
+
+            assertThat(target.ids())
+                    .containsAll(own)
+                    .filteredOn(id -> !own.contains(id))
+                    .isNotEmpty()
+                    .doesNotContainAnyElementsOf(source.ids());
         }
     }
 
