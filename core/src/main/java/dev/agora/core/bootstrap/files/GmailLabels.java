@@ -18,8 +18,6 @@ final class GmailLabels {
             "Sent",
             "Drafts",
             "Drafts",
-            "Draft",
-            "Drafts",
             "Trash",
             "Trash",
             "Spam",
@@ -33,10 +31,15 @@ final class GmailLabels {
     /** Begins a keyword that a mail program has set. */
     private static final String KEYWORD = "IMAP_";
 
-    private final List<String> labels = new ArrayList<>();
+    private final List<String> labels;
 
     /** Reads the field's value, a character for each octet. */
-    GmailLabels(String field) {
+    GmailLabels(String field, GmailLanguage language) {
+        labels = language.translate(split(field));
+    }
+
+    private static List<String> split(String field) {
+        List<String> labels = new ArrayList<>();
         String unfolded =
                 DecodedText.ofHeader(field.replaceAll("\\r?\\n[ \\t]", " ").strip());
         Matcher label = LABEL.matcher(unfolded);
@@ -47,10 +50,11 @@ final class GmailLabels {
                 labels.add(text.strip());
             }
             if (label.end() == unfolded.length()) {
-                return;
+                break;
             }
             label.region(label.end(), unfolded.length());
         }
+        return labels;
     }
 
     /** Where the message is; the archive when no label names a mailbox. */
@@ -72,7 +76,7 @@ final class GmailLabels {
         if (labels.contains("Starred")) {
             flags.add("\\Flagged");
         }
-        if (labels.contains("Drafts") || labels.contains("Draft")) {
+        if (labels.contains("Drafts")) {
             flags.add("\\Draft");
         }
         if (labels.contains("Important")) {

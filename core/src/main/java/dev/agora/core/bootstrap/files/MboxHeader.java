@@ -108,8 +108,8 @@ final class MboxHeader {
     }
 
     /** The labels that Gmail gave the message; empty when the file is not Gmail's. */
-    Optional<GmailLabels> labels() {
-        return Optional.ofNullable(own.get("x-gmail-labels")).map(GmailLabels::new);
+    Optional<GmailLabels> labels(GmailLanguage language) {
+        return Optional.ofNullable(own.get("x-gmail-labels")).map(field -> new GmailLabels(field, language));
     }
 
     /** Flags and keywords. */

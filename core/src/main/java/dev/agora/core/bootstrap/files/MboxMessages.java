@@ -22,11 +22,15 @@ final class MboxMessages {
 
     private static final Pattern BEHIND_BODY = Pattern.compile("(?s)\r?\n?(From .*)?");
     private static final int BEHIND_BODY_BYTES = "\r\nFrom ".length();
+    /** After so many messages from Gmail, one of its own labels must have been among them. */
+    private static final int ENOUGH_LABELLED = 50;
 
     private final Path file;
     private final String mailbox;
     private final Reader reader;
     private final long before;
+    private final GmailLanguage language = new GmailLanguage();
+    private long labelled;
 
     private State state = State.OUTSIDE;
     private long begin;
@@ -74,6 +78,9 @@ final class MboxMessages {
         }
         finish();
         lines.failure().ifPresent(failure -> leaveOut(lines.offset(), "from here on " + MailFile.reason(failure)));
+        if (labelled > 0 && labelled < ENOUGH_LABELLED) {
+            tellUnknownLanguage();
+        }
         if (!hasTold) {
             reader.mailbox(mailbox);
         }
@@ -143,6 +150,15 @@ final class MboxMessages {
         return quotes > 0 && lines.startsWith(MboxSeparator.FROM, quotes) ? 1 : 0;
     }
 
+    private void tellUnknownLanguage() {
+        if (!language.isKnown()) {
+            reader.leftOut(
+                    file.toString(),
+                    "only the meaning of Gmail's labels: none is known, so they become mailboxes and all mail counts as read."
+                            + " Set Gmail's language to English and make a new Takeout; see docs/moving-mail.md");
+        }
+    }
+
     private void leaveOut(long offset, String reason) {
         state = State.PASSED;
         hasTold = true;
@@ -156,7 +172,10 @@ final class MboxMessages {
             state = State.PASSED;
             return read;
         }
-        Optional<GmailLabels> labels = read.labels();
+        Optional<GmailLabels> labels = read.labels(language);
+        if (labels.isPresent() && ++labelled == ENOUGH_LABELLED) {
+            tellUnknownLanguage();
+        }
         List<String> mailboxes = labels.map(GmailLabels::mailboxes).orElse(List.of(mailbox));
         List<String> flags = labels.map(GmailLabels::flags).orElseGet(read::flags);
         reader.begin(new Found(mailboxes, flags, received, file + " at offset " + begin));

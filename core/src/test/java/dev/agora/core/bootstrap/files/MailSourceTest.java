@@ -307,6 +307,41 @@ class MailSourceTest {
                         "left out: no line 'From SENDER DATE' begins a message here");
     }
 
+    private List<String> takeout(String... labels) throws IOException {
+        StringBuilder text = new StringBuilder();
+        for (String some : labels) {
+            text.append(FROM + "X-GM-THRID: 1\nX-Gmail-Labels: ").append(some).append("\nA: b\n\n");
+        }
+        Path file = Files.writeString(home.resolve("takeout"), text);
+        return read(MailSource.mbox(file)).stream()
+                .map(line -> line.replaceFirst("(?s) 2026-.*", ""))
+                .toList();
+    }
+
+    @Test
+    void knowsGmailsLabelsInGermanFrenchAndSpanish() throws IOException {
+        assertThat(takeout("Posteingang,Wichtig,Ungelesen,Kategorie: \"Neuigkeiten\"", "Papierkorb,Geöffnet,Markiert"))
+                .containsExactly("[INBOX] [$Important]", "[Trash] [\\Seen, \\Flagged]");
+        assertThat(takeout("=?UTF-8?Q?Messages_archiv=C3=A9s,Non_lus,Cat=C3=A9gorie=C2=A0:_Forums?=", "Brouillons"))
+                .containsExactly("[Archive] []", "[Drafts] [\\Seen, \\Draft]");
+        assertThat(takeout("Recibidos,No leídos", "Enviados")).containsExactly("[INBOX] []", "[Sent] [\\Seen]");
+    }
+
+    @Test
+    void keepsAUsersLabelThatIsGmailsInAnotherLanguage() throws IOException {
+        assertThat(takeout("Inbox,Wichtig", "Papierkorb,Opened"))
+                .containsExactly("[INBOX, Wichtig] [\\Seen]", "[Papierkorb] [\\Seen]");
+    }
+
+    @Test
+    void tellsEarlyAndOnceOfAnUnknownLanguage() throws IOException {
+        String[] labels = new String[200];
+        Arrays.fill(labels, "Caixa de entrada,Enviado,Importante,Spam");
+
+        assertThat(takeout(labels)).hasSize(201).element(49).asString().contains("left out", "language to English");
+        assertThat(takeout("Posta in arrivo")).last().asString().contains("language to English");
+    }
+
     @Test
     void takesKeywordsFromLabelsOfGmail() throws IOException {
         assertThat(mbox(FROM + "X-GM-THRID: 1\nX-Gmail-Labels: Draft,Unread,IMAP_$Forwarded\nStatus: own\n"))
