@@ -32,6 +32,16 @@ public final class UidSet {
         return first > last ? EMPTY : new UidSet(RoaringBitmap.bitmapOfRange(first, last + 1));
     }
 
+    /** Reads what {@link #toString} writes, such as {@code 1:5,9}. @throws IllegalArgumentException for other text */
+    public static UidSet parse(String text) {
+        Builder uids = new Builder();
+        for (String run : text.isEmpty() ? new String[0] : text.split(",", -1)) {
+            String[] ends = run.split(":", 2);
+            uids.add(Long.parseLong(ends[0]), Long.parseLong(ends[ends.length - 1]));
+        }
+        return uids.build();
+    }
+
     /** Number of UIDs. */
     public int size() {
         return uids.getCardinality();

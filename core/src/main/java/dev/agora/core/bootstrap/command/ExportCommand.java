@@ -9,14 +9,16 @@ import dev.agora.core.bootstrap.terminal.CommandFailure;
 import dev.agora.core.bootstrap.terminal.Environment;
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.bootstrap.terminal.Meter;
-import dev.agora.core.runtime.DurableFiles;
+import dev.agora.core.model.UidSet;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
-import java.util.TreeSet;
+import java.util.Locale;
+import java.util.Set;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -26,21 +28,23 @@ import picocli.CommandLine.Parameters;
         name = "export",
         customSynopsis = "agora export ADDRESS --maildir=DIR | --mbox=DIR",
         description =
-                "Writes the mail of an account into files, with mailboxes, flags and dates; 'agora import' reads them.")
+                "Writes the mail of an account into files, with mailboxes, flags and dates; 'agora import' reads them."
+                        + " Run it again when it was interrupted, or to add new mail: nothing is written twice.")
 final class ExportCommand extends NodeCommand implements Runnable {
     private static final int CHUNK_BYTES = 64 * 1024;
 
     @Parameters(paramLabel = "ADDRESS", description = "The account, user@domain.")
     private String address = "";
 
-    @Option(names = "--maildir", paramLabel = "DIR", description = "A new Maildir, with a folder for each mailbox.")
+    @Option(names = "--maildir", paramLabel = "DIR", description = "A Maildir, with a folder for each mailbox.")
     private String maildir = "";
 
-    @Option(
-            names = "--mbox",
-            paramLabel = "DIR",
-            description = "A new directory with a file NAME.mbox for each mailbox.")
+    @Option(names = "--mbox", paramLabel = "DIR", description = "A directory with a file NAME.mbox for each mailbox.")
     private String mbox = "";
+
+    private final Set<String> leftOut = new HashSet<>();
+    private long written;
+    private long present;
 
     ExportCommand(Environment environment) {
         super(environment);
@@ -53,41 +57,39 @@ final class ExportCommand extends NodeCommand implements Runnable {
         }
         ImportCommand.requireAddress(address, "--maildir and --mbox");
         Path directory = environment.workingDirectory().resolve(mbox.isEmpty() ? maildir : mbox);
-        List<String> lacking;
-        long[] written = {0};
+        String account = address.toLowerCase(Locale.ROOT);
         try (PartChannel parts =
                 node.transfer("x:Mail/export", NodeOptions.noArguments().put("address", address))) {
             JsonNode first = parts.require();
             if (first.has("error")) {
                 JsonNode unusedResult = AdminClient.result(first);
             }
-            try (MailTarget target = mbox.isEmpty() ? MailTarget.maildir(directory) : MailTarget.mbox(directory)) {
-                lacking = write(
+            try (MailTarget target =
+                    mbox.isEmpty() ? MailTarget.maildir(directory, account) : MailTarget.mbox(directory, account)) {
+                write(
                         parts,
                         target,
-                        Meter.of(environment, "messages", first.path("messages").asLong()),
-                        written);
+                        Meter.of(environment, "messages", first.path("messages").asLong()));
+                target.finish(); // Whoever reads "written" may delete the account next.
             }
-            DurableFiles.syncTree(directory); // Whoever reads "written" may delete the account next.
         } catch (IOException | AdminException failed) {
             throw new CommandFailure(NodeOptions.reason(failed) + "; the export is not whole");
         }
+        JsonNode counts = NodeOptions.noArguments()
+                .put("written", written)
+                .put("present", present)
+                .put("leftOut", leftOut.size());
         NodeOptions.print(
                 environment,
                 node.isJson()
-                        ? NodeOptions.noArguments().put("written", written[0]).put("leftOut", lacking.size()) + "\n"
-                        : address + ": " + written[0] + " messages written\n");
-        if (!lacking.isEmpty()) {
-            lacking.forEach(line -> environment.err().println("left out: " + line));
-            throw new CommandFailure(lacking.size() + " left out, see above");
+                        ? counts + "\n"
+                        : address + ": " + written + " messages written, " + present + " were there already\n");
+        if (!leftOut.isEmpty()) {
+            throw new CommandFailure(leftOut.size() + " left out, see above");
         }
     }
 
-    /** Writes all; returns what was left out. */
-    private static List<String> write(PartChannel parts, MailTarget target, Meter meter, long[] written)
-            throws IOException, AdminException {
-        List<String> lacking = new ArrayList<>();
-        Collection<String> keywords = new TreeSet<>();
+    private void write(PartChannel parts, MailTarget target, Meter meter) throws IOException, AdminException {
         byte[] chunk = new byte[CHUNK_BYTES];
         String mailbox = "";
         for (JsonNode part = parts.require(); !part.has("result"); part = parts.require()) {
@@ -95,10 +97,20 @@ final class ExportCommand extends NodeCommand implements Runnable {
                 JsonNode unusedResult = AdminClient.result(part);
             } else if (part.has("mailbox")) {
                 mailbox = part.path("mailbox").asText();
-                target.mailbox(mailbox);
+                switch (target.mailbox(mailbox, part.path("uidValidity").asLong())) {
+                    case MailTarget.Place.Open(UidSet uids) -> askForAllBut(uids, parts);
+                    case MailTarget.Place.Taken(String reason) -> {
+                        leaveOut("mailbox " + mailbox + ": " + reason, meter);
+                        parts.send(NodeOptions.noArguments().put("want", false));
+                    }
+                }
+            } else if (part.has("present")) {
+                present += part.path("present").asLong();
             } else if (part.has("lacking")) {
-                lacking.add(
-                        "a message in " + mailbox + ": " + part.path("lacking").asText());
+                leaveOut(
+                        "UID " + part.path("uid") + " in " + mailbox + ": "
+                                + part.path("lacking").asText(),
+                        meter);
             } else {
                 target.begin(given(part));
                 for (int count = parts.read(chunk); count >= 0; count = parts.read(chunk)) {
@@ -106,23 +118,39 @@ final class ExportCommand extends NodeCommand implements Runnable {
                     meter.octets(count);
                 }
                 for (String keyword : target.end()) {
-                    keywords.add(
-                            "keyword " + keyword + " in " + mailbox + ": a Maildir has room for 26 in each folder");
+                    leaveOut(
+                            "keyword " + keyword + " in " + mailbox + ": a Maildir has room for 26 in each folder",
+                            meter);
                 }
-                meter.count(++written[0]);
-                meter.reached(written[0]);
+                meter.count(++written);
+                meter.reached(present + written);
             }
         }
         meter.end();
-        lacking.addAll(keywords);
-        return lacking;
+    }
+
+    /** The UIDs go as the bytes of the part, because a set with many gaps is too long for its head. */
+    private static void askForAllBut(UidSet uids, PartChannel parts) throws IOException {
+        byte[] text = uids.toString().getBytes(StandardCharsets.US_ASCII);
+        parts.begin(NodeOptions.noArguments().put("want", true));
+        parts.write(text, 0, text.length);
+        parts.end();
+        parts.flush();
+    }
+
+    /** Tells it at once: after a kill, the next run does not meet the same message again. */
+    private void leaveOut(String what, Meter meter) {
+        if (leftOut.add(what)) {
+            meter.interrupt();
+            environment.err().println("left out: " + what);
+        }
     }
 
     private static MailTarget.Given given(JsonNode part) {
         List<String> flags = new ArrayList<>();
         part.path("flags").forEach(flag -> flags.add(flag.asText()));
         return new MailTarget.Given(
-                part.path("id").asText(),
+                part.path("uid").asLong(),
                 flags,
                 Instant.ofEpochMilli(part.path("received").asLong()),
                 part.path("regular").asBoolean());

@@ -1,5 +1,6 @@
 package dev.agora.core.bootstrap.files;
 
+import dev.agora.core.runtime.DurableFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -19,6 +20,7 @@ final class MaildirFlags {
             'D', "\\Draft", 'F', "\\Flagged", 'P', "$Forwarded", 'R', "\\Answered", 'S', "\\Seen", 'T', "\\Deleted"));
 
     private final List<String> keywords;
+    private boolean hasNewKeywords;
 
     private MaildirFlags(List<String> keywords) {
         this.keywords = keywords;
@@ -29,7 +31,7 @@ final class MaildirFlags {
         return new MaildirFlags(new ArrayList<>());
     }
 
-    /** Those of a folder, whose lines are {@code NUMBER KEYWORD}. The reader is told of keywords in Courier's form, which are not read. */
+    /** Those of a folder. The reader is told of keywords in Courier's form, which are not read. */
     static MaildirFlags read(Path folder, MailSource.Reader reader) throws IOException {
         Path courier = folder.resolve("courierimapkeywords/:list");
         if (Files.exists(courier) && Files.size(courier) > 1 && !Files.exists(folder.resolve(FILE))) {
@@ -37,6 +39,11 @@ final class MaildirFlags {
                     courier.toString(),
                     "Courier's keywords are not read; Dovecot's courier-dovecot-migrate.pl converts them before the first import");
         }
+        return read(folder);
+    }
+
+    /** Those of a folder's file, whose lines are {@code NUMBER KEYWORD}. */
+    static MaildirFlags read(Path folder) throws IOException {
         List<String> keywords = new ArrayList<>();
         Path file = folder.resolve(FILE);
         if (Files.exists(file)) {
@@ -95,21 +102,26 @@ final class MaildirFlags {
                 return Optional.of(number);
             }
         }
-        if (keywords.size() == LETTERS) {
+        if (keywords.size() >= LETTERS) {
             return Optional.empty();
         }
         keywords.add(keyword);
+        hasNewKeywords = true;
         return Optional.of(keywords.size() - 1);
     }
 
-    /** Writes the keywords into a folder, when there are any. */
+    /** Writes the keywords into a folder, durably, when some were added. */
     void write(Path folder) throws IOException {
+        if (!hasNewKeywords) {
+            return;
+        }
         StringBuilder lines = new StringBuilder();
         for (int number = 0; number < keywords.size(); number++) {
-            lines.append(number).append(' ').append(keywords.get(number)).append('\n');
+            if (!keywords.get(number).isEmpty()) {
+                lines.append(number).append(' ').append(keywords.get(number)).append('\n');
+            }
         }
-        if (!lines.isEmpty()) {
-            Files.writeString(folder.resolve(FILE), lines, StandardCharsets.ISO_8859_1);
-        }
+        DurableFiles.replace(folder.resolve(FILE), lines.toString().getBytes(StandardCharsets.ISO_8859_1));
+        hasNewKeywords = false;
     }
 }

@@ -20,6 +20,7 @@ import dev.agora.core.store.row.StoredAccount;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,19 +83,24 @@ final class MailTransfer {
         return new Incoming(spool, flags, received, head.path("source").asText());
     }
 
-    /** {@code mail-export}: gives all mailboxes, each before its messages. */
+    /** {@code mail-export}: gives all mailboxes, each before its messages. The client answers each mailbox with the UIDs that it has already. */
     JsonNode give(JsonNode arguments, PartChannel parts) throws AdminException, IOException {
         StoredAccount account = account(arguments);
         List<MailboxInfo> mailboxes = mail.mailboxes(account.id());
         long messages = mailboxes.stream().mapToLong(MailboxInfo::messages).sum();
         parts.send(JSON.objectNode().put("messages", messages));
         for (MailboxInfo mailbox : mailboxes) {
-            parts.send(JSON.objectNode().put("mailbox", mailbox.name()));
+            parts.send(JSON.objectNode().put("mailbox", mailbox.name()).put("uidValidity", mailbox.uidValidity()));
+            if (!parts.require().path("want").asBoolean()) {
+                continue;
+            }
+            UidSet present = readUids(parts);
             UidSet uids = mail.content(account.id(), mailbox.id())
                     .map(content -> content.uids())
                     .orElse(UidSet.EMPTY);
+            parts.send(JSON.objectNode().put("present", uids.and(present).size()));
             try {
-                mail.messages(account.id(), mailbox.id(), uids, row -> give(row, mailbox, parts));
+                mail.messages(account.id(), mailbox.id(), uids.without(present), row -> give(row, parts));
             } catch (UncheckedIOException gone) {
                 throw new IOException("the reader is gone", gone);
             }
@@ -102,9 +108,18 @@ final class MailTransfer {
         return JSON.nullNode();
     }
 
-    private boolean give(MessageRow row, MailboxInfo mailbox, PartChannel parts) {
+    private static UidSet readUids(PartChannel parts) throws IOException {
+        StringBuilder text = new StringBuilder();
+        byte[] chunk = new byte[CHUNK_BYTES];
+        for (int count = parts.read(chunk); count >= 0; count = parts.read(chunk)) {
+            text.append(new String(chunk, 0, count, StandardCharsets.US_ASCII));
+        }
+        return UidSet.parse(text.toString());
+    }
+
+    private boolean give(MessageRow row, PartChannel parts) {
         ObjectNode head = JSON.objectNode()
-                .put("id", mailbox.uidValidity() + "U" + row.uid().value())
+                .put("uid", row.uid().value())
                 .put("received", row.internalDate().toEpochMilli());
         row.flags().forEach(head.putArray("flags")::add);
         try {

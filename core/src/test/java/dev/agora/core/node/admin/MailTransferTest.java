@@ -156,6 +156,38 @@ class MailTransferTest {
     }
 
     @Test
+    void addsOnlyNewMailToAnEarlierExport() {
+        for (String form : List.of("--maildir", "--mbox")) {
+            node.write(new Command.DeleteAccount(BOB));
+            node.write(new Command.CreateAccount(BOB, "hash"));
+            append(ANN, "a/b", "Subject: old" + form + "\r\n", Set.of("work"), Instant.EPOCH);
+            assertThat(run("export", ANN, form, "out" + form)).isZero();
+            append(ANN, "a/b", "Subject: new" + form + "\r\n", Set.of("home"), Instant.EPOCH);
+
+            assertThat(run("export", ANN, form, "out" + form)).as(command.err()).isZero();
+
+            assertThat(command.out()).contains(": 1 messages written");
+            assertThat(run("import", BOB, form, "out" + form)).as(command.err()).isZero();
+            assertThat(command.out()).contains(" 0 were there already");
+            assertThat(content(BOB)).isEqualTo(content(ANN));
+        }
+    }
+
+    @Test
+    void exportsTheOtherMailboxesWhenAFileIsInTheWay() throws IOException {
+        assertThat(run("export", ANN, "--mbox", "out")).isZero();
+        Path foreign = Files.writeString(home.resolve("out/a.mbox"), "mine");
+        append(ANN, "a", "Subject: a\r\n", Set.of(), Instant.EPOCH);
+        append(ANN, "b", "Subject: b\r\n", Set.of(), Instant.EPOCH);
+
+        assertThat(run("export", ANN, "--mbox", "out")).isEqualTo(ExitCode.FAILURE);
+
+        assertThat(command.err()).contains("left out: mailbox a: ");
+        assertThat(foreign).hasContent("mine");
+        assertThat(home.resolve("out/b.mbox")).content().contains("Subject: b");
+    }
+
+    @Test
     void numbersMessagesInTheOrderOfTheFile() throws IOException {
         // The first messages take longest to make ready, so those behind them could overtake.
         StringBuilder mbox = new StringBuilder();
