@@ -29,8 +29,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReadIndex {
     static final String TERM = "raft-term";
-    /** For those who are asked alone: much longer than an answer takes, much shorter than anybody notices. */
-    private static final Duration PATIENCE = Duration.ofMillis(50);
+    /** Those who are asked alone get this part of the timeout, 50 ms by default: much longer than an answer takes, much shorter than anybody notices. */
+    private static final int PATIENCE_PART = 20;
 
     private final Supplier<RaftServer.@Nullable Division> replica;
     private final Supplier<Optional<Group>> group;
@@ -71,7 +71,7 @@ public final class ReadIndex {
                 .toList();
         return ask(asked.get().id, enough)
                 .index()
-                .completeOnTimeout(OptionalLong.empty(), PATIENCE.toNanos(), TimeUnit.NANOSECONDS)
+                .completeOnTimeout(OptionalLong.empty(), timeout.toNanos() / PATIENCE_PART, TimeUnit.NANOSECONDS)
                 .thenCompose(
                         index -> index.isPresent() ? CompletableFuture.completedFuture(index) : askAll(asked.get()));
     }

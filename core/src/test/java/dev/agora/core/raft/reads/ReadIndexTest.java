@@ -34,8 +34,7 @@ class ReadIndexTest {
             () -> null,
             () -> Optional.of(new ReadIndex.Group(
                     GROUP, Set.copyOf(VOTERS.stream().map(RaftPeerId::valueOf).toList()))),
-            calls,
-            PATIENCE);
+            calls, Duration.ofMinutes(1));
 
     @Test
     void doesNotWaitAgainForAVoterThatBecameSlow() {
