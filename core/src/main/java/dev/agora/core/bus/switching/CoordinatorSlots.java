@@ -57,6 +57,11 @@ final class CoordinatorSlots {
         return Optional.empty();
     }
 
+    /** Tries again to open the coordinator of the node's own settings; with trouble the bus runs on node calls alone. */
+    Optional<Trouble> useOwnAgain() {
+        return use(new Open(maker.ownType(), maker.ownFields()));
+    }
+
     /**
      * Puts a stored value in use; with trouble the bus runs on node calls alone. What is in use already stays open. Where one
      * listens, a start that failed is not for good: its address may be free later.

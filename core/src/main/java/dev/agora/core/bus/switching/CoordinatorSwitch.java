@@ -231,6 +231,8 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
                 });
             case SwitchEffect.Use use ->
                 work.execute(() -> answer(new SwitchEvent.Used(use.epoch(), slots.use(use.value()))));
+            case SwitchEffect.UseOverride use ->
+                work.execute(() -> answer(new SwitchEvent.Used(use.epoch(), slots.useOwnAgain())));
             case SwitchEffect.DropBeside drop ->
                 work.execute(() -> {
                     slots.dropBeside(drop.epoch(), drop.why());

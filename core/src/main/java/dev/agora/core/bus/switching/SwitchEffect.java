@@ -27,6 +27,9 @@ sealed interface SwitchEffect {
     /** Opens a value in the place of the one in use, because its switch was missed; answered by {@link SwitchEvent.Used}. */
     record Use(long epoch, CoordinatorValue value) implements SwitchEffect {}
 
+    /** Tries again to open this node's override, which stands for that epoch; answered by {@link SwitchEvent.Used}. */
+    record UseOverride(long epoch) implements SwitchEffect {}
+
     /** Gossips this node's progress to the other nodes. */
     record Report(CoordinatorReport report) implements SwitchEffect {}
 

@@ -8,6 +8,7 @@ import dev.agora.core.bus.switching.SwitchEffect.ProposeFirst;
 import dev.agora.core.bus.switching.SwitchEffect.Report;
 import dev.agora.core.bus.switching.SwitchEffect.SwitchTo;
 import dev.agora.core.bus.switching.SwitchEffect.Use;
+import dev.agora.core.bus.switching.SwitchEffect.UseOverride;
 import dev.agora.core.bus.switching.SwitchEvent.BesideFailed;
 import dev.agora.core.bus.switching.SwitchEvent.BesideOpened;
 import dev.agora.core.bus.switching.SwitchEvent.NotReopened;
@@ -173,7 +174,7 @@ final class SwitchPlan {
             boolean isAlone = !hasOld && beside == 0; // Another one may have the address that it needs.
             if (mayPass && isAlone && nowNanos - useAgainNanos >= 0) {
                 useAgainNanos = nowNanos + USE_AGAIN.toNanos();
-                effects.add(new Use(row.epoch(), row.value()));
+                effects.add(keepsOverride() ? new UseOverride(inUse) : new Use(row.epoch(), row.value()));
             }
             return;
         }
@@ -248,8 +249,11 @@ final class SwitchPlan {
 
     private CoordinatorReport inUseReport() {
         String reason = inUseTrouble == null ? "" : inUseTrouble.why();
-        boolean keepsOther = isOverridden && overriddenEpoch == inUse;
-        return new CoordinatorReport(inUse, Stage.IN_USE, reason, keepsOther);
+        return new CoordinatorReport(inUse, Stage.IN_USE, reason, keepsOverride());
+    }
+
+    private boolean keepsOverride() {
+        return isOverridden && overriddenEpoch == inUse;
     }
 
     private CoordinatorReport besideReport(Optional<String> notUp) {

@@ -54,6 +54,21 @@ class CoordinatorSlotsTest {
     }
 
     @Test
+    void opensItsOwnAgainOnceTheAddressIsFree() {
+        slots.useOwn("Zenoh", Map.of());
+        ports.strangerComes();
+        slots.openBeside(2, value("Default", Map.of()));
+        assertThat(slots.reopen()).isPresent();
+        assertThat(slots.useOwnAgain())
+                .hasValueSatisfying(trouble -> assertThat(trouble.forGood()).isFalse());
+
+        ports.strangerLeaves();
+
+        assertThat(slots.useOwnAgain()).isEmpty();
+        assertThat(health()).isEqualTo("Zenoh up");
+    }
+
+    @Test
     void showsTheOneInUseAsDegradedWhileAnotherHasItsAddressAndReportsAGap() {
         slots.useOwn("Default", Map.of());
 

@@ -60,6 +60,17 @@ class SwitchPlanTest {
     }
 
     @Test
+    void opensTheOverrideAgainAndNotTheClustersValue() {
+        SwitchPlan overridden = new SwitchPlan(0, Optional.of(IN_USE), true);
+        SwitchEvent seen = new SwitchEvent.Observed(Optional.of(FIRST), false, Map.of(), Optional.empty());
+
+        assertThat(overridden.step(seen, AGAIN))
+                .contains(new SwitchEffect.UseOverride(1))
+                .noneMatch(SwitchEffect.Use.class::isInstance);
+        assertThat(overridden.report().isOverridden()).isTrue();
+    }
+
+    @Test
     void closesWhatIsBesideBeforeItUsesAValueWhoseSwitchItMissed() {
         see(FIRST, 0);
         StoredCoordinator preparing = prepared(FIRST);

@@ -265,7 +265,8 @@ final class SwitchSim {
                     tell(new SwitchEvent.Used(use.epoch(), trouble));
                 }
                 case SwitchEffect.Report report -> said = report.report();
-                case SwitchEffect.Propose _, SwitchEffect.ProposeFirst _ -> throw new AssertionError(effect);
+                case SwitchEffect.Propose _, SwitchEffect.ProposeFirst _, SwitchEffect.UseOverride _ ->
+                    throw new AssertionError(effect);
             }
         }
     }
