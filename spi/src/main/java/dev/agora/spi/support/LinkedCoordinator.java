@@ -203,9 +203,12 @@ public final class LinkedCoordinator implements Coordinator {
                 throw lacking; // No retry mends a jar.
             }
         } catch (TimeoutException late) {
-            health.down(
-                    backend + " has not answered within " + dialler.patience().toMillis() + " ms; it is dialled on");
+            if (attempted.cancel(false)) {
+                health.down(backend + " has not answered within "
+                        + dialler.patience().toMillis() + " ms; it is dialled on");
+            }
         } catch (InterruptedException e) {
+            attempted.cancel(false);
             Thread.currentThread().interrupt();
         }
     }
@@ -269,8 +272,10 @@ public final class LinkedCoordinator implements Coordinator {
             reporter.possibleGap("connected to " + backend
                     + " again: what was published meanwhile may not have arrived here; before, " + lost);
             lost = null;
+        } else if (!attempted.complete(null)) { // The start has gone on without a link.
+            reporter.possibleGap("connected to " + backend
+                    + " after the start: what was published meanwhile may not have arrived here");
         }
-        attempted.complete(null);
     }
 
     private void show(String trouble) {

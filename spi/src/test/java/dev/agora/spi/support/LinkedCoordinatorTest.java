@@ -151,6 +151,34 @@ class LinkedCoordinatorTest {
     }
 
     @Test
+    void reportsAGapWhenTheFirstDialOutlastsTheStart() {
+        CountDownLatch answered = new CountDownLatch(1);
+        Dialler slow = new Dialler() {
+            @Override
+            public Link dial(Inboxes arriving, Window underWay) throws InterruptedException {
+                answered.await();
+                return new Loop(arriving);
+            }
+
+            @Override
+            public Duration patience() {
+                return Duration.ofMillis(1);
+            }
+        };
+        try (LinkedCoordinator late = new LinkedCoordinator(
+                context, "loop", CoordinatorCapabilities.atMostOnce(), new LinkedCoordinator.Bounds(1, 1), slow)) {
+            late.start();
+            assertThat(late.health()).isInstanceOf(Down.class);
+
+            answered.countDown();
+
+            await().atMost(LIMIT).until(() -> !context.reporter().gaps().isEmpty());
+            assertThat(context.reporter().gaps()).singleElement().asString().contains("after the start");
+            assertThat(late.health()).isInstanceOf(Up.class);
+        }
+    }
+
+    @Test
     void failsAStartThatOnlyTheOperatorOrABetterJarCanMend() {
         onDial.add(CoordinatorException.config("NO_RIGHT", "grant it"));
         assertThatThrownBy(coordinator::start).hasMessage("grant it");
