@@ -13,6 +13,10 @@ import io.nats.client.impl.Headers;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -136,15 +140,21 @@ final class NatsLink implements Link {
         // in parts, so that a pause of this process itself is not taken for the server's silence
         Duration part = settings.timeouts().silence().dividedBy(SILENT_PARTS);
         int silentParts = 0;
+        @Nullable Future<?> late = null;
         for (Duration waited = Duration.ZERO;
                 waited.compareTo(settings.timeouts().request()) < 0;
                 waited = waited.plus(part)) {
             long received = socket.received();
             long sent = socket.sent();
             try {
-                connection.flush(part);
+                if (waited.isZero()) {
+                    connection.flush(part);
+                } else {
+                    late = late == null ? flushPatiently() : late;
+                    late.get(part.toNanos(), TimeUnit.NANOSECONDS);
+                }
                 return isConnected(); // the client's flush returns as if answered when the connection ends under it
-            } catch (TimeoutException | IllegalStateException silent) {
+            } catch (TimeoutException | ExecutionException | IllegalStateException silent) {
                 boolean taken = connection.outgoingPendingMessageCount() > 0 && socket.sent() > sent;
                 silentParts = taken || socket.received() > received ? 0 : silentParts + 1;
                 if (!isConnected() || silentParts == SILENT_PARTS) {
@@ -154,6 +164,22 @@ final class NatsLink implements Link {
             }
         }
         return false;
+    }
+
+    /**
+     * Asks once for all further parts of the wait. The client forgets a flush that timed out, so on a slow link no flush of one part would ever be
+     * answered. The thread ends with the answer, the connection, or the time for a request.
+     */
+    private Future<?> flushPatiently() {
+        FutureTask<Boolean> flush = new FutureTask<>(() -> {
+            connection.flush(settings.timeouts().request());
+            return true;
+        });
+        Thread.ofPlatform()
+                .daemon()
+                .name(Thread.currentThread().getName() + "-flush")
+                .start(flush);
+        return flush;
     }
 
     private boolean isConnected() {
