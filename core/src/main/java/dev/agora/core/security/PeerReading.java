@@ -30,6 +30,8 @@ final class PeerReading {
     private String end = WordPages.START;
     private Duration pause = FIRST_PAUSE;
     private boolean isFailing;
+    private volatile boolean isPausing; // published to who asks for another reading
+    private volatile boolean isRepeated; // published by who asks for another reading
 
     /**
      * @param told gets each event
@@ -46,8 +48,19 @@ final class PeerReading {
         return peer;
     }
 
+    /** Plans one more reading after this one; false when this one pauses, so that a new one would be sooner. */
+    boolean repeat() {
+        isRepeated = true;
+        return !isPausing;
+    }
+
+    boolean isRepeated() {
+        return isRepeated;
+    }
+
     /** Asks for the next page. Does not wait. */
     void next() {
+        isPausing = false;
         if (!words.wants(this)) {
             return;
         }
@@ -84,13 +97,15 @@ final class PeerReading {
         }
         pause = FIRST_PAUSE;
         String reached = WordPages.end(page.events());
-        // Nothing more, or a version that tells everything at once, again and again.
-        if (reached.compareTo(end) <= 0) {
-            words.done(this);
-            return;
+        // The end is an empty page, or the same page again from a version that tells everything at once.
+        if (reached.compareTo(end) > 0) {
+            end = reached;
+            next();
+        } else if (words.done(this)) {
+            isRepeated = false;
+            end = WordPages.START;
+            next();
         }
-        end = reached;
-        next();
     }
 
     /** An event that cannot be taken keeps none of the others away; asked for again, it would fail again. */
@@ -112,6 +127,7 @@ final class PeerReading {
                     FIRST_PAUSE.toSeconds(),
                     LONGEST_PAUSE.toSeconds());
         }
+        isPausing = true;
         var _ = lane.after(pause, this::next);
         Duration twice = pause.multipliedBy(2);
         pause = twice.compareTo(LONGEST_PAUSE) > 0 ? LONGEST_PAUSE : twice;

@@ -32,18 +32,18 @@ import org.slf4j.LoggerFactory;
 public final class PeerWords {
     private static final Logger log = LoggerFactory.getLogger(PeerWords.class);
     private static final String METHOD = "security-words";
+    /** Enough for a full page at 64 kbit/s. A page that is asked for again would only queue behind the late one. */
+    private static final Duration PAGE_LIMIT = Duration.ofSeconds(30);
 
     private final NodeRpc rpc;
     private final Membership membership;
-    private final Duration timeout;
     /** The last reading of each live node, while it is under way. */
     private final Map<NodeId, PeerReading> readings = new ConcurrentHashMap<>();
 
     /** Asks by {@code rpc} who is live. */
-    public PeerWords(NodeRpc rpc, Membership membership, Duration timeout) {
+    public PeerWords(NodeRpc rpc, Membership membership) {
         this.rpc = rpc;
         this.membership = membership;
-        this.timeout = timeout;
     }
 
     /** This node. */
@@ -64,19 +64,20 @@ public final class PeerWords {
     }
 
     /**
-     * Asks all live nodes for everything; {@code told} gets each event and the node that told it. A reading that is under way gives way to the new
-     * one. Pauses are waited for on {@code lane}.
+     * Asks all live nodes for everything; {@code told} gets each event and the node that told it. A reading that is under way goes on
+     * to its end and then begins once more; one that pauses after a failure gives way to the new one. Pauses are waited for on {@code lane}.
      */
     void ask(BiConsumer<NodeId, ClusterEvent> told, Lane lane) {
         for (Member member : membership.view().livePeers()) {
             PeerReading reading = new PeerReading(member.id(), this, told, lane);
-            readings.put(member.id(), reading);
-            reading.next();
+            if (reading.equals(readings.merge(member.id(), reading, (old, fresh) -> old.repeat() ? old : fresh))) {
+                reading.next();
+            }
         }
     }
 
     CompletionStage<byte[]> call(NodeId peer, String after) {
-        return rpc.call(peer, METHOD, after.getBytes(StandardCharsets.UTF_8), timeout);
+        return rpc.call(peer, METHOD, after.getBytes(StandardCharsets.UTF_8), PAGE_LIMIT);
     }
 
     /** Whether a reading shall go on: its node is live, and no newer one took its place. */
@@ -90,8 +91,10 @@ public final class PeerWords {
         return isLive && Objects.equals(readings.get(peer), reading);
     }
 
-    void done(PeerReading reading) {
-        readings.remove(reading.peer(), reading);
+    /** A reading has reached its end; returns whether it shall begin once more. */
+    boolean done(PeerReading reading) {
+        return reading.equals(readings.computeIfPresent(
+                reading.peer(), (_, present) -> present.equals(reading) && !reading.isRepeated() ? null : present));
     }
 
     static ClusterEvent event(BlockChange change) {

@@ -16,6 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,7 +26,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** One node reads all that another one tells. */
 class PeerWordsTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
-    private static final Duration TIMEOUT = Duration.ofSeconds(5);
     private static final AddressPolicy POLICY = new AddressPolicy(
             10,
             10,
@@ -42,14 +42,15 @@ class PeerWordsTest {
     private final List<ClusterEvent> told = new CopyOnWriteArrayList<>();
     private final Lane lane = new Lane("pauses");
     private final LogLines lines = new LogLines("dev.agora.core.security");
+    private SecurityNode one;
     private SecurityNode two;
     private PeerWords asking;
 
     @BeforeEach
     void start() {
-        SecurityNode one = new SecurityNode(1, folder, POLICY, network);
+        one = new SecurityNode(1, folder, POLICY, network);
         two = new SecurityNode(2, folder, POLICY, network);
-        asking = new PeerWords(one, one, TIMEOUT);
+        asking = new PeerWords(one, one);
     }
 
     @AfterEach
@@ -102,6 +103,32 @@ class PeerWordsTest {
         assertThat(lines.has("node 2", "did not tell", "node 2 is busy")).isTrue();
         assertThat(lines.has("node 2 tells its blocks and counts of failures again"))
                 .isTrue();
+    }
+
+    @Test
+    void finishesAReadingAndThenReadsOnceForAllLaterRequests() {
+        List<String> asked = new CopyOnWriteArrayList<>();
+        serve(after -> {
+            asked.add(after);
+            if (asked.size() <= 2) {
+                ask();
+            }
+            return pages(after, 2, 5);
+        });
+
+        ask();
+
+        List<String> once = List.of(WordPages.START, WordPages.end(words(0, 5)), WordPages.end(words(5, 10)));
+        assertThat(asked).isEqualTo(Stream.concat(once.stream(), once.stream()).toList());
+    }
+
+    @Test
+    void givesAFullPageTimeToCrossANarrowLink() {
+        int bytesPerSecond = 64_000 / 8;
+
+        ask();
+
+        assertThat(one.lastTimeout).isGreaterThan(Duration.ofSeconds(WordPages.MOST_BYTES / bytesPerSecond));
     }
 
     @Test
@@ -175,7 +202,7 @@ class PeerWordsTest {
 
     /** Has the second node tell what {@code page} gives. */
     private void serve(Function<String, List<ClusterEvent>> page) {
-        new PeerWords(two, two, TIMEOUT).serve(page);
+        new PeerWords(two, two).serve(page);
     }
 
     private static List<ClusterEvent> pages(String after, int pages, int size) {

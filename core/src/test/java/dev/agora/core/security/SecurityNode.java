@@ -54,6 +54,8 @@ final class SecurityNode implements AutoCloseable, NodeRpc, Membership, Replicat
     volatile boolean hasBus = true;
     /** Calls to this node that fail before one is answered. */
     final AtomicInteger refusals = new AtomicInteger();
+    /** The time that its last call was given. */
+    volatile Duration lastTimeout = Duration.ZERO;
 
     volatile String memberRange = "203.0.113.0/24";
 
@@ -89,7 +91,7 @@ final class SecurityNode implements AutoCloseable, NodeRpc, Membership, Replicat
                 writer,
                 this::publish,
                 range -> AddressRange.parse(memberRange).overlaps(range),
-                new PeerWords(this, this, Duration.ofSeconds(5)),
+                new PeerWords(this, this),
                 clock);
         isStarted = true;
         blocking.load();
@@ -151,6 +153,7 @@ final class SecurityNode implements AutoCloseable, NodeRpc, Membership, Replicat
 
     @Override
     public CompletionStage<byte[]> call(NodeId node, String method, byte[] request, Duration timeout) {
+        lastTimeout = timeout;
         return network.stream()
                 .filter(other -> other.id.equals(node))
                 .findFirst()

@@ -111,8 +111,7 @@ public final class NodeSecurity implements ChangeListener {
     /** Connects it to the log and the bus; to be called before the bus has a coordinator. @throws IOException when no certificate can be had */
     public static NodeSecurity start(
             AgoraConfig config, Closing closing, Parts parts, ChangeRelay relay, Sources sources) throws IOException {
-        PeerWords peers =
-                new PeerWords(parts.rpc, parts.membership, config.rpc().timeout());
+        PeerWords peers = new PeerWords(parts.rpc, parts.membership);
         MemberAddresses members = new MemberAddresses(parts.membership);
         AddressBlocking blocking = closing.add(
                 "address blocks",
