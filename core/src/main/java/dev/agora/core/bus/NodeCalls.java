@@ -37,6 +37,8 @@ final class NodeCalls implements Receiver.Calls {
     private static final Logger log = LoggerFactory.getLogger(NodeCalls.class);
     private static final long ANSWER_BYTES = 1L << 20;
     private static final long ANSWER_LIMIT_SECONDS = 5;
+    /** How long a fetch stays open. The engine asks the next node much sooner, and still takes a late answer. */
+    private static final int FETCH_HEARTBEATS = 10;
     /** Served calls that wait for the lane at most. */
     private static final int MAX_WAITING = 256;
 
@@ -95,7 +97,7 @@ final class NodeCalls implements Receiver.Calls {
     public void fetch(ReceiveEffect.Fetch fetch) {
         byte[] request =
                 FetchCodec.encode(new FetchCodec.Request(fetch.origin(), fetch.boot(), fetch.from(), fetch.to()));
-        Duration limit = parts.settings().heartbeat().dividedBy(2);
+        Duration limit = parts.settings().heartbeat().multipliedBy(FETCH_HEARTBEATS);
         call(fetch.asked(), FETCH, request, limit)
                 .thenApply(FetchCodec::answer)
                 .whenComplete((answer, failure) -> parts.lane()
@@ -105,7 +107,7 @@ final class NodeCalls implements Receiver.Calls {
                                         : new ReceiveEvent.FetchFailed(fetch, words(failure)))));
     }
 
-    /** Ends in an event whatever comes: the engine asks nobody else before. */
+    /** Ends in an event whatever comes: the engine does not ask that node again before. */
     private ReceiveEvent fetched(ReceiveEffect.Fetch fetch, FetchCodec.Answer answer) {
         try {
             return new ReceiveEvent.Fetched(

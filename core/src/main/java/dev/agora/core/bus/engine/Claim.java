@@ -13,6 +13,10 @@ final class Claim {
     private long latest;
 
     private long latestNanos;
+    /** The highest sequence that the coordinator brought, and when. */
+    private long brought;
+
+    private long broughtNanos;
 
     /** @param patienceNanos how long a claimed frame may still be on its way */
     Claim(long patienceNanos) {
@@ -31,6 +35,19 @@ final class Claim {
             latestNanos = nowNanos;
         }
         advance(highest);
+    }
+
+    /** The coordinator brought a frame. */
+    void brought(long sequence, long nowNanos) {
+        if (sequence > brought) {
+            brought = sequence;
+            broughtNanos = nowNanos;
+        }
+    }
+
+    /** Whether the coordinator has come further after that time; a replayed frame does not count. */
+    boolean isFedSince(long nanos) {
+        return brought > 0 && broughtNanos - nanos > 0;
     }
 
     private void advance(long highest) {

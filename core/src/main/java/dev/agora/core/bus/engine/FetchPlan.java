@@ -6,19 +6,29 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Chooses the node to ask for the first missing frame of one origin: the origin first, then each live peer in turn. It gives up when
  * every node says that it lacks the frame, or after two heartbeats. If a node did not answer, another round follows. That round
- * leaves out an origin that lacks the frame, and asks each peer again, which may have fetched it since. Confined to the bus lane.
+ * leaves out an origin that lacks the frame, and asks each peer again, which may have fetched it since.
+ *
+ * <p>An overdue answer may still be on its way. The next node is asked meanwhile, but no node is asked again while it owes an
+ * answer. Confined to the bus lane.
  */
 final class FetchPlan {
     private final NodeId origin;
     private final long heartbeatNanos;
     private final Set<NodeId> without = new HashSet<>();
     private final Set<NodeId> failed = new HashSet<>();
+    /** When each node was asked whose call has not ended. */
+    private final SortedMap<NodeId, Long> owing = new TreeMap<>();
+
+    private final FetchPace pace;
     private long gapFrom;
+    private long askedNanos;
     private long sinceNanos;
     private long notBeforeNanos;
     private @Nullable NodeId asking;
@@ -27,12 +37,13 @@ final class FetchPlan {
     FetchPlan(NodeId origin, long heartbeatNanos) {
         this.origin = origin;
         this.heartbeatNanos = heartbeatNanos;
+        this.pace = new FetchPace(heartbeatNanos);
     }
 
     /** The next step in repairing a gap. */
     sealed interface Decision {
-        /** Ask this node. */
-        record Ask(NodeId node) implements Decision {}
+        /** Ask this node for the missing frames up to {@code to}, inclusive. */
+        record Ask(NodeId node, long to) implements Decision {}
 
         /** Wait for an answer or for the next round. */
         record Wait() implements Decision {}
@@ -45,11 +56,18 @@ final class FetchPlan {
     void mended() {
         gapFrom = 0;
         trouble = "";
+        pace.beginAgain();
     }
 
     /** Gives the repair under way more time. */
     void postpone(long pauseNanos) {
         sinceNanos += pauseNanos;
+        askedNanos += pauseNanos;
+    }
+
+    /** Whether the last answer was slow; see {@link FetchPace#isSlow}. */
+    boolean isSlow() {
+        return pace.isSlow();
     }
 
     /** Decides about a gap; {@code candidates} are the live nodes in the order in which they are to be asked. */
@@ -61,25 +79,36 @@ final class FetchPlan {
             without.clear();
             failed.clear();
         }
+        boolean isLate = nowNanos - sinceNanos > 2 * heartbeatNanos;
         if (asking != null) {
-            return new Decision.Wait();
+            if (nowNanos - askedNanos < (isLate ? heartbeatNanos / 2 : pace.patienceNanos())) {
+                return new Decision.Wait();
+            }
+            trouble = "node " + asking + " has not answered yet";
+            asking = null;
+            pace.beginAgain();
         }
-        if (nowNanos - sinceNanos > 2 * heartbeatNanos) {
+        if (isLate) {
             return new Decision.GiveUp("frame " + gapFrom + " was not had within two heartbeats" + because());
         }
         if (nowNanos - notBeforeNanos < 0) {
             return new Decision.Wait();
         }
         Optional<NodeId> candidate = candidates.stream()
-                .filter(node -> !without.contains(node) && !failed.contains(node))
+                .filter(node -> !without.contains(node) && !failed.contains(node) && !owing.containsKey(node))
                 .findFirst();
         if (candidate.isPresent()) {
             asking = candidate.get();
-            return new Decision.Ask(candidate.get());
+            askedNanos = nowNanos;
+            owing.put(candidate.get(), nowNanos);
+            return new Decision.Ask(candidate.get(), Math.min(gap.to(), gap.from() + pace.frames() - 1));
         }
         if (!candidates.isEmpty() && without.containsAll(candidates)) {
             return new Decision.GiveUp("no node has frame " + gapFrom
                     + ": its origin skipped the number to ask for a resync, or the frame is too old");
+        }
+        if (trouble.isEmpty() && !owing.isEmpty()) {
+            trouble = "node " + owing.firstKey() + " has not answered an earlier question yet";
         }
         failed.clear();
         without.retainAll(Set.of(origin));
@@ -87,11 +116,15 @@ final class FetchPlan {
         return new Decision.Wait();
     }
 
-    /** The asked node answered; {@code found} when it had the frames. */
-    void answered(NodeId asked, boolean found) {
+    /** The asked node answered, perhaps late, with so many frames; none when it lacks the first one. */
+    void answered(NodeId asked, int frames, long nowNanos) {
+        Long since = owing.remove(asked);
+        if (since != null && frames > 0) {
+            pace.answered(frames, nowNanos - since);
+        }
         if (asked.equals(asking)) {
             asking = null;
-            if (!found) {
+            if (frames == 0) {
                 without.add(asked);
                 trouble = "node " + asked + " has it no longer";
             }
@@ -100,6 +133,7 @@ final class FetchPlan {
 
     /** The asked node did not answer. */
     void failed(NodeId asked, String why) {
+        owing.remove(asked);
         if (asked.equals(asking)) {
             asking = null;
             failed.add(asked);

@@ -167,6 +167,7 @@ final class OriginRow {
     /** A frame of the start that counts came. */
     void came(Frame frame, long nowNanos) {
         heard(nowNanos);
+        claim.brought(frame.sequence(), nowNanos);
         arrived(frame, nowNanos);
         mend(nowNanos);
     }
@@ -185,7 +186,7 @@ final class OriginRow {
                 arrived(frame, nowNanos);
             }
         }
-        plan.answered(answer.fetch().asked(), found);
+        plan.answered(answer.fetch().asked(), found ? answer.frames().size() : 0, nowNanos);
         mend(nowNanos);
     }
 
@@ -300,8 +301,10 @@ final class OriginRow {
         gapSinceNanos = OptionalLong.empty();
     }
 
+    /** On a slow link a fetch would halve the speed of a coordinator that is still bringing the same frames. */
     private void ripenClaim(long nowNanos) {
-        if (claim.isRipe(tracker.highest(), nowNanos)) {
+        boolean isOnItsWay = plan.isSlow() && claim.isFedSince(nowNanos - parts.heartbeatNanos());
+        if (claim.isRipe(tracker.highest(), nowNanos) && !isOnItsWay) {
             run(tracker.reached(claim.last()), nowNanos);
         }
     }
@@ -362,11 +365,7 @@ final class OriginRow {
             case FetchPlan.Decision.Ask ask ->
                 parts.effects()
                         .add(new ReceiveEffect.Fetch(
-                                ask.node(),
-                                node,
-                                start,
-                                gap.get().from(),
-                                gap.get().to()));
+                                ask.node(), node, start, gap.get().from(), ask.to()));
             case FetchPlan.Decision.GiveUp giveUp -> {
                 run(tracker.giveUp(giveUp.reason()), nowNanos);
                 plan.mended();

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
  *   <li>Nothing is delivered of a start that did not prove that it runs, nor what it published before its baseline.
  *   <li>An event is delivered, or a Resync of its origin comes after it was published; also when its origin died before publishing it.
  *   <li>What is held, unproven or kept for peers stays within {@link BusBounds}.
- *   <li>At most one fetch for each origin and one hello to each node are under way.
+ *   <li>To each node at most one hello, and one fetch for each origin, are under way.
  *   <li>Each Resync is followed by one Reread that names its origin within 1.5 heartbeats.
  *   <li>A gap is mended or given up within 2.5 heartbeats of its last progress.
  * </ol>

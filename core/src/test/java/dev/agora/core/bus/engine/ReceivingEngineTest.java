@@ -18,6 +18,7 @@ import dev.agora.core.model.NodeId;
 import dev.agora.core.runtime.RandomSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -187,6 +188,90 @@ class ReceivingEngineTest {
     }
 
     @Test
+    void asksForMoreFramesWhileAnswersComeQuickly() {
+        follow();
+        Fetch first = only(Fetch.class, step(new ReceiveEvent.Told(ONE, BOOT, 10_000, true)));
+        Fetch second = only(Fetch.class, fetchedAfter(HEARTBEAT / 100, first));
+        Fetch third = only(Fetch.class, fetchedAfter(HEARTBEAT * 3 / 4, second));
+
+        assertThat(List.of(first, second, third))
+                .extracting(fetch -> fetch.to() - fetch.from() + 1)
+                .containsExactly(64L, 256L, 128L);
+    }
+
+    @Test
+    void asksNoNodeAgainThatOwesAnAnswer() {
+        follow();
+        members(fact(ONE, BOOT, Standing.LIVE), fact(THREE, new BootId(3, 3), Standing.LIVE));
+        List<ReceiveEffect> effects = new ArrayList<>(step(new ReceiveEvent.Told(ONE, BOOT, 2, true)));
+
+        effects.addAll(ticks(15));
+
+        assertThat(effects)
+                .filteredOn(Fetch.class::isInstance)
+                .containsExactly(new Fetch(ONE, ONE, BOOT, 1, 2), new Fetch(THREE, ONE, BOOT, 1, 2));
+        assertThat(fetchedAfter(0, only(Fetch.class, effects)))
+                .filteredOn(Deliver.class::isInstance)
+                .hasSize(2);
+    }
+
+    @Test
+    void resyncsAfterTwoHeartbeatsThoughAnAnswerIsOwed() {
+        follow();
+        step(new ReceiveEvent.Told(ONE, BOOT, 2, true));
+
+        assertThat(ticks(17))
+                .contains(new Resync(ONE, "frame 1 was not had within two heartbeats: node 1 has not answered yet"));
+        step(new ReceiveEvent.Told(ONE, BOOT, 3, true));
+        assertThat(ticks(17))
+                .filteredOn(Resync.class::isInstance)
+                .singleElement()
+                .asString()
+                .contains("frame 3 was not had", "node 1 has not answered an earlier question yet");
+    }
+
+    @Test
+    void waitsLongerForANodeWhoseLastAnswerWasSlow() {
+        follow();
+        members(fact(ONE, BOOT, Standing.LIVE), fact(THREE, new BootId(3, 3), Standing.LIVE));
+        fetchedAfter(HEARTBEAT * 3 / 4, only(Fetch.class, step(new ReceiveEvent.Told(ONE, BOOT, 1_000, true))));
+
+        assertThat(ticks(8)).noneMatch(Fetch.class::isInstance);
+    }
+
+    /** A quick fetch shows a link with room, so the coordinator itself is slow and the fetch is worth its bytes. */
+    @ParameterizedTest
+    @CsvSource({"10, true", "400, false"})
+    void fetchesWhatTheCoordinatorStillBringsOnlyOverAQuickLink(long fetchMillis, boolean fetches) {
+        follow();
+        fetchedAfter(fetchMillis * 1_000_000, only(Fetch.class, step(new ReceiveEvent.Told(ONE, BOOT, 10, true))));
+        step(new ReceiveEvent.Told(ONE, BOOT, 100, false));
+        List<ReceiveEffect> effects = new ArrayList<>();
+
+        for (long sequence = 1; sequence <= 40; sequence++) {
+            give(frame(BOOT, sequence));
+            effects.addAll(tick());
+        }
+
+        assertThat(effects.stream().anyMatch(Fetch.class::isInstance)).isEqualTo(fetches);
+    }
+
+    @Test
+    void fetchesOverASlowLinkWhenTheCoordinatorOnlyRepeatsItself() {
+        follow();
+        fetchedAfter(HEARTBEAT / 2, only(Fetch.class, step(new ReceiveEvent.Told(ONE, BOOT, 10, true))));
+        step(new ReceiveEvent.Told(ONE, BOOT, 11, false));
+        List<ReceiveEffect> effects = new ArrayList<>();
+
+        for (int ticks = 0; ticks < 9; ticks++) {
+            give(frame(BOOT, 1));
+            effects.addAll(tick());
+        }
+
+        assertThat(effects).contains(new Fetch(ONE, ONE, BOOT, 11, 11));
+    }
+
+    @Test
     void blamesNoCoordinatorForANumberThatTheOriginSkipped() {
         follow();
 
@@ -316,6 +401,24 @@ class ReceivingEngineTest {
 
     private List<ReceiveEffect> fetched(Fetch fetch, Frame... frames) {
         return step(new ReceiveEvent.Fetched(fetch, List.of(frames)));
+    }
+
+    /** Answers with all frames that were asked for. */
+    private List<ReceiveEffect> fetchedAfter(long tookNanos, Fetch fetch) {
+        nowNanos += tookNanos;
+        return fetched(
+                fetch,
+                LongStream.rangeClosed(fetch.from(), fetch.to())
+                        .mapToObj(sequence -> frame(BOOT, sequence).frame())
+                        .toArray(Frame[]::new));
+    }
+
+    private List<ReceiveEffect> ticks(int count) {
+        List<ReceiveEffect> effects = new ArrayList<>();
+        for (int passed = 0; passed < count; passed++) {
+            effects.addAll(tick());
+        }
+        return effects;
     }
 
     private void failHellos(List<ReceiveEffect> effects) {

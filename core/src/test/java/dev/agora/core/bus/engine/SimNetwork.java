@@ -287,12 +287,12 @@ final class SimNetwork {
 
     /** The node call fetch. */
     void fetch(SimProcess caller, ReceiveEffect.Fetch fetch) {
-        Object mark = List.of(fetch.origin(), fetch.boot());
+        Object mark = List.of(fetch.asked(), fetch.origin(), fetch.boot());
         caller.begins(mark);
         call(
                 caller,
                 fetch.asked(),
-                HEARTBEAT / 2,
+                10 * HEARTBEAT,
                 (callee, delay) -> {
                     List<byte[]> sealed = callee.id.equals(fetch.origin()) && callee.boot.equals(fetch.boot())
                             ? callee.journal.range(fetch.from(), fetch.to(), 200)
