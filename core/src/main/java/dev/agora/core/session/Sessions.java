@@ -4,7 +4,6 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.Position;
 import dev.agora.core.notify.Notifier;
-import java.net.InetAddress;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
@@ -51,8 +50,8 @@ public final class Sessions {
                 .count();
     }
 
-    /** The protocol, user, address and credential of a session. */
-    public record Who(String protocol, AccountId account, String user, InetAddress peer, String credential) {}
+    /** The protocol, account and credential of a session. */
+    public record Who(String protocol, AccountId account, String credential) {}
 
     /** One user's session. */
     public final class Session implements AutoCloseable {

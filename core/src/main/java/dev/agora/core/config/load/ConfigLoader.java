@@ -59,14 +59,9 @@ public final class ConfigLoader {
     }
 
     /**
-     * Loads from arguments without subcommand, environment variables, and a directory against which relative paths are taken. The
-     * coordinator's type and fields are taken as they are.
+     * Loads from arguments without subcommand, environment variables, and a directory against which relative paths are taken.
+     * {@code coordinatorRules} judge the coordinator's type and fields, whose problems are reported with all others.
      */
-    public static LoadResult load(List<String> args, Map<String, String> env, Path cwd) {
-        return load(args, env, cwd, config -> List.of());
-    }
-
-    /** The same; {@code coordinatorRules} judge the coordinator's type and fields, whose problems are reported with all others. */
     public static LoadResult load(
             List<String> args, Map<String, String> env, Path cwd, CoordinatorRules coordinatorRules) {
         return new ConfigLoader(env, cwd, coordinatorRules).result(args, env);

@@ -41,8 +41,7 @@ final class ChangeFeed implements AutoCloseable {
     record Parts(MailObjects mail, Sessions sessions, Authenticator authenticator, Ticker ticker, Duration throttle) {
         /** Opens the session of a client that stays; {@code end} runs on its connection when the user may not go on. */
         Sessions.Session open(HttpExchange exchange, User user, Runnable end) {
-            Sessions.Session session = sessions.open(
-                    new Sessions.Who("jmap", user.account(), user.name(), exchange.peer(), user.credential()));
+            Sessions.Session session = sessions.open(new Sessions.Who("jmap", user.account(), user.credential()));
             session.onEnd(_ -> exchange.post(end));
             if (!authenticator.isCurrent(user.account(), user.credential())) {
                 session.end(Sessions.REVOKED);

@@ -36,7 +36,7 @@ class ConfigLoaderTest {
     private Path directory = Path.of("");
 
     private LoadResult load(String... arguments) {
-        return ConfigLoader.load(List.of(arguments), Map.of(), directory);
+        return ConfigLoader.load(List.of(arguments), Map.of(), directory, _ -> List.of());
     }
 
     private AgoraConfig loaded(String... arguments) {
@@ -261,7 +261,8 @@ class ConfigLoaderTest {
         LoadResult result = ConfigLoader.load(
                 List.of("--config=node.yml", "--imap.port", "--cluster.key=short", "stray"),
                 Map.of("AGORA_RAFT_MAX_VOTERS", "100"),
-                directory);
+                directory,
+                _ -> List.of());
 
         assertThat(problems(result))
                 .hasSize(7)
@@ -290,7 +291,8 @@ class ConfigLoaderTest {
         AgoraConfig config = valid(ConfigLoader.load(
                 List.of("--config=node.toml", "--imap.port=3143"),
                 Map.of("AGORA_IMAP_PORT", "2143", "AGORA_LMTP_PORT", "2024"),
-                directory));
+                directory,
+                _ -> List.of()));
 
         assertThat(config.imap().port().number()).isEqualTo(3143);
         assertThat(config.lmtp().port().number()).isEqualTo(2024);
@@ -308,7 +310,8 @@ class ConfigLoaderTest {
                             "--coordinator.@type=Nats",
                             "--coordinator.authSecret=" + reference),
                     environment,
-                    directory);
+                    directory,
+                    _ -> List.of());
             AgoraConfig config = valid(result);
 
             assertThat(config.cluster().key().orElseThrow().reveal()).isEqualTo(KEY);

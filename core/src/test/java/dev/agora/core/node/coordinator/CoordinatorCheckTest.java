@@ -249,7 +249,8 @@ class CoordinatorCheckTest {
                         "--coordinator.@type=Default",
                         "--coordinator.lease=5s"),
                 Map.of(),
-                directory);
+                directory,
+                _ -> List.of());
         AgoraConfig config = ((LoadResult.Loaded) unchecked).config();
 
         assertThatThrownBy(() -> NodeAssembly.start(config))

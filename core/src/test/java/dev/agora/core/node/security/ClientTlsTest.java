@@ -22,8 +22,9 @@ class ClientTlsTest {
     Path folder;
 
     private TlsFiles start() throws IOException {
-        AgoraConfig config =
-                ((LoadResult.Loaded) ConfigLoader.load(List.of("--data.path=" + folder), Map.of(), folder)).config();
+        AgoraConfig config = ((LoadResult.Loaded)
+                        ConfigLoader.load(List.of("--data.path=" + folder), Map.of(), folder, _ -> List.of()))
+                .config();
         return ClientTls.files(config, WallClock.system(), RandomSource.secure());
     }
 

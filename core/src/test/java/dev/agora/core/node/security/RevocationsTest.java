@@ -12,7 +12,6 @@ import dev.agora.core.session.Sessions;
 import dev.agora.core.store.AbsentStore;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.OperationResult;
-import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -37,8 +36,7 @@ final class RevocationsTest {
         account = ((OperationResult.AccountChanged) node.write(new Command.CreateAccount("anna", "hash"))).account();
         replica = new AbsentStore(node.store);
         Sessions sessions = new Sessions(node.notifier);
-        sessions.open(new Sessions.Who("imap", account, "anna", InetAddress.getLoopbackAddress(), "old"))
-                .onEnd(ended::complete);
+        sessions.open(new Sessions.Who("imap", account, "old")).onEnd(ended::complete);
         revocations = new Revocations(
                 new ReplicatedAccounts(replica, node.writer, RandomSource.secure(), ReplicatedAccounts.Policy.STANDARD),
                 sessions);

@@ -15,7 +15,6 @@ import dev.agora.core.session.Sessions;
 import dev.agora.core.store.AbsentStore;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.OperationResult;
-import dev.agora.core.wire.imap.execute.ImapServices;
 import dev.agora.core.wire.net.TlsContextSource;
 import dev.agora.spi.tck.LogLines;
 import java.io.IOException;
@@ -57,7 +56,7 @@ final class AbsentReplicaTest {
         sessions = new Sessions(node.notifier);
         server = new ImapServer(
                 new ImapSettings(Loopback.IMAP, "test", 1000),
-                new ImapServices(
+                Loopback.services(
                         new ReplicatedMail(replica, node.writer, node.bodies, Optional::empty),
                         node.search,
                         (name, _) -> new LoginOutcome.Accepted(account, name, "first"),

@@ -21,7 +21,6 @@ import dev.agora.core.store.command.Entry;
 import dev.agora.core.store.command.Operation;
 import dev.agora.core.store.command.OperationResult;
 import dev.agora.core.store.rocks.RocksStore;
-import dev.agora.core.wire.imap.execute.ImapServices;
 import dev.agora.core.wire.net.TlsContextSource;
 import java.io.IOException;
 import java.io.InputStream;
@@ -87,7 +86,7 @@ final class ImapTranscriptTest {
         node.write(new Command.SetQuota("anna", 10_240));
         server = new ImapServer(
                 new ImapSettings(Loopback.IMAP, "test", 1_000_000),
-                new ImapServices(
+                Loopback.services(
                         node.mail,
                         node.search,
                         (name, password) -> password.equals("secret")

@@ -6,7 +6,6 @@ import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.security.Authenticator.LoginOutcome;
 import dev.agora.core.session.Sessions;
-import dev.agora.core.wire.imap.execute.ImapServices;
 import dev.agora.core.wire.net.TlsContextSource;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -28,7 +27,7 @@ class LoginDeadlineTest {
         Duration limit = Duration.ofSeconds(1);
         ImapServer server = new ImapServer(
                 new ImapSettings(Loopback.IMAP, "test", 1000, limit),
-                new ImapServices(
+                Loopback.services(
                         node.mail,
                         node.search,
                         (_, _) -> new LoginOutcome.Denied(),

@@ -4,6 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.config.ImapConfig;
 import dev.agora.core.config.PortSetting;
+import dev.agora.core.mail.MailService;
+import dev.agora.core.runtime.Sources;
+import dev.agora.core.search.WordSearch;
+import dev.agora.core.security.Authenticator;
+import dev.agora.core.security.ProtocolWatch;
+import dev.agora.core.session.Sessions;
+import dev.agora.core.wire.imap.execute.ImapServices;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
@@ -17,6 +24,13 @@ final class Loopback {
     static final ImapConfig IMAP = new ImapConfig(ANY, ANY, "127.0.0.1", Duration.ofMinutes(2), Optional.empty());
 
     private Loopback() {}
+
+    /** Services where nobody hears of broken protocol and the cluster is always in reach. */
+    static ImapServices services(
+            MailService mail, WordSearch search, Authenticator authenticator, Sessions sessions, Sources sources) {
+        return new ImapServices(
+                mail, search, authenticator, sessions, ProtocolWatch.none(), Optional::empty, true, sources);
+    }
 
     /** What the server says, up to and with {@code end}. */
     static String readUntil(InputStream in, String end) throws IOException {

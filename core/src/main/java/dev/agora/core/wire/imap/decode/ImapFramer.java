@@ -56,11 +56,6 @@ public final class ImapFramer {
         this.allowance = allowance;
     }
 
-    /** A framer that its limits alone bound. */
-    public ImapFramer(FrameLimits limits) {
-        this(limits, Allowance.UNBOUNDED);
-    }
-
     /** Sets the limits of what comes from now on, and from where its room is taken: after login. */
     public void limits(FrameLimits newLimits, Allowance room) {
         limits = newLimits;

@@ -34,16 +34,14 @@ public final class ImapWriter {
     private boolean utf8;
     private long size;
 
-    private final Optional<Consumer<ByteBuffer>> sink;
+    private final Consumer<ByteBuffer> sink;
 
-    /** A writer to memory alone; mailbox names are modified UTF-7 until {@link #utf8(boolean)}. */
-    public ImapWriter() {
-        this.sink = Optional.empty();
-    }
-
-    /** A writer of a session: what is not in memory goes to {@code sink} in pieces, after all that was written before. */
+    /**
+     * A writer of a session: what is not in memory goes to {@code sink} in pieces, after all that was written before. Mailbox names are
+     * modified UTF-7 until {@link #utf8(boolean)}.
+     */
     public ImapWriter(Consumer<ByteBuffer> sink) {
-        this.sink = Optional.of(sink);
+        this.sink = sink;
     }
 
     /** Whether strings and mailbox names are UTF-8: after ENABLE IMAP4rev2 or UTF8=ACCEPT. */
@@ -212,13 +210,13 @@ public final class ImapWriter {
     }
 
     private void stream(Slice octets, boolean mayHoldNul) {
-        sink.ifPresent(target -> drain().forEach(target));
+        drain().forEach(sink);
         for (int at = 0; at < octets.size(); at += PIECE_BYTES) {
             byte[] piece = piece(octets, at, mayHoldNul);
             cut();
             done.add(ByteBuffer.wrap(piece));
             size += piece.length;
-            sink.ifPresent(target -> drain().forEach(target));
+            drain().forEach(sink);
         }
     }
 

@@ -29,10 +29,4 @@ public record ImapServices(
         ProtocolWatch watch,
         Supplier<Optional<String>> isolation,
         boolean readsWhenIsolated,
-        Sources sources) {
-    /** Where nobody hears of broken protocol and the cluster is always in reach. */
-    public ImapServices(
-            MailService mail, WordSearch search, Authenticator authenticator, Sessions sessions, Sources sources) {
-        this(mail, search, authenticator, sessions, ProtocolWatch.none(), Optional::empty, true, sources);
-    }
-}
+        Sources sources) {}

@@ -134,10 +134,8 @@ final class LoginCommands {
     }
 
     private void opened(LoginOutcome.Accepted accepted) {
-        Sessions.Session session = client.services
-                .sessions()
-                .open(new Sessions.Who(
-                        "imap", accepted.account(), accepted.name(), connection.peer(), accepted.credential()));
+        Sessions.Session session =
+                client.services.sessions().open(new Sessions.Who("imap", accepted.account(), accepted.credential()));
         client.loggedIn(session);
         session.onEnd(reason -> connection.post(() -> client.bye("[UNAVAILABLE] " + reason)));
         // It may have been revoked after it was verified and before the session was known.

@@ -2,6 +2,7 @@ package dev.agora.core.wire.imap.decode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agora.core.runtime.Allowance;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -12,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 /** Cutting the stream into commands. */
 class ImapFramerTest {
-    private final ImapFramer framer = new ImapFramer(new FrameLimits(100, 50, 1000, 3));
+    private final ImapFramer framer = new ImapFramer(new FrameLimits(100, 50, 1000, 3), Allowance.UNBOUNDED);
 
     private List<Frame> feed(String text) {
         return feed(text.getBytes(StandardCharsets.ISO_8859_1));
@@ -146,7 +147,7 @@ class ImapFramerTest {
                 bytes[at] =
                         random.nextInt(8) == 0 ? (byte) random.nextInt() : alphabet[random.nextInt(alphabet.length)];
             }
-            ImapFramer fresh = new ImapFramer(new FrameLimits(20, 10, 10, 2));
+            ImapFramer fresh = new ImapFramer(new FrameLimits(20, 10, 10, 2), Allowance.UNBOUNDED);
             ByteBuffer input = ByteBuffer.wrap(bytes);
             Optional<Frame> frame = fresh.next(input);
             for (int frames = 0; frame.isPresent() && !(frame.get() instanceof Frame.Fatal); frames++) {

@@ -1,6 +1,7 @@
 package dev.agora.core.wire.imap.decode;
 
 import dev.agora.core.fuzz.Pieces;
+import dev.agora.core.runtime.Allowance;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +30,7 @@ public final class ImapFuzz {
     }
 
     private static List<Frame> frames(List<ByteBuffer> pieces) {
-        ImapFramer framer = new ImapFramer(LIMITS);
+        ImapFramer framer = new ImapFramer(LIMITS, Allowance.UNBOUNDED);
         List<Frame> frames = new ArrayList<>();
         for (ByteBuffer piece : pieces) {
             Optional<Frame> frame = framer.next(piece);

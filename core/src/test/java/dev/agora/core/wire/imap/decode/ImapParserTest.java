@@ -3,6 +3,7 @@ package dev.agora.core.wire.imap.decode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.mail.FlagChange;
+import dev.agora.core.runtime.Allowance;
 import dev.agora.core.wire.imap.command.FetchItem;
 import dev.agora.core.wire.imap.command.FetchItem.Simple;
 import dev.agora.core.wire.imap.command.ImapCommand;
@@ -35,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ImapParserTest {
     private static ParseResult result(String stream) {
         byte[] bytes = stream.getBytes(StandardCharsets.ISO_8859_1);
-        ImapFramer framer = new ImapFramer(FrameLimits.afterLogin(1 << 20));
+        ImapFramer framer = new ImapFramer(FrameLimits.afterLogin(1 << 20), Allowance.UNBOUNDED);
         ByteBuffer input = ByteBuffer.wrap(bytes);
         while (true) {
             Frame frame = framer.next(input).orElseThrow();

@@ -3,6 +3,7 @@ package dev.agora.core.wire.imap.decode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.mail.Spool;
+import dev.agora.core.runtime.Allowance;
 import dev.agora.core.wire.imap.command.ImapCommand;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -21,7 +22,7 @@ class SpooledLiteralTest {
     @TempDir
     Path directory;
 
-    private final ImapFramer framer = new ImapFramer(FrameLimits.afterLogin(1_000_000));
+    private final ImapFramer framer = new ImapFramer(FrameLimits.afterLogin(1_000_000), Allowance.UNBOUNDED);
     private int spools;
 
     @BeforeEach
@@ -44,7 +45,7 @@ class SpooledLiteralTest {
 
     @Test
     void holdsAMegabyteOfSmallMessagesInMemoryAndNoMore() throws IOException {
-        ImapFramer wide = new ImapFramer(FrameLimits.afterLogin(10_000_000));
+        ImapFramer wide = new ImapFramer(FrameLimits.afterLogin(10_000_000), Allowance.UNBOUNDED);
         wide.spoolMessages(() -> new Spool(() -> directory.resolve("spool-" + ++spools)));
         String message = " {50000+}\r\n" + "x".repeat(50_000);
 

@@ -8,8 +8,6 @@ import dev.agora.core.wire.imap.content.MessageContent;
 import dev.agora.core.wire.imap.decode.ImapParser;
 import dev.agora.core.wire.imap.decode.ParseResult;
 import dev.agora.core.wire.imap.decode.RawCommand;
-import java.io.ByteArrayOutputStream;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -27,29 +25,17 @@ class FetchWriterTest {
         byte[] bytes = Samples.bytes(message);
         ParseResult parsed = ImapParser.parse(RawCommand.ofLine("a FETCH 1 " + items), false);
         ImapCommand.Fetch fetch = (ImapCommand.Fetch) ((ParseResult.Parsed) parsed).command();
-        ImapWriter out = new ImapWriter();
-        boolean complete = new FetchWriter(out)
+        Written out = new Written();
+        boolean complete = new FetchWriter(out.writer)
                 .fetch(
                         3,
                         Samples.row(7, bytes.length, "\\Seen"),
                         true,
                         fetch.items(),
                         Optional.of(MessageContent.of(bytes)));
-        String written = drained(out);
+        String written = out.drain();
         assertThat(written).startsWith("* 3 FETCH (").endsWith(")\r\n");
         return (complete ? "" : "incomplete ") + written.substring(11, written.length() - 3);
-    }
-
-    private static String drained(ImapWriter out) {
-        ByteArrayOutputStream all = new ByteArrayOutputStream();
-        long size = out.size();
-        for (ByteBuffer buffer : out.drain()) {
-            byte[] copy = new byte[buffer.remaining()];
-            buffer.get(copy);
-            all.writeBytes(copy);
-        }
-        assertThat(all.size()).isEqualTo((int) size);
-        return all.toString(StandardCharsets.ISO_8859_1);
     }
 
     @Test
@@ -137,14 +123,14 @@ class FetchWriterTest {
 
     @Test
     void writesOctetsThatAreNotUtf8AsALiteral() {
-        ImapWriter out = new ImapWriter();
-        out.utf8(true);
+        Written out = new Written();
+        out.writer.utf8(true);
 
-        new StructureWriter(out)
+        new StructureWriter(out.writer)
                 .envelope(MessageContent.of(Samples.bytes("Subject: \u00fc\r\n\r\n"))
                         .envelope());
 
-        assertThat(drained(out)).startsWith("(NIL {1}\r\n\u00fc NIL");
+        assertThat(out.drain()).startsWith("(NIL {1}\r\n\u00fc NIL");
     }
 
     @Test

@@ -9,7 +9,6 @@ import dev.agora.core.model.UidSet;
 import dev.agora.core.wire.imap.command.Page;
 import dev.agora.core.wire.imap.command.SearchReturn;
 import dev.agora.core.wire.imap.command.StatusItem;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -18,26 +17,21 @@ import org.junit.jupiter.api.Test;
 
 /** Lines of LIST, STATUS and SEARCH. */
 class MailboxWriterTest {
-    private final ImapWriter out = new ImapWriter();
+    private final Written written = new Written();
+    private final ImapWriter out = written.writer;
     private final MailboxWriter writer = new MailboxWriter(out);
-
-    private String written() {
-        StringBuilder all = new StringBuilder();
-        out.drain().forEach(buffer -> all.append(StandardCharsets.ISO_8859_1.decode(buffer)));
-        return all.toString();
-    }
 
     @Test
     void writesMailboxNamesInTheSessionsEncoding() {
         writer.list(List.of("\\HasNoChildren", "\\Drafts"), "Entwürfe");
         writer.separator();
-        assertThat(written())
+        assertThat(written.drain())
                 .isEqualTo(
                         "* LIST (\\HasNoChildren \\Drafts) \"/\" \"Entw&APw-rfe\"\r\n* LIST (\\Noselect) \"/\" \"\"\r\n");
 
         out.utf8(true);
         writer.listWithSubscribedChildren(List.of(), "Entwürfe & x");
-        assertThat(written())
+        assertThat(written.drain())
                 .isEqualTo("* LIST () \"/\" \"Entw\u00c3\u00bcrfe & x\" (\"CHILDINFO\" (\"SUBSCRIBED\"))\r\n");
     }
 
@@ -46,7 +40,7 @@ class MailboxWriterTest {
         MailboxInfo info = new MailboxInfo(
                 new MailboxId(4), "a b", 11, 12, new Position(13), Optional.empty(), true, 14, 15, 2, 16);
         writer.status(info, List.of(StatusItem.values()), 1, 3);
-        assertThat(written())
+        assertThat(written.drain())
                 .isEqualTo(
                         "* STATUS \"a b\" (MESSAGES 14 RECENT 1 UIDNEXT 12 UIDVALIDITY 11 UNSEEN 15 DELETED 2 SIZE 16 "
                                 + "HIGHESTMODSEQ 13 MAILBOXID (m4) APPENDLIMIT 3)\r\n");
@@ -70,7 +64,7 @@ class MailboxWriterTest {
                 Optional.of(new Page(1, 2, true)),
                 UidSet.EMPTY,
                 OptionalLong.empty());
-        assertThat(written().split("\r\n"))
+        assertThat(written.drain().split("\r\n"))
                 .containsExactly(
                         "* SEARCH",
                         "* SEARCH 2 5 (MODSEQ 9)",
@@ -81,6 +75,6 @@ class MailboxWriterTest {
     @Test
     void letsNoTextEndItsLine() {
         out.tagged("a", "NO x\r\n* BYE \u00fc");
-        assertThat(written()).isEqualTo("a NO x??* BYE ?\r\n");
+        assertThat(written.drain()).isEqualTo("a NO x??* BYE ?\r\n");
     }
 }

@@ -9,7 +9,6 @@ import dev.agora.core.wire.imap.content.MessageContent;
 import dev.agora.core.wire.imap.decode.ImapParser;
 import dev.agora.core.wire.imap.decode.ParseResult;
 import dev.agora.core.wire.imap.decode.RawCommand;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -69,10 +68,8 @@ class SummaryFetchTest {
         ParseResult parsed = ImapParser.parse(RawCommand.ofLine("a FETCH 1 " + items), false);
         ImapCommand.Fetch fetch = (ImapCommand.Fetch) ((ParseResult.Parsed) parsed).command();
         assertThat(FetchWriter.need(fetch.items())).isEqualTo(need);
-        ImapWriter out = new ImapWriter();
-        new FetchWriter(out).fetch(3, Samples.row(7, 1), false, fetch.items(), Optional.of(content));
-        StringBuilder all = new StringBuilder();
-        out.drain().forEach(buffer -> all.append(StandardCharsets.ISO_8859_1.decode(buffer)));
-        return all.toString();
+        Written out = new Written();
+        new FetchWriter(out.writer).fetch(3, Samples.row(7, 1), false, fetch.items(), Optional.of(content));
+        return out.drain();
     }
 }
