@@ -27,7 +27,7 @@ class ClientTlsTest {
     }
 
     private AgoraConfig config(String... flags) {
-        return ((LoadResult.Loaded) ConfigLoader.load(List.of(flags), Map.of(), folder)).config();
+        return ((LoadResult.Loaded) ConfigLoader.load(List.of(flags), Map.of(), folder, _ -> List.of())).config();
     }
 
     @Test
