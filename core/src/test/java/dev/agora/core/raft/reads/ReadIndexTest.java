@@ -34,7 +34,8 @@ class ReadIndexTest {
             () -> null,
             () -> Optional.of(new ReadIndex.Group(
                     GROUP, Set.copyOf(VOTERS.stream().map(RaftPeerId::valueOf).toList()))),
-            calls, Duration.ofMinutes(1));
+            calls,
+            Duration.ofMinutes(1));
 
     @Test
     void doesNotWaitAgainForAVoterThatBecameSlow() {
