@@ -3,6 +3,7 @@ package dev.agora.core.runtime;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,6 +100,15 @@ public final class DurableFiles {
                 out.write(bytes);
             }
             out.force(true);
+        }
+    }
+
+    /** Locks a file until its channel is closed; false when this process or another one holds the lock. */
+    public static boolean tryLock(FileChannel file) throws IOException {
+        try {
+            return file.tryLock() != null;
+        } catch (OverlappingFileLockException inThisProcess) {
+            return false;
         }
     }
 }

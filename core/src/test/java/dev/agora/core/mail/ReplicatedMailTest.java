@@ -308,7 +308,9 @@ class ReplicatedMailTest {
         AppendedUids appended = append(MESSAGE, "\\seen");
 
         assertThat(appended.uids()).isEqualTo(UidSet.of(1));
-        assertThat(node.log.entries).hasSize(3);
+        assertThat(node.log.entries)
+                .as("the account, and one try that the replica shows")
+                .hasSize(2);
         assertThat(mail.mailbox(ann, "INBOX").orElseThrow().messages()).isOne();
     }
 

@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,7 +50,7 @@ public final class BackupWriter implements AutoCloseable {
         requireOwn(directory, label.getOrDefault("cluster", ""));
         lock = FileChannel.open(root.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         try {
-            if (!tryLock()) {
+            if (!DurableFiles.tryLock(lock)) {
                 throw new IOException("another backup is being written to " + root + ": give each node a directory");
             }
             int number = 1;
@@ -89,14 +88,6 @@ public final class BackupWriter implements AutoCloseable {
                             found.next() + " is of no backup, and would be removed: name a new directory");
                 }
             }
-        }
-    }
-
-    private boolean tryLock() throws IOException {
-        try {
-            return lock.tryLock() != null;
-        } catch (OverlappingFileLockException inThisProcess) {
-            return false;
         }
     }
 

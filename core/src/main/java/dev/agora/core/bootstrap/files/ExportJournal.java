@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +47,7 @@ final class ExportJournal implements AutoCloseable {
         ExportJournal journal = new ExportJournal(
                 FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE));
         try {
-            if (!journal.tryLock()) {
+            if (!DurableFiles.tryLock(journal.channel)) {
                 throw new IOException("another export is writing to " + directory);
             }
             journal.read(file, HEAD + subject);
@@ -58,14 +57,6 @@ final class ExportJournal implements AutoCloseable {
         } catch (IOException failed) {
             journal.close();
             throw failed;
-        }
-    }
-
-    private boolean tryLock() throws IOException {
-        try {
-            return channel.tryLock() != null;
-        } catch (OverlappingFileLockException inThisProcess) {
-            return false;
         }
     }
 

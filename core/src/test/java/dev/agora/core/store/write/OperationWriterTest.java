@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.model.CommitOutcome;
+import dev.agora.core.store.command.Applied;
 import dev.agora.core.store.command.Command;
+import dev.agora.core.store.command.OperationResult;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,6 +42,24 @@ class OperationWriterTest {
         assertThat(node.writer.commit(WRITE)).isInstanceOf(CommitOutcome.Committed.class);
 
         assertThat(told).containsExactly("committed");
+    }
+
+    @Test
+    void asksAgainUnderTheSameIdWhileTheReplicaDoesNotShowTheWrite(@TempDir Path folder) {
+        node.log.outcomes.subList(1, node.log.outcomes.size()).clear();
+        try (SingleNodeMail leader = new SingleNodeMail(folder)) {
+            node.log.leaveBehind(leader.store);
+            int before = node.log.entries.size();
+
+            CommitOutcome<Applied> outcome = node.writer.commit(new Command.CreateAccount("bea@example.org", "hash"));
+
+            assertThat(node.log.entries).hasSize(before + 2);
+            assertThat(outcome)
+                    .matches(
+                            told -> told instanceof CommitOutcome.Committed<Applied>(Applied applied)
+                                    && !(applied.result() instanceof OperationResult.Refused),
+                            "has the first result");
+        }
     }
 
     @Test
