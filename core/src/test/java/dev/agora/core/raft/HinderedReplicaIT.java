@@ -3,6 +3,7 @@ package dev.agora.core.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.directory.Records;
@@ -220,5 +221,15 @@ class HinderedReplicaIT {
         }
 
         assertThat(leader.status().voters()).hasSize(2).doesNotContain(follower);
+    }
+
+    /** The next entry must not be held back then: only one that waits for the disk shows that the disk has stalled. */
+    @Test
+    void givesUpSoonOnAnEntryThatIsCommittedAndNotApplied() {
+        cluster.leader().orElseThrow().applier().holdUntil(mended);
+
+        assertThat(leader.log().submit(new byte[] {'x'}))
+                .succeedsWithin(Duration.ofSeconds(25))
+                .isInstanceOf(CommitOutcome.Unknown.class);
     }
 }

@@ -36,11 +36,11 @@ import org.jspecify.annotations.Nullable;
 
 /** The replicated log on the local Ratis server. Safe for all threads. */
 public final class RatisLog {
-    /** Commit timeouts for which an entry is waited for. Writers have deadlines of their own; the next entry is held back meanwhile. */
+    /** Commit timeouts for which a commit is waited for. Writers have deadlines of their own; the next entry is held back meanwhile. */
     private static final int PATIENCE_TIMES = 10;
 
     private final RaftServer server;
-    private final Duration patience;
+    private final Duration commitTimeout;
     private final Machines machines;
     private final ClientId client = ClientId.randomId();
     private final AtomicLong calls = new AtomicLong();
@@ -54,7 +54,7 @@ public final class RatisLog {
     /** Without a group until {@link RatisGroup#open} has opened one. */
     public RatisLog(RaftServer server, RaftConfig settings, Machines machines) {
         this.server = server;
-        this.patience = settings.commitTimeout().multipliedBy(PATIENCE_TIMES);
+        this.commitTimeout = settings.commitTimeout();
         this.machines = machines;
     }
 
@@ -94,10 +94,26 @@ public final class RatisLog {
             // The server would hand the request to another thread and wait for that one.
             RaftClientAsynchronousProtocol group =
                     division() instanceof RaftClientAsynchronousProtocol own ? own : server;
-            return group.submitClientRequestAsync(request).orTimeout(patience.toNanos(), TimeUnit.NANOSECONDS);
+            return await(group.submitClientRequestAsync(request), PATIENCE_TIMES);
         } catch (IOException closed) {
             return CompletableFuture.failedFuture(closed);
         }
+    }
+
+    /** Waits on only while the commit is what takes long. Where applying does, the disk may have stalled, and only a next entry that waits for it shows that. */
+    private CompletableFuture<RaftClientReply> await(CompletableFuture<RaftClientReply> reply, int times) {
+        return reply.copy()
+                .orTimeout(commitTimeout.toNanos(), TimeUnit.NANOSECONDS)
+                .exceptionallyCompose(failure -> times > 1 && !reply.isDone() && hasAppliedAll()
+                        ? await(reply, times - 1)
+                        : CompletableFuture.failedFuture(failure));
+    }
+
+    private boolean hasAppliedAll() {
+        RaftServer.Division division = division();
+        return division != null
+                && division.getRaftLog().getLastCommittedIndex()
+                        <= machines.current().appliedIndex();
     }
 
     private static Throwable cause(@Nullable RaftClientReply reply, @Nullable Throwable failure) {
@@ -116,7 +132,7 @@ public final class RatisLog {
             // Appended by a leader that lost its office or its majority: a later leader may still commit it.
             return new CommitOutcome.Unknown<>(
                     cause instanceof TimeoutException
-                            ? "no majority confirmed within " + patience
+                            ? "the entry was not committed and applied in time"
                             : String.valueOf(cause.getMessage()));
         }
         if (cause instanceof NotLeaderException other) {

@@ -12,7 +12,7 @@ public interface ReplicatedLog {
 
     /**
      * Appends an entry when this node leads. Committed carries what {@link LogApplier#apply} returned on this node; NotLeader names the leader
-     * where known; Unknown when this node lost its office meanwhile, or no majority confirmed within ten commit timeouts.
+     * where known; Unknown when this node lost its office meanwhile, no majority confirmed within ten commit timeouts, or it was late in applying.
      */
     CompletionStage<CommitOutcome<byte[]>> submit(byte[] entry);
 
