@@ -10,7 +10,6 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
  * outlasts its leader's term is sent in vain. Confined to the thread that sends the log to that follower. See docs/adr/0065.
  */
 final class AppendSize {
-
     static final int FIRST_BYTES = 256 * 1024;
 
     private final Bounds bounds;

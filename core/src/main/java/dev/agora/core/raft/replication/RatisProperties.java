@@ -56,7 +56,7 @@ public final class RatisProperties {
         return to;
     }
 
-    /** To be called once the server is built: it opens each group that it finds at that moment, and takes the timeout of votes from the setting that is that of appends too. */
+    /** To be called once the server is built. Building opens each group that it finds, and reads the timeout of votes; appends read the same setting later. */
     public static void afterBuild(RaftProperties to, Path storage) {
         RaftServerConfigKeys.Rpc.setRequestTimeout(to, APPEND_TIMEOUT);
         RaftServerConfigKeys.setStorageDir(to, List.of(storage.toFile()));
