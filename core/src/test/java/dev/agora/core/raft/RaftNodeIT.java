@@ -138,7 +138,9 @@ class RaftNodeIT {
     @Test
     void asksAMovedNodeAtItsNewAddress() throws IOException {
         // Goal: a pod that comes back is not waited for at its old address. Method: a port that only the news names.
-        try (TestCluster cluster = new TestCluster(home, 1000);
+        // Only a leader knows of the silence, so the timeout is too long for a busy machine to cause an election.
+        Duration election = Duration.ofSeconds(3);
+        try (TestCluster cluster = new TestCluster(home, 1000, 3, election);
                 ServerSocket moved = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             for (int id = 1; id <= 3; id++) {
                 cluster.start(id, "n" + id, seeds(1));
@@ -150,7 +152,8 @@ class RaftNodeIT {
                     .value();
             int follower = leader % 3 + 1;
             cluster.stop(follower);
-            await().pollDelay(Duration.ofSeconds(1))
+            await().pollDelay(election.plusSeconds(1))
+                    .atMost(LONG)
                     .until(() -> cluster.leader().isPresent());
 
             cluster.tellOfMove(follower, new HostPort("127.0.0.1", moved.getLocalPort()));
