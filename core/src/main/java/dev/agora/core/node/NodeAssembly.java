@@ -52,6 +52,7 @@ import dev.agora.core.notify.Feed;
 import dev.agora.core.notify.PositionNotifier;
 import dev.agora.core.raft.ClusterFit;
 import dev.agora.core.raft.RaftNode;
+import dev.agora.core.raft.RaftSurroundings;
 import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.raft.directory.Identity;
 import dev.agora.core.raft.directory.PrivateFiles;
@@ -152,7 +153,7 @@ public final class NodeAssembly {
         gate(directory).pass(membership, alarms);
         RocksStore store = closing.add("store", openStore(disk, directory));
         TlsMaterial first = tls.get();
-        RaftNode.Surroundings around = new RaftNode.Surroundings(directory, check, first, membership, store, sources);
+        RaftSurroundings around = new RaftSurroundings(directory, check, first, membership, store, sources);
         RaftNode raft = closing.add("raft", RaftNode.start(RaftSetup.settings(config), around));
         tls.listen(first, raft::renew);
         raft.setAside().thenAccept(node::startsAgain);

@@ -8,11 +8,9 @@ import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.raft.directory.ClusterEpoch;
 import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.raft.formation.Founder;
-import dev.agora.core.raft.log.LogApplier;
 import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.raft.log.RatisGroup;
 import dev.agora.core.raft.log.RatisLog;
-import dev.agora.core.raft.log.ReplicaCheck;
 import dev.agora.core.raft.log.ReplicatedLog;
 import dev.agora.core.raft.peer.PeerNames;
 import dev.agora.core.raft.peer.PeerTls;
@@ -25,7 +23,6 @@ import dev.agora.core.raft.replication.LogCompaction;
 import dev.agora.core.rpc.GrpcNodeRpc;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.Lane;
-import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.wireformat.raft.JoinAnswer;
 import dev.agora.core.wireformat.raft.RemoveRequest;
@@ -84,22 +81,7 @@ public final class RaftNode implements AutoCloseable {
     private final ProgressWatch progress;
     private volatile Membership.Registration heardAgain = () -> {}; // Ended by whoever closes the node.
 
-    /**
-     * What the rest of the node gives to replication.
-     *
-     * @param check what was found in the directory before anything used it
-     * @param tls this node's certificate; its name must be that of the directory's node
-     * @param applier the state that the log builds; on a front end never called but for {@code lastApplied}
-     */
-    public record Surroundings(
-            DataDirectory directory,
-            Optional<ReplicaCheck> check,
-            TlsMaterial tls,
-            Membership membership,
-            LogApplier applier,
-            Sources sources) {}
-
-    private RaftNode(RaftNodeSettings settings, Surroundings around, RaftParts parts) {
+    private RaftNode(RaftNodeSettings settings, RaftSurroundings around, RaftParts parts) {
         this.directory = around.directory();
         this.settings = settings.raft();
         this.membership = around.membership();
@@ -136,7 +118,7 @@ public final class RaftNode implements AutoCloseable {
      *
      * @throws IOException when the port cannot be bound
      */
-    public static RaftNode start(RaftNodeSettings settings, Surroundings around) throws IOException {
+    public static RaftNode start(RaftNodeSettings settings, RaftSurroundings around) throws IOException {
         RaftNode node = new RaftNode(settings, around, RaftParts.wire(settings, around));
         node.begin(settings);
         return node;

@@ -24,9 +24,9 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.ExitUtils;
 
-/** The Ratis server and the node RPC of a {@link RaftNode}, wired to each other and not started yet. Made by the thread that starts the node. */
+/** The Ratis server and the node RPC of a node, wired to each other and not started yet. Made by the thread that starts the node. */
 record RaftParts(GrpcNodeRpc rpc, PeerTls tls, NextEntry next, IncomingSnapshots incoming, Replica.Parts replica) {
-    static RaftParts wire(RaftNodeSettings settings, RaftNode.Surroundings around) throws IOException {
+    static RaftParts wire(RaftNodeSettings settings, RaftSurroundings around) throws IOException {
         prepareProcess();
         DataDirectory directory = around.directory();
         Sources sources = around.sources();
@@ -73,7 +73,6 @@ record RaftParts(GrpcNodeRpc rpc, PeerTls tls, NextEntry next, IncomingSnapshots
     }
 
     private static void prepareProcess() {
-        PeerNames.register();
         ExitUtils.disableSystemExit();
         // Ratis has just set a handler of its own, which logs "Terminating" although nothing is.
         Thread.setDefaultUncaughtExceptionHandler(

@@ -8,6 +8,9 @@ import java.net.UnknownHostException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import org.apache.ratis.thirdparty.io.grpc.EquivalentAddressGroup;
 import org.apache.ratis.thirdparty.io.grpc.NameResolver;
 import org.apache.ratis.thirdparty.io.grpc.NameResolverProvider;
@@ -21,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * Looks up a node's host for gRPC, whose own resolver refuses a name with an underscore such as Docker Compose makes. Confined to the channel's
  * synchronization context; the lookup blocks another thread of gRPC.
  */
-final class HostResolver extends NameResolver {
+public final class HostResolver extends NameResolver {
     private static final String SCHEME = "agora-host";
 
     /** Nodes prove themselves by certificates of the cluster, never by their host names. */
@@ -30,20 +33,33 @@ final class HostResolver extends NameResolver {
     private static final Args.Key<HostPort> ADDRESS = Args.Key.create("address of a node");
 
     static {
-        NameResolverRegistry.getDefaultRegistry().register(new Provider());
+        register(SCHEME, (_, args) -> new Target(AUTHORITY, () -> Optional.ofNullable(args.getArg(ADDRESS))));
     }
 
+    /**
+     * The node that a channel leads to.
+     *
+     * @param authority the name that its certificate must have
+     * @param address where it listens at the moment, asked at each connection attempt; empty while that is not known
+     */
+    public record Target(String authority, Supplier<Optional<HostPort>> address) {}
+
     private final Args args;
-    private final HostPort address;
+    private final Target target;
 
     /** Null before the start and after the end. */
     private @Nullable Listener2 listener;
 
     private boolean isLooking;
 
-    private HostResolver(Args args) {
+    private HostResolver(Args args, Target target) {
         this.args = args;
-        this.address = Objects.requireNonNull(args.getArg(ADDRESS));
+        this.target = target;
+    }
+
+    /** Teaches gRPC, for the whole process, which node a URI of that scheme means. */
+    public static void register(String scheme, BiFunction<URI, Args, Target> targets) {
+        NameResolverRegistry.getDefaultRegistry().register(new Provider(scheme, targets));
     }
 
     /** Begins a channel to that address. */
@@ -53,7 +69,7 @@ final class HostResolver extends NameResolver {
 
     @Override
     public String getServiceAuthority() {
-        return AUTHORITY;
+        return target.authority;
     }
 
     @Override
@@ -81,6 +97,11 @@ final class HostResolver extends NameResolver {
     }
 
     private StatusOr<List<EquivalentAddressGroup>> lookUp() {
+        HostPort address = target.address.get().orElse(null);
+        if (address == null) {
+            return StatusOr.fromStatus(
+                    Status.UNAVAILABLE.withDescription("no address of " + target.authority + " is known yet"));
+        }
         try {
             return StatusOr.fromValue(Arrays.stream(InetAddress.getAllByName(address.host()))
                     .map(found -> new EquivalentAddressGroup(new InetSocketAddress(found, address.port())))
@@ -100,8 +121,16 @@ final class HostResolver extends NameResolver {
         }
     }
 
-    /** Makes resolvers for our scheme. */
+    /** Makes resolvers for one scheme. */
     private static final class Provider extends NameResolverProvider {
+        private final String scheme;
+        private final BiFunction<URI, Args, Target> targets;
+
+        Provider(String scheme, BiFunction<URI, Args, Target> targets) {
+            this.scheme = scheme;
+            this.targets = targets;
+        }
+
         @Override
         protected boolean isAvailable() {
             return true;
@@ -115,12 +144,12 @@ final class HostResolver extends NameResolver {
 
         @Override
         public String getDefaultScheme() {
-            return SCHEME;
+            return scheme;
         }
 
         @Override
-        public @Nullable NameResolver newNameResolver(URI target, Args args) {
-            return SCHEME.equals(target.getScheme()) ? new HostResolver(args) : null;
+        public @Nullable NameResolver newNameResolver(URI uri, Args args) {
+            return scheme.equals(uri.getScheme()) ? new HostResolver(args, targets.apply(uri, args)) : null;
         }
     }
 }

@@ -9,7 +9,7 @@ public interface NodeRpc {
     /** Largest request or answer in bytes. */
     int MAX_MESSAGE_BYTES = 64 * 1024 * 1024;
 
-    /** Serves {@code method}; to be called before the server starts. Names are lower case with dashes, such as {@code store-submit}. */
+    /** Serves {@code method}; to be called before the server starts. Names are lower case with dashes, such as {@code store-submit-batch}. */
     void serve(String method, Handler handler);
 
     /** The same for a handler that does not block: it begins on the thread that took the call, which spares waking another one. */

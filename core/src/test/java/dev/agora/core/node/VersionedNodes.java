@@ -21,6 +21,7 @@ import dev.agora.core.node.replica.StoredRemovals;
 import dev.agora.core.node.status.Health;
 import dev.agora.core.raft.RaftNode;
 import dev.agora.core.raft.RaftNodeSettings;
+import dev.agora.core.raft.RaftSurroundings;
 import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.runtime.Closing;
 import dev.agora.core.runtime.RandomSource;
@@ -100,7 +101,7 @@ final class VersionedNodes implements AutoCloseable {
                 "raft",
                 RaftNode.start(
                         settings(listen),
-                        new RaftNode.Surroundings(
+                        new RaftSurroundings(
                                 directory,
                                 Optional.empty(),
                                 AUTHORITY.issue(id, List.of()),

@@ -115,7 +115,7 @@ final class TestCluster implements AutoCloseable {
                 listen, ReplicaKind.VOTER, OptionalInt.empty(), Duration.ofMillis(100), Duration.ofMinutes(5), raft);
         RaftNode started = RaftNode.start(
                 settings,
-                new RaftNode.Surroundings(
+                new RaftSurroundings(
                         directory,
                         check,
                         AUTHORITY.issue(node, List.of()),

@@ -7,19 +7,13 @@ import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.RandomId;
 import dev.agora.core.raft.formation.Founder;
-import java.net.InetSocketAddress;
+import dev.agora.core.rpc.HostResolver;
 import java.net.URI;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
-import org.apache.ratis.thirdparty.io.grpc.EquivalentAddressGroup;
-import org.apache.ratis.thirdparty.io.grpc.NameResolver;
-import org.apache.ratis.thirdparty.io.grpc.NameResolverProvider;
-import org.apache.ratis.thirdparty.io.grpc.NameResolverRegistry;
-import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,14 +24,12 @@ import org.jspecify.annotations.Nullable;
 public final class PeerNames {
     private static final String SCHEME = "agora";
     private static final Map<String, HostPort> ADDRESSES = new ConcurrentHashMap<>();
-    private static final Provider PROVIDER = new Provider();
+
+    static {
+        HostResolver.register(SCHEME, (address, _) -> target(address));
+    }
 
     private PeerNames() {}
-
-    /** Teaches gRPC our scheme; repeats change nothing. */
-    public static void register() {
-        NameResolverRegistry.getDefaultRegistry().register(PROVIDER);
-    }
 
     /** Says where a node listens now. */
     public static void publish(ClusterId cluster, NodeId node, HostPort address) {
@@ -85,72 +77,10 @@ public final class PeerNames {
         return founder(id).map(Founder::node);
     }
 
-    /** Makes resolvers for our scheme. */
-    private static final class Provider extends NameResolverProvider {
-        @Override
-        protected boolean isAvailable() {
-            return true;
-        }
-
-        @Override
-        protected int priority() {
-            return 5;
-        }
-
-        @Override
-        public String getDefaultScheme() {
-            return SCHEME;
-        }
-
-        @Override
-        public @Nullable NameResolver newNameResolver(URI target, NameResolver.Args args) {
-            if (!SCHEME.equals(target.getScheme()) || target.getPath() == null) {
-                return null;
-            }
-            return new Resolver(target.getPath().substring(1));
-        }
-    }
-
-    /** Resolves one name whenever gRPC asks. */
-    private static final class Resolver extends NameResolver {
-        private final String name;
-        private @Nullable Listener2 listener;
-
-        Resolver(String name) {
-            this.name = name;
-        }
-
-        @Override
-        public String getServiceAuthority() {
-            return ClusterAuthority.serverName(new NodeId(Integer.parseInt(name.substring(name.indexOf('/') + 1))));
-        }
-
-        @Override
-        public void start(Listener2 to) {
-            listener = to;
-            refresh();
-        }
-
-        @Override
-        public void refresh() {
-            Listener2 to = listener;
-            if (to == null) {
-                return;
-            }
-            HostPort address = ADDRESSES.get(name);
-            if (address == null) {
-                to.onError(Status.UNAVAILABLE.withDescription("no address of node " + name + " is known yet"));
-                return;
-            }
-            to.onResult(ResolutionResult.newBuilder()
-                    .setAddressesOrError(org.apache.ratis.thirdparty.io.grpc.StatusOr.fromValue(
-                            List.of(new EquivalentAddressGroup(new InetSocketAddress(address.host(), address.port())))))
-                    .build());
-        }
-
-        @Override
-        public void shutdown() {
-            listener = null;
-        }
+    private static HostResolver.Target target(URI address) {
+        String name = address.getPath().substring(1);
+        NodeId node = new NodeId(Integer.parseInt(name.substring(name.indexOf('/') + 1)));
+        return new HostResolver.Target(
+                ClusterAuthority.serverName(node), () -> Optional.ofNullable(ADDRESSES.get(name)));
     }
 }

@@ -6,7 +6,6 @@ import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.rpc.RpcException;
 import dev.agora.core.store.command.Applied;
 import dev.agora.core.store.command.Operation;
-import dev.agora.core.store.row.RowCodec;
 import dev.agora.core.wireformat.store.OperationRecord;
 import java.time.Duration;
 import java.util.Collections;
@@ -19,43 +18,24 @@ import java.util.function.Function;
 /** Forwards each batch of operations to the node that leads, in one call. Safe for all threads. */
 record LeaderDestination(NodeRpc rpc, NodeId leader, Duration timeout) implements OperationBatcher.Destination {
     /** Method under which the leader takes a batch. */
-    static final String BATCH = "store-submit-batch";
-    /** Method under which it takes one operation; earlier versions know only this one. */
-    static final String SINGLE = "store-submit";
-
+    private static final String BATCH = "store-submit-batch";
     /** Answers the calls of other nodes; {@code commit} does not block, and gives an outcome for each operation. */
     static void serve(NodeRpc rpc, Function<List<Operation>, List<CompletableFuture<CommitOutcome<Applied>>>> commit) {
         rpc.serveAsync(
                 BATCH,
                 (_, request) -> all(commit.apply(SubmitCodec.requests(request))).thenApply(SubmitCodec::replies));
-        rpc.serveAsync(
-                SINGLE,
-                (_, request) -> commit.apply(List.of(SubmitCodec.request(request)))
-                        .getFirst()
-                        .thenApply(SubmitCodec::reply));
     }
 
     @Override
     public CompletionStage<List<CommitOutcome<Applied>>> send(List<OperationRecord> operations) {
         return rpc.call(leader, BATCH, SubmitCodec.requests(operations), timeout)
                 .thenApply(SubmitCodec::replies)
-                .exceptionallyCompose(failure -> isUntried(failure)
-                        ? sendSingly(operations)
-                        : CompletableFuture.completedFuture(Collections.nCopies(operations.size(), failed(failure))));
+                .exceptionally(failure -> Collections.nCopies(operations.size(), failed(failure)));
     }
 
     @Override
     public boolean involvesOtherNodes() {
         return true;
-    }
-
-    private CompletionStage<List<CommitOutcome<Applied>>> sendSingly(List<OperationRecord> operations) {
-        return all(operations.stream()
-                .map(operation -> rpc.call(leader, SINGLE, RowCodec.seal(operation), timeout)
-                        .thenApply(SubmitCodec::reply)
-                        .exceptionally(this::failed)
-                        .toCompletableFuture())
-                .toList());
     }
 
     private static <T> CompletionStage<List<T>> all(List<CompletableFuture<T>> calls) {
@@ -64,13 +44,9 @@ record LeaderDestination(NodeRpc rpc, NodeId leader, Duration timeout) implement
     }
 
     private CommitOutcome<Applied> failed(Throwable failure) {
-        return isUntried(failure)
+        return failure.getCause() instanceof RpcException known && known.kind() == RpcException.Kind.NOT_SENT
                 ? new CommitOutcome.NotLeader<>(Optional.of(leader))
                 : new CommitOutcome.Unknown<>(
                         "node " + leader + " was asked and did not answer: " + failure.getCause());
-    }
-
-    private static boolean isUntried(Throwable failure) {
-        return failure.getCause() instanceof RpcException known && known.kind() == RpcException.Kind.NOT_SENT;
     }
 }

@@ -41,18 +41,6 @@ final class SubmitCodec {
                 .toList();
     }
 
-    static Operation request(byte[] bytes) {
-        return CommandCodec.operation(RowCodec.open(OperationRecord.parser(), bytes));
-    }
-
-    static byte[] reply(CommitOutcome<Applied> outcome) {
-        return RowCodec.seal(record(outcome));
-    }
-
-    static CommitOutcome<Applied> reply(byte[] bytes) {
-        return outcome(RowCodec.open(SubmitReplyRecord.parser(), bytes));
-    }
-
     private static SubmitReplyRecord record(CommitOutcome<Applied> outcome) {
         SubmitReplyRecord.Builder record = SubmitReplyRecord.newBuilder();
         switch (outcome) {

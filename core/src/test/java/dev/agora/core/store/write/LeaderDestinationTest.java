@@ -72,14 +72,6 @@ class LeaderDestinationTest {
     }
 
     @Test
-    void sendsOneByOneToALeaderOfAnEarlierVersion() {
-        methods.remove(LeaderDestination.BATCH);
-
-        assertThat(submitThree(() -> network.complete(null))).containsExactly(answer(1), answer(2), answer(3));
-        assertThat(batches).containsExactly(1, 1, 1);
-    }
-
-    @Test
     void saysUnknownOfAllWhoseAnswerWasLost() {
         assertThat(submitThree(() -> fail(RpcException.Kind.UNKNOWN)))
                 .hasOnlyElementsOfType(CommitOutcome.Unknown.class);
