@@ -4,6 +4,7 @@ import dev.agora.core.membership.Member;
 import dev.agora.core.membership.MembershipView;
 import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.model.ReplicaKind;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -27,9 +28,15 @@ final class Leaderless {
                 .toList();
         boolean isMajority = 2 * (voters.size() - missing.size()) > voters.size();
         String group = "the voters " + list(voters);
-        return (isMajority ? group + " have no leader yet" : "no majority of " + group + " is in sight")
-                + (missing.isEmpty() ? "" : "; missing: " + list(missing))
-                + (isMajority && lasts ? REMEDY : "");
+        String absent = missing.isEmpty() ? "" : "; missing: " + list(missing);
+        if (!isMajority) {
+            return "no majority of " + group + " is in sight" + absent;
+        }
+        if (view.self().metadata().replica() == ReplicaKind.NONE) {
+            return "no replica that knows a leader answers this front end in time" + absent + "; look at its links to "
+                    + group + ", and at their own status";
+        }
+        return group + " have no leader yet" + absent + (lasts ? REMEDY : "");
     }
 
     private static String list(List<NodeId> nodes) {

@@ -41,7 +41,7 @@ class ArrivalTest {
     private final Log log = new Log();
     private final ReadinessBoard board = new ReadinessBoard(nanos::get);
     private final Lane lane = new Lane("raft-1");
-    private final Arrival arrival = new Arrival(new Alone(), log, board, lane, nanos::get, ELECTION);
+    private final Arrival arrival = new Arrival(new Alone(ReplicaKind.VOTER), log, board, lane, nanos::get, ELECTION);
 
     @AfterEach
     void close() {
@@ -113,6 +113,15 @@ class ArrivalTest {
     }
 
     @Test
+    void blamesNoElectionWhenAFrontEndGetsNoAnswer() {
+        log.voters = List.of(new NodeId(1));
+        Arrival frontEnd = new Arrival(new Alone(ReplicaKind.NONE), log, board, lane, nanos::get, ELECTION);
+
+        assertThat(beat(frontEnd::member).isolation().orElseThrow())
+                .contains("no replica that knows a leader answers this front end in time; look at its links");
+    }
+
+    @Test
     void seesANewLeaderBeforeTheNextHeartbeat() {
         log.leader = Optional.of(new NodeId(2));
         log.confirms = true;
@@ -169,21 +178,12 @@ class ArrivalTest {
     }
 
     /** A node that sees only itself. */
-    private record Alone() implements Membership {
+    private record Alone(ReplicaKind kind) implements Membership {
         @Override
         public MembershipView view() {
             HostPort nowhere = new HostPort("127.0.0.1", 1);
             NodeMetadata metadata = new NodeMetadata(
-                    nowhere,
-                    nowhere,
-                    ReplicaKind.VOTER,
-                    Optional.empty(),
-                    new DataId(1, 1),
-                    List.of(),
-                    "test",
-                    1,
-                    0,
-                    0);
+                    nowhere, nowhere, kind, Optional.empty(), new DataId(1, 1), List.of(), "test", 1, 0, 0);
             Member self = new Member(new NodeId(1), new BootId(1, 1), MemberState.ALIVE, metadata);
             return new MembershipView(self, List.of(self));
         }
