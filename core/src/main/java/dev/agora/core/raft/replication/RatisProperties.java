@@ -8,6 +8,7 @@ import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.Ticker;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.RaftConfigKeys;
@@ -68,7 +69,9 @@ public final class RatisProperties {
         RaftServerConfigKeys.Rpc.setTimeoutMax(to, time(election.multipliedBy(3).dividedBy(2)));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(to, time(election.dividedBy(5)));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(to, time(election.dividedBy(2)));
-        RaftServerConfigKeys.Rpc.setRequestTimeout(to, time(settings.rpcTimeout()));
+        // A vote is written to the voter's disk before it is answered. A longer election timeout must give it that
+        // time.
+        RaftServerConfigKeys.Rpc.setRequestTimeout(to, time(Collections.max(List.of(settings.rpcTimeout(), election))));
         // No request comes twice: repeats are told by their operation ids.
         RaftServerConfigKeys.RetryCache.setExpiryTime(to, time(election));
         RaftServerConfigKeys.Write.setElementLimit(to, MAX_PENDING_ENTRIES);
