@@ -12,7 +12,7 @@ import java.util.OptionalInt;
  * @param listen where Ratis and node RPC listen ({@code cluster.bind-addr}, {@code cluster.rpc-port})
  * @param replica voter, read-only or none (a front end)
  * @param expect number of voters to form with ({@code cluster.expect}), empty to count seeds and voters seen
- * @param heartbeat interval of formation and upkeep ({@code cluster.heartbeat})
+ * @param heartbeat interval of formation and upkeep ({@code cluster.heartbeat}, a second at most)
  * @param rpcInactivity time after which an unused connection to a node is closed ({@code rpc.inactivity-timeout})
  * @param raft how the log behaves
  */

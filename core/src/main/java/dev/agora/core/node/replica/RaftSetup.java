@@ -1,4 +1,7 @@
 package dev.agora.core.node.replica;
+import java.util.List;
+import java.util.Collections;
+import java.time.Duration;
 
 import dev.agora.core.config.AgoraConfig;
 import dev.agora.core.config.ClusterConfig;
@@ -7,6 +10,9 @@ import dev.agora.core.raft.RaftNodeSettings;
 
 /** A node's part in replication, from its settings. */
 public final class RaftSetup {
+    /** A slow heartbeat spares gossip. Joining, which takes several beats, and noticing a lost leader must not wait for it. */
+    private static final Duration SLOWEST_BEAT = Duration.ofSeconds(1);
+
     private RaftSetup() {}
 
     /** The settings that replication needs. */
@@ -16,7 +22,7 @@ public final class RaftSetup {
                 new HostPort(cluster.bindAddr(), cluster.rpcPort().number()),
                 cluster.replica(),
                 cluster.expect(),
-                cluster.heartbeat(),
+                Collections.min(List.of(cluster.heartbeat(), SLOWEST_BEAT)),
                 config.rpc().inactivityTimeout(),
                 config.raft());
     }
