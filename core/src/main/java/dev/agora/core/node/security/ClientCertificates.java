@@ -8,13 +8,16 @@ import dev.agora.core.certificate.StoredCertificate;
 import dev.agora.core.certificate.StoredCertificates;
 import dev.agora.core.certificate.WatchedFiles;
 import dev.agora.core.config.TlsFiles;
+import dev.agora.core.crypto.SelfSigned;
 import dev.agora.core.event.ClusterEvent;
 import dev.agora.core.event.ClusterEvent.CertificateChanged;
 import dev.agora.core.event.ClusterEvent.SettingsChanged;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.wire.net.PemTlsContext;
+import dev.agora.spi.TlsMaterial;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -30,7 +33,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The certificates that this node's client listeners show: those of the operator's files and the stored ones, as {@link CertificateRank} orders them; without either a
- * self-signed one. Files are looked at every five seconds; the stored ones are read again when the log or the bus tells of them. New handshakes
+ * self-signed one, which is renewed before it ends. Files are looked at every five seconds; the stored ones are read again when the log or the bus tells of them. New handshakes
  * get the new chain, open connections go on. Its lane owns what is looked at; {@link #shown} is for all threads.
  */
 public final class ClientCertificates implements BusListener, AutoCloseable {
@@ -44,6 +47,7 @@ public final class ClientCertificates implements BusListener, AutoCloseable {
     private final boolean isOperatorsFiles;
     private final FileSharing sharing;
     private final WallClock clock;
+    private final RandomSource random;
     private final Consumer<ClusterEvent> publish;
     private final PemTlsContext context;
     private final Lane lane = new Lane("certificates");
@@ -66,6 +70,7 @@ public final class ClientCertificates implements BusListener, AutoCloseable {
     private ClientCertificates(Sources sources, TlsFiles files, FileUse use) {
         this.stored = sources.stored;
         this.clock = sources.clock;
+        this.random = sources.random;
         this.publish = sources.publish;
         this.context = new PemTlsContext(sources.proofs);
         this.paths = files;
@@ -84,6 +89,7 @@ public final class ClientCertificates implements BusListener, AutoCloseable {
     record Sources(
             StoredCertificates stored,
             WallClock clock,
+            RandomSource random,
             Consumer<ClusterEvent> publish,
             Function<String, Optional<KeyedChain>> proofs) {}
 
@@ -100,6 +106,7 @@ public final class ClientCertificates implements BusListener, AutoCloseable {
             certificates.close();
             throw new IOException(refusal(files, unusable), unusable);
         }
+        certificates.renewOwn();
         certificates.lookAtStored(); // Shows the files where nothing is stored.
         if (certificates.shown.isEmpty()) {
             certificates.close();
@@ -229,7 +236,24 @@ public final class ClientCertificates implements BusListener, AutoCloseable {
         });
     }
 
+    /** Replaces the self-signed certificate when it ends soon, or was made while the clock was ahead. */
+    private void renewOwn() {
+        KeyedChain own = filed.getFirst();
+        Instant now = clock.instant();
+        if (isOperatorsFiles || (own.isValid(now) && !own.endsSoon(now))) {
+            return;
+        }
+        TlsMaterial made = SelfSigned.certificate(own.names(), clock, random);
+        try {
+            ClientTls.write(paths, made);
+            filed = List.of(KeyedChain.of(made.chainPem(), made.privateKeyPem()));
+        } catch (IOException failed) {
+            say("the self-signed certificate is not renewed, it is tried again: " + failed);
+        }
+    }
+
     private void look() {
+        renewOwn();
         try {
             lookAtFiles();
             fileProblem = Optional.empty();

@@ -37,12 +37,16 @@ final class ClientTls {
                             "localhost", "127.0.0.1", config.cluster().advertiseAddr())
                     .distinct()
                     .toList();
-            TlsMaterial made = SelfSigned.certificate(names, clock, random);
-            Files.deleteIfExists(files.certificate()); // No crash may leave it beside a key that is not its own.
-            DurableFiles.replace(files.key(), made.privateKeyPem().getBytes(StandardCharsets.US_ASCII));
-            DurableFiles.replace(files.certificate(), made.chainPem().getBytes(StandardCharsets.US_ASCII));
+            write(files, SelfSigned.certificate(names, clock, random));
         }
         return files;
+    }
+
+    /** Puts a self-signed certificate into its files. */
+    static void write(TlsFiles files, TlsMaterial made) throws IOException {
+        Files.deleteIfExists(files.certificate()); // No crash may leave it beside a key that is not its own.
+        DurableFiles.replace(files.key(), made.privateKeyPem().getBytes(StandardCharsets.US_ASCII));
+        DurableFiles.replace(files.certificate(), made.chainPem().getBytes(StandardCharsets.US_ASCII));
     }
 
     /** Warns when the node begins with its own certificate, unless the cluster orders a better one by itself. */

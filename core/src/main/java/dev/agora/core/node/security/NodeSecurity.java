@@ -131,8 +131,8 @@ public final class NodeSecurity implements ChangeListener {
         ChallengeAnswers answers =
                 closing.add("answers to ACME", new ChallengeAnswers(parts.store, parts.writer::catchUp));
         StoredCertificates stored = new StoredCertificates(parts.store, parts.writer, parts.secrets, sources.clock());
-        ClientCertificates.Sources shown =
-                new ClientCertificates.Sources(stored, sources.clock(), relay::publish, answers::certificate);
+        ClientCertificates.Sources shown = new ClientCertificates.Sources(
+                stored, sources.clock(), sources.random(), relay::publish, answers::certificate);
         ClientCertificates certificates = closing.add(
                 "certificates",
                 ClientCertificates.start(

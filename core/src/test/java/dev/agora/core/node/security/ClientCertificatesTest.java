@@ -33,6 +33,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicReference;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -53,6 +54,7 @@ class ClientCertificatesTest {
     Path folder;
 
     private final List<ClusterEvent> published = new CopyOnWriteArrayList<>();
+    private final AtomicReference<Duration> ahead = new AtomicReference<>(Duration.ZERO);
     private RocksStore store;
     private SingleNodeLog log;
     private OperationWriter writer;
@@ -137,6 +139,45 @@ class ClientCertificatesTest {
         try (ClientCertificates other = start(FileUse.SELF_SIGNED, "another")) {
             assertThat(other.shown().getFirst().source()).isEqualTo(ClientCertificates.Source.SELF_SIGNED);
         }
+    }
+
+    @Test
+    void renewsItsOwnCertificateBeforeItEnds() throws IOException {
+        try (ClientCertificates here = start(FileUse.SELF_SIGNED, "secret")) {
+            KeyedChain first = here.shown().getFirst().chain();
+
+            ahead.set(Duration.ofDays(385));
+
+            Awaitility.await()
+                    .atMost(LIMIT)
+                    .until(() -> !here.shown().getFirst().chain().equals(first));
+            KeyedChain next = here.shown().getFirst().chain();
+            assertThat(next.names()).isEqualTo(first.names());
+            assertThat(next.ends()).isAfter(first.ends().plus(Duration.ofDays(365)));
+            assertThat(files.certificate()).hasContent(next.chainPem());
+        }
+    }
+
+    @Test
+    void startsWithAValidCertificateWhereverTheClockWent() throws IOException {
+        for (int days : List.of(3650, 0)) {
+            ahead.set(Duration.ofDays(days));
+
+            try (ClientCertificates here = start(FileUse.SELF_SIGNED, "secret")) {
+                assertThat(here.shown().getFirst().chain().isValid(NOW.plus(ahead.get())))
+                        .isTrue();
+            }
+        }
+    }
+
+    @Test
+    void leavesTheOperatorsExpiredFilesAlone() throws IOException {
+        String before = Files.readString(files.certificate());
+        ahead.set(Duration.ofDays(400));
+
+        start(FileUse.ALONE, "secret").close();
+
+        assertThat(files.certificate()).hasContent(before);
     }
 
     @Test
@@ -255,7 +296,11 @@ class ClientCertificatesTest {
 
     private ClientCertificates.Sources sources(String secret) {
         return new ClientCertificates.Sources(
-                stored(secret), WallClock.system(), published::add, host -> Optional.empty());
+                stored(secret),
+                () -> Instant.now().plus(ahead.get()),
+                RandomSource.secure(),
+                published::add,
+                host -> Optional.empty());
     }
 
     private StoredCertificates stored(String secret) {
