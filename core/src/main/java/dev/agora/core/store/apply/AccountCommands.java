@@ -46,7 +46,7 @@ final class AccountCommands {
                 List.of(),
                 command.passwordHash(),
                 StoredAccount.Positions.NONE,
-                new StoredAccount.Counters(skipped, skipped, 0, 0),
+                DeletedAccounts.firstCounters(writes, skipped),
                 StoredAccount.Storage.EMPTY);
     }
 
@@ -95,6 +95,7 @@ final class AccountCommands {
         writes.delete(Table.ADDRESSES, Keys.text(account.address()));
         account.aliases().forEach(alias -> writes.delete(Table.ADDRESSES, Keys.text(alias)));
         writes.delete(Table.ACCOUNTS, Keys.account(account.id()));
+        DeletedAccounts.note(writes, account.counters());
         Jobs.begin(writes, id, new Job.DropAccount(account.id()));
         return new AccountChanged(account.id());
     }

@@ -32,9 +32,12 @@ public record LogFormats(int highest, Map<Class<? extends Command>, Integer> sin
     /** From this format on, a restore skips the ids that clients may remember. */
     public static final int SKIPPED_IDS = 9;
 
+    /** From this format on, command time follows clocks that were set back by more than a day, and new accounts count on from deleted ones. */
+    public static final int LONG_LIFE = 10;
+
     /** The formats of this version. */
     public static final LogFormats CURRENT = new LogFormats(
-            SKIPPED_IDS,
+            LONG_LIFE,
             Map.ofEntries(
                     Map.entry(Command.ChangeEmails.class, 3),
                     Map.entry(Command.ChangeMailbox.class, 3),

@@ -82,6 +82,12 @@ public final class Keys {
     /** New ids of accounts, mailboxes and messages are higher than this number; absent until a restore has set it. */
     public static final byte[] SKIPPED_IDS = text("skipped-ids");
 
+    /** The highest id of a mailbox or message that a deleted account gave out; absent until an account is deleted. */
+    public static final byte[] DELETED_ID = text("deleted-id");
+
+    /** The same for UIDVALIDITY. */
+    public static final byte[] DELETED_VALIDITY = text("deleted-validity");
+
     private static final String TASK = "task ";
 
     private Keys() {}
