@@ -6,9 +6,9 @@ import dev.agora.core.wireformat.store.PurgeDayRow;
 import dev.agora.core.wireformat.store.PurgeRow;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The position up to which a purge is done, and the highest position reached on each day since. Rows carry positions,
@@ -30,15 +30,14 @@ record PurgeDays(Position purged, List<Day> days) {
         days = List.copyOf(days);
     }
 
-    /** The same with a new day, when the last one is over. */
+    /** The same with a new day, when the last one is over, and without the days that were noted while clocks were ahead. */
     PurgeDays at(Instant now, Position reached) {
-        boolean isOver = days.isEmpty() || !days.getLast().at.plus(DAY).isAfter(now);
-        return isOver
-                ? new PurgeDays(
-                        purged,
-                        Stream.concat(days.stream(), Stream.of(new Day(now, reached)))
-                                .toList())
-                : this;
+        List<Day> past = new ArrayList<>(days);
+        past.removeIf(day -> day.at.isAfter(now));
+        if (past.isEmpty() || !past.getLast().at.plus(DAY).isAfter(now)) {
+            past.add(new Day(now, reached));
+        }
+        return new PurgeDays(purged, past);
     }
 
     /** Up to where changes are older than {@code time}; empty when nothing more is known to be. */

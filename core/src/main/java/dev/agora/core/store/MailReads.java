@@ -229,10 +229,25 @@ public final class MailReads {
         return blobs;
     }
 
-    /** Whether messages or uploads wait to be purged that were removed, or came, before {@code millis}. */
+    /** Whether messages or uploads wait to be purged, see {@link #scanDue}. */
     public boolean hasDue(long millis) {
-        byte[] end = Keys.number(Math.max(0, millis));
-        return !state.isEmpty(Table.DUE, new byte[0], end) || !state.isEmpty(Table.UPLOADS, new byte[0], end);
+        long now = time().toEpochMilli();
+        return !scanDue(Table.DUE, millis, now, (_, _) -> false)
+                || !scanDue(Table.UPLOADS, millis, now, (_, _) -> false);
+    }
+
+    /**
+     * Visits the rows of {@link Table#DUE} or {@link Table#UPLOADS} from before {@code millis}, then those from after {@code now}: they were written while
+     * clocks were ahead, and their time might not come for years. Returns false when the visitor ended the scan.
+     */
+    public boolean scanDue(Table table, long millis, long now, StateReader.RowVisitor visitor) {
+        boolean[] goesOn = {true};
+        StateReader.RowVisitor watched = (key, value) -> goesOn[0] = visitor.row(key, value);
+        state.scan(table, new byte[0], Keys.number(Math.max(0, millis)), watched);
+        if (goesOn[0]) {
+            state.scan(table, Keys.number(Math.max(millis, now + 1)), Keys.after(new byte[0]), watched);
+        }
+        return goesOn[0];
     }
 
     /** Whether an account uploaded a blob lately, or a message of it names the blob. */

@@ -12,6 +12,7 @@ import dev.agora.core.model.ObjectKind;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.store.command.Command;
+import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.row.StoredAccount;
 import dev.agora.core.store.row.StoredAppPassword;
 import dev.agora.core.store.row.StoredObject;
@@ -65,6 +66,21 @@ class AccountPurgeTest {
                 .isEqualTo(new byte[] {2});
         assertThat(objects(ObjectKind.PUSH_SUBSCRIPTION)).isEmpty();
         assertThat(objects(ObjectKind.IDENTITY)).hasSize(1);
+    }
+
+    @Test
+    void goesOnAfterClocksWereYearsAhead() throws Exception {
+        store.write(new Command.FormatVersion(LogFormats.LONG_LIFE));
+        Task task = AccountPurge.ofObjects(store.rows);
+        store.later(DAY.multipliedBy(3650));
+        store.run(task);
+        store.later(DAY.multipliedBy(-3650));
+
+        create(ObjectKind.EMAIL_SUBMISSION, new byte[] {1});
+        assertThat(store.run(task)).isEqualTo("0 removed");
+        store.later(ObjectKind.LIFE);
+
+        assertThat(store.run(task)).isEqualTo("1 removed");
     }
 
     @Test

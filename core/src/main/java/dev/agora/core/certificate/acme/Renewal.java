@@ -36,7 +36,7 @@ record Renewal(List<String> names, String directory) {
         if (wish != state.wish()) {
             return new Decision.Order("somebody asked for it");
         }
-        Optional<Setback> setback = state.setback().filter(failure -> now.isBefore(failure.next()));
+        Optional<Setback> setback = state.setback().filter(failure -> failure.holds(now));
         if (setback.isPresent()) {
             return new Decision.Rest("the last order failed; the next one is made after "
                     + setback.get().next());

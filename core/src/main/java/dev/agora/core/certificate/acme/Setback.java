@@ -18,6 +18,14 @@ record Setback(int count, Instant since, Instant next, String words) {
     private static final int MOST_DOUBLINGS = 5;
     private static final double SPREAD = 0.2;
 
+    /** No authority asks for a longer pause: a failure with one was noted while clocks were ahead. */
+    private static final Duration INCREDIBLE = Duration.ofDays(10);
+
+    /** Whether the next order must still wait. */
+    boolean holds(Instant now) {
+        return now.isBefore(next) && next.isBefore(now.plus(INCREDIBLE));
+    }
+
     /**
      * One more failure. The pause doubles from an hour to a day, give or take a tenth.
      *

@@ -7,6 +7,7 @@ import dev.agora.core.store.StateReader;
 import dev.agora.core.store.command.Applied;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.Entry;
+import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.command.Operation;
 import dev.agora.core.store.command.OperationResult;
 import dev.agora.core.store.command.ResultCodec;
@@ -24,10 +25,16 @@ import java.util.TreeMap;
 
 /**
  * Computes the effects of a log entry as a pure function of the entry and the state. Command time is what the leader
- * stamped on the entry; it never goes back. Repeats of an operation id are answered with the first result and change
- * nothing. Confined to the applying thread.
+ * stamped on the entry; it goes back only when clocks were set back by more than a day (ADR 69). Repeats of an
+ * operation id are answered with the first result and change nothing. Confined to the applying thread.
  */
 public final class EntryApplier {
+    /** Command time waits for clocks that are behind it by this much at most. Part of the log's format. */
+    private static final long LONGEST_STANDSTILL_MILLIS = 24L * 60 * 60 * 1000;
+
+    /** The year 2020. A clock that shows less has lost its time, as with an empty battery, and is not followed. Part of the log's format. */
+    private static final long EARLIEST_MILLIS = 1_577_836_800_000L;
+
     private final WriteSet writes;
     private final long index;
     private final SortedMap<AccountId, Effects.Move> moves = new TreeMap<>();
@@ -40,8 +47,20 @@ public final class EntryApplier {
     private EntryApplier(StateReader state, Instant time, long index) {
         this.writes = new WriteSet(state);
         this.index = index;
-        byte[] clock = state.get(Table.META, Keys.CLOCK);
-        this.now = Math.max(clock == null ? 0 : Keys.number(clock), time.toEpochMilli());
+        this.now = moveTime(writes, time.toEpochMilli());
+    }
+
+    /** The command time of an entry with this stamp. */
+    private static long moveTime(WriteSet writes, long stamp) {
+        MailReads reads = new MailReads(writes);
+        long before = reads.time().toEpochMilli();
+        boolean isSetBack = before - stamp > LONGEST_STANDSTILL_MILLIS && stamp >= EARLIEST_MILLIS;
+        if (!isSetBack || reads.logFormat() < LogFormats.LONG_LIFE) {
+            return Math.max(before, stamp);
+        }
+        Remembered.OPERATIONS.rewind(writes);
+        Remembered.DELIVERIES.rewind(writes);
+        return stamp;
     }
 
     /** Computes the effects of an entry, which has at most {@link Position#OPERATIONS_PER_ENTRY} operations. */

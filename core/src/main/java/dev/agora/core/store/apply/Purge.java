@@ -3,6 +3,7 @@ package dev.agora.core.store.apply;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.EmailId;
 import dev.agora.core.model.MailboxId;
+import dev.agora.core.store.MailReads;
 import dev.agora.core.store.MessageReads;
 import dev.agora.core.store.command.OperationResult;
 import dev.agora.core.store.row.Keys;
@@ -22,11 +23,11 @@ final class Purge {
 
     private Purge() {}
 
-    /** Forgets what was removed before {@code now - grace}, the oldest first, at most {@value #MOST_ROWS}; the result is Running when there may be more. */
+    /** Forgets what {@link MailReads#scanDue} finds, at most {@value #MOST_ROWS}; the result is Running when there may be more. */
     static OperationResult apply(WriteSet writes, long grace, long now) {
         List<byte[]> due = new ArrayList<>();
         List<EmailId> emails = new ArrayList<>();
-        writes.scan(Table.DUE, new byte[0], Keys.number(Math.max(0, now - grace)), (key, email) -> {
+        new MailReads(writes).scanDue(Table.DUE, now - grace, now, (key, email) -> {
             due.add(key);
             emails.add(new EmailId(Keys.number(email)));
             return due.size() < MOST_ROWS;
@@ -38,10 +39,12 @@ final class Purge {
             writes.delete(Table.DUE, due.get(index));
             EmailId email = emails.get(index);
             Optional<StoredEmail> found = new MessageReads(writes, account).email(email);
-            found.filter(row -> row.mailboxes().isEmpty() && row.changes().goneMillis() <= now - grace)
+            found.filter(row -> row.mailboxes().isEmpty())
+                    .filter(row -> row.changes().goneMillis() <= now - grace
+                            || row.changes().goneMillis() > now)
                     .ifPresent(row -> forget(writes, account, row));
         }
-        boolean hasMoreUploads = Uploads.forget(writes, now - grace, MOST_ROWS);
+        boolean hasMoreUploads = Uploads.forget(writes, now - grace, now, MOST_ROWS);
         return due.size() < MOST_ROWS && !hasMoreUploads ? new OperationResult.Done() : new OperationResult.Running();
     }
 

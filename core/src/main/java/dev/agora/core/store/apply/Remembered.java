@@ -51,6 +51,11 @@ record Remembered(Table values, Table times, long spanMillis, long maxRows) {
         }
     }
 
+    /** Has the next trimming begin at the first row: command time went back, so new rows may lie before the mark. */
+    void rewind(WriteSet writes) {
+        writes.delete(Table.META, markKey());
+    }
+
     private long size(StateReader state) {
         byte[] size = state.get(Table.META, sizeKey());
         return size == null ? 0 : Keys.number(size);

@@ -36,10 +36,10 @@ final class Uploads {
         return new OperationResult.Done();
     }
 
-    /** Forgets uploads that came before {@code millis}, the oldest first, at most {@code most}; whether there may be more. */
-    static boolean forget(WriteSet writes, long millis, int most) {
+    /** Forgets uploads that came before {@code millis} or after {@code now}, at most {@code most}; whether there may be more. */
+    static boolean forget(WriteSet writes, long millis, long now, int most) {
         List<byte[]> due = new ArrayList<>();
-        writes.scan(Table.UPLOADS, new byte[0], Keys.number(Math.max(0, millis)), (key, empty) -> {
+        new MailReads(writes).scanDue(Table.UPLOADS, millis, now, (key, empty) -> {
             due.add(key);
             return due.size() < most;
         });

@@ -91,6 +91,14 @@ class RenewalTest {
     }
 
     @Test
+    void ignoresAFailureOfWhenClocksWereYearsAhead() {
+        Setback setback = Setback.after(Optional.empty(), NOW.plus(DAY.multipliedBy(3650)), "no", Optional.empty(), 0);
+
+        assertThat(renewal.decide(Optional.empty(), AcmeState.NONE.failed(setback, 0), 0, NOW))
+                .isInstanceOf(Decision.Order.class);
+    }
+
+    @Test
     void waitsForAsLongAsTheServerWantsAndNeverComesAtTheSameMomentAsOthers() {
         Instant nextWeek = NOW.plus(DAY.multipliedBy(7));
 

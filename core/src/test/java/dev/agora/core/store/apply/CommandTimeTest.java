@@ -7,6 +7,7 @@ import dev.agora.core.store.MailReads;
 import dev.agora.core.store.StateReader;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.Entry;
+import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.command.Operation;
 import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.Table;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.Test;
 /** Time in the replicated state: what the leader stamps on entries, whatever the nodes' clocks say. */
 class CommandTimeTest {
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
+    private static final Instant FAR_AHEAD = START.plus(Duration.ofDays(3650));
     private static final OperationId FIRST = new OperationId(0, 1);
 
     private final WriteSet state = new WriteSet(new Nothing());
@@ -38,12 +40,45 @@ class CommandTimeTest {
     }
 
     @Test
-    void neverGoesBack() {
+    void standsStillWhileClocksAreLessThanADayBehind() {
+        useFormat(LogFormats.LONG_LIFE);
         apply(START, START, FIRST);
-
-        apply(START.minusSeconds(3600), START, new OperationId(0, 2));
+        apply(START.minus(Duration.ofHours(23)), START, new OperationId(0, 2));
 
         assertThat(now()).isEqualTo(START);
+    }
+
+    @Test
+    void forgetsOperationsAgainAfterClocksWereYearsAhead() {
+        useFormat(LogFormats.LONG_LIFE);
+        apply(FAR_AHEAD, START, new OperationId(0, 2));
+        apply(FAR_AHEAD.plusSeconds(3600), START, new OperationId(0, 3));
+
+        apply(START, START, FIRST);
+        assertThat(new MailReads(state).operation(FIRST)).isPresent();
+        apply(START.plusSeconds(3600), START, new OperationId(0, 4));
+
+        assertThat(now()).isEqualTo(START.plusSeconds(3600));
+        assertThat(new MailReads(state).operation(FIRST)).isEmpty();
+    }
+
+    @Test
+    void standsStillWhileClocksHaveLostTheirTime() {
+        useFormat(LogFormats.LONG_LIFE);
+        apply(START, START, FIRST);
+
+        apply(Instant.parse("2000-01-01T00:00:00Z"), START, new OperationId(0, 2));
+
+        assertThat(now()).isEqualTo(START);
+    }
+
+    @Test
+    void staysAheadInAnOlderFormat() {
+        useFormat(LogFormats.SKIPPED_IDS);
+        apply(FAR_AHEAD, START, FIRST);
+        apply(START, START, new OperationId(0, 2));
+
+        assertThat(now()).isEqualTo(FAR_AHEAD);
     }
 
     @Test
@@ -53,6 +88,10 @@ class CommandTimeTest {
         apply(START.plus(Duration.ofDays(3)), START, new OperationId(0, 2));
 
         assertThat(new MailReads(state).operation(FIRST)).isEmpty();
+    }
+
+    private void useFormat(int format) {
+        state.put(Table.META, Keys.LOG_FORMAT, Keys.number(format));
     }
 
     private void apply(Instant time, Instant at, OperationId id) {

@@ -14,6 +14,7 @@ import dev.agora.core.store.NoOtherNodes;
 import dev.agora.core.store.SingleNodeLog;
 import dev.agora.core.store.command.Body;
 import dev.agora.core.store.command.Command;
+import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.command.NewMessage;
 import dev.agora.core.store.rocks.RocksStore;
 import dev.agora.core.store.row.LargeBlob;
@@ -37,6 +38,7 @@ class BlobSweeperTest {
     private static final AccountId ACCOUNT = new AccountId(1);
     private static final MailboxId INBOX = new MailboxId(1);
     private static final Duration HOUR = Duration.ofHours(1);
+    private static final Duration TEN_YEARS = Duration.ofDays(3650);
 
     @TempDir
     Path directory;
@@ -143,6 +145,37 @@ class BlobSweeperTest {
         assertThat(row()).contains(blob);
 
         write(new Command.Purge(HOUR.dividedBy(4).toMillis()));
+        assertThat(row()).isEmpty();
+    }
+
+    @Test
+    void forgetsWhatWasDeletedWhileClocksWereYearsAhead() {
+        write(new Command.FormatVersion(LogFormats.LONG_LIFE));
+        now.updateAndGet(right -> right.plus(TEN_YEARS));
+        expunge(1);
+        write(new Command.Upload(ACCOUNT, new Body.Stored(blob.blob(), blob.octets())));
+        now.updateAndGet(wrong -> wrong.minus(TEN_YEARS));
+        write(new Command.SetQuota("ann@example.org", 0));
+
+        sweeper.run();
+
+        assertThat(row()).isEmpty();
+    }
+
+    @Test
+    void keepsTheGracePeriodAfterClocksWereYearsAhead() {
+        write(new Command.FormatVersion(LogFormats.LONG_LIFE));
+        now.updateAndGet(right -> right.plus(TEN_YEARS));
+        write(new Command.SetQuota("ann@example.org", 0));
+        now.updateAndGet(wrong -> wrong.minus(TEN_YEARS));
+        expunge(1);
+
+        later(HOUR.dividedBy(2));
+        write(new Command.Purge(HOUR.toMillis()));
+        assertThat(row()).contains(blob);
+
+        later(HOUR);
+        sweeper.run();
         assertThat(row()).isEmpty();
     }
 
