@@ -24,6 +24,9 @@ import dev.agora.core.model.Ids;
 import dev.agora.core.node.CommandLine;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.WallClock;
+import dev.agora.core.security.AccessTokens;
+import dev.agora.core.security.AccessTokens.Use;
+import dev.agora.core.security.Authenticator.LoginOutcome;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.row.StoredAccount;
 import dev.agora.core.store.row.StoredEmail;
@@ -34,6 +37,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -57,12 +61,14 @@ class BackupsTest {
         private final SingleNodeMail mail;
         private final AdminServer server;
         private final StoredCertificates certificates;
+        private final AccessTokens tokens;
 
         Node(String name, long cluster, String key) throws Exception {
             Path data = Files.createDirectories(home.resolve("data").resolve(name));
             mail = new SingleNodeMail(data);
             SecretSealer sealer = new SecretSealer(KeyRing.of(TestKeys.named(key)), RandomSource.secure()::bytes);
             certificates = new StoredCertificates(mail.store, mail.writer, sealer, WallClock.system());
+            tokens = new AccessTokens(sealer, mail.accounts, WallClock.system());
             Imports imports = new Imports(data, mail.store, mail.writer, mail.log, mail.bodies);
             Backups backups = new Backups(
                     data,
@@ -93,6 +99,11 @@ class BackupsTest {
                                 spool))
                         .hasSize(1);
             }
+        }
+
+        String token() {
+            var ann = (LoginOutcome.Accepted) mail.accounts.vouch(ANN);
+            return tokens.issue(ann.account(), ann.credential(), Use.PROGRAM, Duration.ofDays(1));
         }
 
         StoredAccount account() {
@@ -206,6 +217,22 @@ class BackupsTest {
 
             assertThat(first.ids()).doesNotContainAnyElementsOf(source.ids());
             assertThat(second.ids()).doesNotContainAnyElementsOf(source.ids()).doesNotContainAnyElementsOf(first.ids());
+        }
+    }
+
+    @Test
+    void refusesTokensFromBeforeTheRestore() throws Exception {
+        try (Node source = new Node("source", 1, KEY);
+                Node target = new Node("target", 2, KEY)) {
+            fill(source);
+            String token = source.token();
+            assertThat(run("backup", "saved", "--data.path=data/source")).isZero();
+
+            assertThat(run("restore", "saved", "--data.path=data/target")).isZero();
+
+            assertThat(source.tokens.verify(token, Use.PROGRAM)).isInstanceOf(LoginOutcome.Accepted.class);
+            assertThat(target.tokens.verify(token, Use.PROGRAM)).isInstanceOf(LoginOutcome.Denied.class);
+            assertThat(target.tokens.verify(target.token(), Use.PROGRAM)).isInstanceOf(LoginOutcome.Accepted.class);
         }
     }
 
