@@ -161,7 +161,7 @@ public final class NodeAssembly {
         DiskGuard.Parts guarded = new DiskGuard.Parts(disk.gauge(), disk.ballast(), membership, raft, store);
         DiskGuard guard = closing.add("disk guard", DiskGuard.start(guarded, config.minFreeBytes(), ticker));
         StoreSecret stored = StoreSecret.open(secret, directory.path(), random);
-        ServedRows rows = ServedRows.start(config, closing, store, raft, ticker, random);
+        ServedRows rows = ServedRows.start(config, closing, store, raft, identity.node(), sources);
         Replication replication = new Replication(
                 identity.node(), membership, store, rows, raft, stored, clusterClock(membership, raft), guard);
         closing.add("coordinator threads", threads);

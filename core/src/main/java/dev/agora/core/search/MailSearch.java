@@ -16,6 +16,7 @@ import dev.agora.core.store.row.StoredAccount;
 import dev.agora.core.store.row.StoredChange;
 import dev.agora.core.store.row.StoredEmail;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,6 +25,8 @@ import java.util.ArrayDeque;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +39,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.apache.lucene.store.AlreadyClosedException;
 import org.jspecify.annotations.Nullable;
@@ -306,11 +310,70 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
         return waiting.poll();
     }
 
+    /**
+     * Begins to take the words of deleted mail off the disk. The log of changes does not name all such mail: it says nothing of a deleted account, and has
+     * forgotten what went while this node was away for long. Returns at once.
+     */
+    public void erase() {
+        erasing(open -> {
+            open.show();
+            eraseNext(open.accounts().iterator());
+        });
+    }
+
+    /** One account with each task, so that searches get their turn. */
+    private void eraseNext(Iterator<AccountId> accounts) {
+        erasing(open -> {
+            if (accounts.hasNext()) {
+                removeGone(open, accounts.next());
+                eraseNext(accounts);
+            } else {
+                open.dropRemoved();
+                lane.execute(this::save);
+            }
+        });
+    }
+
+    private void removeGone(WordIndex open, AccountId account) throws IOException {
+        if (store.read(reads -> reads.account(account)).isEmpty()) {
+            open.remove(account);
+            searched.remove(account);
+            complete.remove(account);
+            return;
+        }
+        Iterator<List<EmailId>> portions =
+                open.emails(account).gather(Gatherers.windowFixed(LOOKED_AT)).iterator();
+        while (portions.hasNext()) {
+            List<EmailId> indexed = portions.next();
+            Set<EmailId> gone = new HashSet<>(indexed);
+            store.read(reads -> reads.messages(account).emails(indexed)).forEach(kept -> gone.remove(kept.id()));
+            for (EmailId email : gone) {
+                open.remove(account, email);
+            }
+        }
+    }
+
+    private void erasing(Step step) {
+        lane.execute(() -> {
+            try {
+                step.run(open());
+            } catch (IOException | UncheckedIOException | StoreClosedException failed) {
+                log.warn("words of deleted mail stay in the search index until next week: {}", failed.toString());
+            }
+        });
+    }
+
+    /** A part of {@link #erase}. */
+    private interface Step {
+        void run(WordIndex open) throws IOException;
+    }
+
     private void save() {
         WordIndex open = index;
         if (open != null && open.isOpen()) {
             try {
                 open.save();
+                open.show(); // The last searcher holds on to the files of parts that were merged.
             } catch (IOException failed) {
                 log.warn("the search index is not saved: {}", failed.toString());
             }

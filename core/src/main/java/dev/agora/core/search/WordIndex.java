@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.apache.lucene.document.Document;
 import org.apache.lucene.document.StoredField;
 import org.apache.lucene.index.ConcurrentMergeScheduler;
@@ -22,8 +23,11 @@ import org.apache.lucene.index.CorruptIndexException;
 import org.apache.lucene.index.IndexWriter;
 import org.apache.lucene.index.IndexWriterConfig;
 import org.apache.lucene.index.LeafReaderContext;
+import org.apache.lucene.index.MultiTerms;
 import org.apache.lucene.index.NumericDocValues;
 import org.apache.lucene.index.Term;
+import org.apache.lucene.index.TermsEnum;
+import org.apache.lucene.index.TieredMergePolicy;
 import org.apache.lucene.search.BooleanClause.Occur;
 import org.apache.lucene.search.BooleanQuery;
 import org.apache.lucene.search.IndexSearcher;
@@ -35,6 +39,7 @@ import org.apache.lucene.search.TermQuery;
 import org.apache.lucene.search.TopDocs;
 import org.apache.lucene.store.Directory;
 import org.apache.lucene.store.FSDirectory;
+import org.apache.lucene.util.BytesRef;
 import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 import org.slf4j.Logger;
@@ -116,6 +121,7 @@ final class WordIndex implements AutoCloseable {
         return new IndexWriterConfig()
                 .setRAMBufferSizeMB(Math.min(BUFFER_MEGABYTES, heapMegabytes * PART_OF_HEAP))
                 .setMergeScheduler(merges)
+                .setMergePolicy(new TieredMergePolicy().setForceMergeDeletesPctAllowed(0))
                 .setMaxFullFlushMergeWaitMillis(0) // No search waits for a merge.
                 .setCommitOnClose(false); // That would wait for merges too.
     }
@@ -215,6 +221,39 @@ final class WordIndex implements AutoCloseable {
         if (email.value() <= progress(account).last) {
             writer.deleteDocuments(EmailDocument.key(account, email));
         }
+    }
+
+    /** The accounts that have messages in it, as of the last {@link #show}. */
+    List<AccountId> accounts() throws IOException {
+        List<AccountId> accounts = new ArrayList<>();
+        IndexSearcher searcher = searchers.acquire();
+        try {
+            var terms = MultiTerms.getTerms(searcher.getIndexReader(), EmailDocument.ACCOUNT);
+            TermsEnum names = terms == null ? TermsEnum.EMPTY : terms.iterator();
+            for (BytesRef name = names.next(); name != null; name = names.next()) {
+                accounts.add(new AccountId(Long.parseLong(name.utf8ToString())));
+            }
+        } finally {
+            searchers.release(searcher);
+        }
+        return accounts;
+    }
+
+    /** The messages of an account that are in it, as of the last {@link #show}. */
+    Stream<EmailId> emails(AccountId account) {
+        return find(account, List.of()).ids.stream().mapToObj(EmailId::new);
+    }
+
+    /** Takes an account out, with all its messages. */
+    void remove(AccountId account) throws IOException {
+        writer.deleteDocuments(new Term(EmailDocument.ACCOUNT, account.toString()), EmailDocument.key(account));
+        progresses.remove(account);
+        advanced.remove(account);
+    }
+
+    /** Begins to merge all parts that still hold words of messages which were taken out. Their files go with the next {@link #save} and {@link #show}. */
+    void dropRemoved() throws IOException {
+        var _ = writer.forceMergeDeletes(false);
     }
 
     /** Lets {@link #find} see what was written. */

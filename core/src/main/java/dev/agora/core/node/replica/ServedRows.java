@@ -4,15 +4,16 @@ import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.AdminHandler;
 import dev.agora.core.admin.AdminTransfer;
 import dev.agora.core.config.AgoraConfig;
+import dev.agora.core.disk.DiskGauge;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.raft.RaftNode;
+import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.raft.readiness.Readiness;
 import dev.agora.core.raft.reads.ServingReplica;
 import dev.agora.core.runtime.Closing;
-import dev.agora.core.runtime.RandomSource;
-import dev.agora.core.runtime.Ticker;
+import dev.agora.core.runtime.Sources;
 import dev.agora.core.search.MailSearch;
 import dev.agora.core.search.MessageSource;
 import dev.agora.core.search.RemoteSearch;
@@ -21,6 +22,7 @@ import dev.agora.core.store.Store;
 import dev.agora.core.store.remote.ReadServer;
 import dev.agora.core.store.remote.RemoteStore;
 import dev.agora.core.store.rocks.RocksStore;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -33,20 +35,32 @@ import java.util.concurrent.atomic.AtomicBoolean;
  * @param store the rows
  * @param raft the way to other nodes
  * @param remote the same rows on a front end
+ * @param erasure takes deleted mail off the disk of a replica
  * @param timeout how long another node may be silent
  */
-public record ServedRows(Store store, RaftNode raft, Optional<RemoteStore> remote, Duration timeout) {
+public record ServedRows(
+        Store store, RaftNode raft, Optional<RemoteStore> remote, Optional<Erasure> erasure, Duration timeout) {
     /** Reads from {@code own} on a replica, and from other nodes on a front end. */
     public static ServedRows start(
-            AgoraConfig config, Closing closing, RocksStore own, RaftNode raft, Ticker ticker, RandomSource random) {
+            AgoraConfig config, Closing closing, RocksStore own, RaftNode raft, NodeId node, Sources sources) {
         Duration timeout = config.rpc().timeout();
         if (config.cluster().replica() != ReplicaKind.NONE) {
             closing.add("reads of front ends", new ReadServer(own, raft.rpc(), timeout));
-            return new ServedRows(own, raft, Optional.empty(), timeout);
+            Path folder = config.dataPath().resolve(DataDirectory.STORE);
+            Erasure erasure =
+                    closing.add("erasure", new Erasure(folder, node, own, DiskGauge.of(folder), sources.clock()));
+            return new ServedRows(own, raft, Optional.empty(), Optional.of(erasure), timeout);
         }
         RemoteStore remote = closing.add(
-                "remote store", new RemoteStore(own, replicas(raft), raft.rpc(), timeout, ticker, random.nextLong()));
-        return new ServedRows(remote, raft, Optional.of(remote), timeout);
+                "remote store",
+                new RemoteStore(
+                        own,
+                        replicas(raft),
+                        raft.rpc(),
+                        timeout,
+                        sources.ticker(),
+                        sources.random().nextLong()));
+        return new ServedRows(remote, raft, Optional.of(remote), Optional.empty(), timeout);
     }
 
     private static RemoteStore.Replicas replicas(RaftNode raft) {
@@ -81,6 +95,7 @@ public record ServedRows(Store store, RaftNode raft, Optional<RemoteStore> remot
         MailSearch search =
                 closing.add("search", new MailSearch(config.dataPath().resolve("search"), store, source));
         relay.tellOfMail(search);
+        erasure.ifPresent(weekly -> weekly.start(search::erase));
         RemoteSearch.serve(raft.rpc(), search, store);
         return search;
     }

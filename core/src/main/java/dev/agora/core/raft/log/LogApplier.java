@@ -48,6 +48,11 @@ public interface LogApplier {
     /** Notes an entry without content (a configuration, a new term), so that {@link #lastApplied()} moves. */
     void skip(AppliedEntry at);
 
+    /** Whether the last {@link #checkpoint} and the log hold deleted data that the state has let go of. Asked by any thread. */
+    default boolean wantsCheckpoint() {
+        return false;
+    }
+
     /** Does most of the work of the next {@link #checkpoint} while entries are applied. Called by any thread. */
     default void prepareCheckpoint() throws IOException {}
 

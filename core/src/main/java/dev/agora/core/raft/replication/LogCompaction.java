@@ -19,6 +19,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Has a snapshot taken when the log has grown by many bytes; Ratis counts only entries. The log holds each small message a second time, and a start reads all of it.
+ * Also has one taken when the state wants it, so that deleted mail leaves the log and the last snapshot.
  * Postpones snapshots while a follower catches up, since each one deletes what that follower is being sent. Runs on a lane of its own. Source: Raft thesis §5.1.2.
  */
 public final class LogCompaction implements AutoCloseable {
@@ -31,6 +32,9 @@ public final class LogCompaction implements AutoCloseable {
     private static final Duration PERIOD = Duration.ofSeconds(5);
     private static final Duration SNAPSHOT_LIMIT = Duration.ofMinutes(1);
 
+    /** How long a snapshot that the state wants waits for a member that is behind. */
+    private static final Duration PATIENCE = Duration.ofDays(1);
+
     /** A follower that has not answered for so long is not waited for. */
     private static final Duration SILENCE = Duration.ofSeconds(10);
 
@@ -42,6 +46,9 @@ public final class LogCompaction implements AutoCloseable {
     private final Repeats failures = new Repeats(Duration.ofMinutes(10));
     /** What was committed at the last look; a member that lacks it by now is behind. */
     private long committedBefore = Long.MAX_VALUE;
+
+    /** Looks in a row at which the state wanted a snapshot. */
+    private long wantingLooks;
 
     /** Does nothing until it is started. */
     public LogCompaction(RatisLog ratis, RatisGroup group, LogApplier applier, IncomingSnapshots incoming) {
@@ -73,7 +80,8 @@ public final class LogCompaction implements AutoCloseable {
             boolean isNeeded = group.feedsFollowerBelow(division, committedBefore, SILENCE)
                     && bytes <= Math.max(MOST_BYTES, snapshotBytes(division));
             ratis.postponeSnapshots(isNeeded);
-            if (!isNeeded && bytes > (slowest < committedBefore ? MOST_BYTES : USUAL_BYTES)) {
+            wantingLooks = applier.wantsCheckpoint() ? wantingLooks + 1 : 0;
+            if (!isNeeded && isDue(bytes, PERIOD.multipliedBy(wantingLooks), slowest < committedBefore)) {
                 takeSnapshot(division);
             }
         } catch (IOException failed) {
@@ -82,6 +90,13 @@ public final class LogCompaction implements AutoCloseable {
             }
         }
         committedBefore = division.getRaftLog().getLastCommittedIndex();
+    }
+
+    /** Whether to take a snapshot, with so many bytes of log behind the last one, when the state has wanted one for so long. */
+    static boolean isDue(long bytes, Duration wanted, boolean isMemberBehind) {
+        return isMemberBehind
+                ? bytes > MOST_BYTES || wanted.compareTo(PATIENCE) > 0
+                : bytes > USUAL_BYTES || wanted.isPositive();
     }
 
     private static long bytesBehindSnapshot(RaftServer.Division division) throws IOException {

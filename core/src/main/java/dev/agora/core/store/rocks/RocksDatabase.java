@@ -4,6 +4,7 @@ import dev.agora.core.runtime.OpenFiles;
 import dev.agora.core.store.StateReader;
 import dev.agora.core.store.apply.WriteSet;
 import dev.agora.core.store.row.Table;
+import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
@@ -56,6 +58,9 @@ final class RocksDatabase {
     private static final double FILTER_BITS = 10;
 
     private static final double GARBAGE_SHARE = 0.2;
+
+    /** Size of each of the two files in which RocksDB reports. By itself it begins a new one only at a start. */
+    private static final long REPORT_BYTES = 1024 * 1024;
     /** Rows that only memory and RocksDB's own log hold, of all tables together; a start reads them again. */
     private static final long UNFLUSHED_BYTES = Math.min(96L * 1024 * 1024, HEAP_BYTES / 4);
 
@@ -65,6 +70,7 @@ final class RocksDatabase {
     private final RocksDB db;
     private final Map<Table, ColumnFamilyHandle> handles = new EnumMap<>(Table.class);
     private final List<AutoCloseable> owned = new ArrayList<>();
+    private final Rewrite rewrite = new Rewrite();
     /** Users plus one while open; {@link #CLOSED} when ended. */
     private final AtomicInteger users = new AtomicInteger(1);
 
@@ -77,6 +83,8 @@ final class RocksDatabase {
                 .setParanoidChecks(true)
                 .setMaxBackgroundJobs(2)
                 .setKeepLogFileNum(2)
+                .setMaxLogFileSize(REPORT_BYTES)
+                .setStatsDumpPeriodSec(0)
                 .setMaxOpenFiles(OpenFiles.mostForStore())
                 .setMaxTotalWalSize(UNFLUSHED_BYTES);
         LRUCache cache = new LRUCache(CACHE_BYTES);
@@ -91,6 +99,7 @@ final class RocksDatabase {
         }
         owned.add(filter);
         owned.add(cache);
+        owned.add(rewrite);
         List<ColumnFamilyHandle> opened = new ArrayList<>();
         try {
             this.db = RocksDB.open(options, path.toString(), families, opened);
@@ -206,6 +215,46 @@ final class RocksDatabase {
         }
     }
 
+    /** Writes all files anew without what was deleted; slow. Returns false when that was cancelled, or the database is known to be damaged. */
+    boolean rewrite() {
+        if (damage != null || !enter()) {
+            return false;
+        }
+        try {
+            readAll(); // After a compaction has met damage, RocksDB refuses all writes. A read only tells of it.
+            flush(); // RocksDB's own log goes only when all tables are flushed.
+            return rewrite.run(db, handles.values(), handle(Table.BLOBS), () -> isCollecting);
+        } catch (RocksDBException failed) {
+            throw failure("written anew", failed);
+        } finally {
+            leave();
+        }
+    }
+
+    private void readAll() {
+        try (ReadOptions uncached = new ReadOptions().setFillCache(false)) {
+            for (Table table : Table.values()) {
+                new Reader(uncached).scanPrefix(table, new byte[0], (_, _) -> !rewrite.isCancelled());
+            }
+        }
+    }
+
+    /** Ends a {@link #rewrite} that is under way, and all later ones. */
+    void cancelRewrite() {
+        if (enter()) {
+            rewrite.cancel();
+            leave();
+        }
+    }
+
+    /** The size of its files. */
+    long bytes() {
+        return Stream.ofNullable(path.toFile().listFiles())
+                .flatMap(Stream::of)
+                .mapToLong(File::length)
+                .sum();
+    }
+
     /** Writes a consistent copy. */
     void checkpoint(Path target) {
         try (Checkpoint checkpoint = Checkpoint.create(db)) {
@@ -218,6 +267,7 @@ final class RocksDatabase {
     /** Ends it when its last user has left; idempotent. */
     void close() {
         if (!isClosing) {
+            cancelRewrite();
             isClosing = true;
             leave();
         }

@@ -77,6 +77,9 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
     /** The latest pin, null before the first; published to the applying thread. */
     private volatile @Nullable Pin pin;
 
+    /** Whether the files were written anew since the last checkpoint; published to all threads. */
+    private volatile boolean isRewritten;
+
     private boolean isClosed;
 
     private RocksStore(
@@ -185,6 +188,30 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
     /** Lets compactions give back the space of deleted messages while that is much, see {@link RocksDatabase#weighGarbage}. */
     boolean weighGarbage() {
         return database.weighGarbage();
+    }
+
+    /** The size of its files. */
+    public long bytes() {
+        return database.bytes();
+    }
+
+    /** Writes all files anew without what was deleted; slow. Returns false when that was cancelled, or the store is known to be damaged. */
+    public boolean rewrite() {
+        boolean isDone = database.rewrite();
+        if (isDone) {
+            isRewritten = true;
+        }
+        return isDone;
+    }
+
+    /** Ends a {@link #rewrite} that is under way, and all later ones. */
+    public void cancelRewrite() {
+        database.cancelRewrite();
+    }
+
+    @Override
+    public boolean wantsCheckpoint() {
+        return isRewritten;
     }
 
     /** Reads the whole store, so that damage is known while other nodes can mend it; slow, and it ends when the thread is interrupted. */
@@ -321,6 +348,7 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
     public AppliedEntry checkpoint(Path target) throws IOException {
         AppliedEntry contained = applied;
         database.checkpoint(target);
+        isRewritten = false;
         log.info("store copied to {} at entry {}", target, contained.index());
         return contained;
     }

@@ -1,16 +1,21 @@
 package dev.agora.core.store.rocks;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.Table;
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +35,49 @@ class RocksDatabaseTest {
             }
 
             await().atMost(Duration.ofSeconds(60)).until(database::weighGarbage);
+        } finally {
+            database.close();
+        }
+    }
+
+    @Test
+    void boundsTheFilesInWhichRocksDbReports(@TempDir Path folder) throws IOException {
+        RocksDatabase database = RocksDatabase.open(folder, new SpaceWait());
+        try {
+            // Each flush of each table is reported in some lines.
+            for (int round = 0; round < 25; round++) {
+                for (Table table : Table.values()) {
+                    database.put(table, Keys.number(round), new byte[0]);
+                }
+                database.flush();
+            }
+        } finally {
+            database.close();
+        }
+
+        try (Stream<Path> files = Files.list(folder)) {
+            assertThat(files.filter(file -> file.getFileName().toString().startsWith("LOG")))
+                    .hasSize(2)
+                    .allSatisfy(file -> assertThat(Files.size(file)).isLessThan(1_100_000));
+        }
+    }
+
+    /** A compaction that meets damage makes RocksDB refuse all writes, and a node without peers would take no more mail. */
+    @Test
+    void rewritesNothingAndGoesOnWhenAMessageIsDamaged(@TempDir Path folder) throws IOException {
+        RocksDatabase database = RocksDatabase.open(folder, new SpaceWait());
+        write(database, 3);
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "*.blob")) {
+            Path file = files.iterator().next();
+            byte[] octets = Files.readAllBytes(file);
+            octets[octets.length / 2]++;
+            Files.write(file, octets);
+
+            assertThatThrownBy(database::rewrite).isInstanceOf(StoreException.class);
+
+            write(database, 1);
+            assertThat(database.damage()).isPresent();
+            assertThat(database.rewrite()).isFalse();
         } finally {
             database.close();
         }

@@ -1,0 +1,96 @@
+package dev.agora.core.node.replica;
+
+import dev.agora.core.disk.DiskGauge;
+import dev.agora.core.disk.DiskSpace;
+import dev.agora.core.model.NodeId;
+import dev.agora.core.runtime.DurableFiles;
+import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.Repeats;
+import dev.agora.core.runtime.WallClock;
+import dev.agora.core.store.rocks.RocksStore;
+import dev.agora.core.store.rocks.StoreException;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes deleted mail off this replica's disk once a week: has the store and the search index written anew without it. The node id decides on which day a week
+ * begins, so the nodes take turns. A file keeps the last week that was done, so restarts change nothing. Runs on a lane of its own (ADR 69).
+ */
+public final class Erasure implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(Erasure.class);
+    private static final Duration LOOK = Duration.ofMinutes(1);
+    private static final int DAYS_OF_WEEK = 7;
+
+    /** The old files stay until the next snapshot, so the disk must hold the store a second time, and the mail that comes in meanwhile. */
+    private static final double ROOM_FACTOR = 1.25;
+
+    private final Path file;
+    private final NodeId node;
+    private final RocksStore store;
+    private final DiskGauge disk;
+    private final WallClock clock;
+    private final Lane lane = new Lane("erasure");
+    private final Repeats failures = new Repeats(Duration.ofDays(1));
+
+    /** Does nothing until it is started; keeps its file in {@code folder}. */
+    Erasure(Path folder, NodeId node, RocksStore store, DiskGauge disk, WallClock clock) {
+        this.file = folder.resolve("ERASED");
+        this.node = node;
+        this.store = store;
+        this.disk = disk;
+        this.clock = clock;
+    }
+
+    /** Looks each minute from now on; {@code index} does for the search index what is done for the store. */
+    void start(Runnable index) {
+        var _ = lane.every(LOOK, () -> look(index));
+    }
+
+    /** Erases when that was last done in another week, also in a later one: the clock may have been wrong. Blocks. */
+    void look(Runnable index) {
+        long day = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC).toEpochDay();
+        String week = Long.toString(Math.floorDiv(day + node.value(), DAYS_OF_WEEK));
+        try {
+            boolean isFirst = !Files.exists(file);
+            if (isFirst || (!Files.readString(file, StandardCharsets.ISO_8859_1).equals(week) && erase(index))) {
+                DurableFiles.replace(file, week.getBytes(StandardCharsets.US_ASCII));
+            }
+        } catch (IOException | StoreException failed) {
+            if (failures.next() > 0) {
+                log.warn("deleted mail stays on the disk for now, it is tried again: {}", failed.getMessage());
+            }
+        }
+    }
+
+    private boolean erase(Runnable index) throws IOException {
+        long before = store.bytes();
+        long needed = (long) (before * ROOM_FACTOR);
+        long free = disk.read().freeBytes();
+        if (free < needed) {
+            throw new IOException("writing the store anew needs " + DiskSpace.words(needed) + ", and "
+                    + DiskSpace.words(free) + " are free: make room");
+        }
+        if (!store.rewrite()) {
+            return false;
+        }
+        index.run();
+        log.info(
+                "the store was written anew without deleted mail: {} before, {} now",
+                DiskSpace.words(before),
+                DiskSpace.words(store.bytes()));
+        return true;
+    }
+
+    @Override
+    public void close() {
+        store.cancelRewrite();
+        lane.close();
+    }
+}
