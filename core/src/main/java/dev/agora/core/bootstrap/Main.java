@@ -1,7 +1,6 @@
 package dev.agora.core.bootstrap;
 
 import dev.agora.core.bootstrap.command.AgoraCommand;
-import dev.agora.core.bootstrap.command.CommandFactory;
 import dev.agora.core.bootstrap.terminal.CommandFailure;
 import dev.agora.core.bootstrap.terminal.Environment;
 import dev.agora.core.bootstrap.terminal.ExitCode;
@@ -50,7 +49,7 @@ public final class Main {
             return new Serving(environment, starter)
                     .run(args.length > 0 && args[0].equals("serve") ? settings.subList(1, settings.size()) : settings);
         }
-        CommandLine commandLine = new CommandLine(new AgoraCommand(), new CommandFactory(environment));
+        CommandLine commandLine = new CommandLine(new AgoraCommand(environment));
         for (Object command : more) {
             commandLine.addSubcommand(command);
         }

@@ -30,7 +30,7 @@ public final class Secrets {
         this.workingDirectory = workingDirectory;
     }
 
-    /** Thrown inside the loader when a reference leads nowhere; the message is for the operator. */
+    /** Thrown when a reference leads nowhere; the message is for the operator. */
     public static final class UnresolvedException extends Exception {
         private static final long serialVersionUID = 1L;
 

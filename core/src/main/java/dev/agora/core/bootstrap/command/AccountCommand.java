@@ -59,15 +59,11 @@ final class AccountCommand extends CommandGroup {
         @Option(names = "--admin", description = "Let the account administer the cluster.")
         private boolean admin;
 
-        Add(Environment environment) {
-            super(environment);
-        }
-
         @Override
         public void run() {
             node.call(
                     "x:Account/add",
-                    withPassword(address, passwordStdin, force, environment),
+                    withPassword(address, passwordStdin, force, environment()),
                     result -> "added " + address + "\n");
             if (admin) {
                 node.call(SET_ROLE, role(address, "admin"), result -> Role.words(address, "admin"));
@@ -87,15 +83,11 @@ final class AccountCommand extends CommandGroup {
         @Option(names = "--force", description = "Accept a password of fewer than 8 characters.")
         private boolean force;
 
-        Password(Environment environment) {
-            super(environment);
-        }
-
         @Override
         public void run() {
             node.call(
                     "x:Account/setPassword",
-                    withPassword(address, passwordStdin, force, environment),
+                    withPassword(address, passwordStdin, force, environment()),
                     result -> "changed the password of " + address + "\n");
         }
     }
@@ -115,10 +107,6 @@ final class AccountCommand extends CommandGroup {
 
         @Parameters(index = "1", paramLabel = "ROLE", description = "admin, viewer or none")
         private String role = "";
-
-        Role(Environment environment) {
-            super(environment);
-        }
 
         @Override
         public void run() {
@@ -143,10 +131,6 @@ final class AccountCommand extends CommandGroup {
         @Option(names = "--days", defaultValue = "90", description = "How long it is good; 90 days unless given.")
         private int days;
 
-        Token(Environment environment) {
-            super(environment);
-        }
-
         @Override
         public void run() {
             node.call(
@@ -166,10 +150,6 @@ final class AccountCommand extends CommandGroup {
 
         @Parameters(index = "1", paramLabel = "SIZE", description = "such as 500MB or 5GiB; 0 for no bound")
         private String size = "";
-
-        Quota(Environment environment) {
-            super(environment);
-        }
 
         @Override
         public void run() {
@@ -199,10 +179,6 @@ final class AccountCommand extends CommandGroup {
         @Option(names = "--remove", description = "Take the alias away.")
         private boolean remove;
 
-        Alias(Environment environment) {
-            super(environment);
-        }
-
         @Override
         public void run() {
             node.call(
@@ -230,10 +206,6 @@ final class AccountCommand extends CommandGroup {
         @Option(names = "--end", description = "Share it no longer.")
         private boolean end;
 
-        Share(Environment environment) {
-            super(environment);
-        }
-
         @Override
         public void run() {
             String sharing = readOnly ? "READ" : "WRITE";
@@ -258,10 +230,6 @@ final class AccountCommand extends CommandGroup {
         @Option(names = "--yes", description = "Really delete it.")
         private boolean isSure;
 
-        Delete(Environment environment) {
-            super(environment);
-        }
-
         @Override
         public void run() {
             if (!isSure) {
@@ -285,10 +253,6 @@ final class AccountCommand extends CommandGroup {
         @Parameters(paramLabel = "ADDRESS", description = "user@domain")
         private String address = "";
 
-        Disable(Environment environment) {
-            super(environment);
-        }
-
         @Override
         public void run() {
             node.call(
@@ -304,10 +268,6 @@ final class AccountCommand extends CommandGroup {
         @Parameters(paramLabel = "ADDRESS", description = "user@domain")
         private String address = "";
 
-        Enable(Environment environment) {
-            super(environment);
-        }
-
         @Override
         public void run() {
             node.call(
@@ -320,10 +280,6 @@ final class AccountCommand extends CommandGroup {
     /** {@code account list}. */
     @Command(name = "list", description = "Lists the accounts.")
     static final class ListAll extends NodeCommand implements Runnable {
-        ListAll(Environment environment) {
-            super(environment);
-        }
-
         @Override
         public void run() {
             node.call("x:Account/get", NodeOptions.noArguments(), ListAll::words);

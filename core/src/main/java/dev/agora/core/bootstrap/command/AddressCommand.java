@@ -3,7 +3,6 @@ package dev.agora.core.bootstrap.command;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.bootstrap.terminal.CommandFailure;
-import dev.agora.core.bootstrap.terminal.Environment;
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.bootstrap.terminal.TextTable;
 import dev.agora.core.config.keys.Quantities;
@@ -17,7 +16,6 @@ import picocli.CommandLine.Parameters;
         description = "Keeps addresses out of the mail listeners of all nodes.",
         subcommands = {AddressCommand.Block.class, AddressCommand.Unblock.class, AddressCommand.ListAll.class})
 final class AddressCommand extends CommandGroup {
-
     private static String until(JsonNode block) {
         return block.path("until").asText("").isEmpty() || block.path("until").isNull()
                 ? "until it is lifted"
@@ -49,10 +47,6 @@ final class AddressCommand extends CommandGroup {
 
         @Option(names = "--reason", paramLabel = "TEXT", description = "Why, for people.")
         private String reason = "";
-
-        Block(Environment environment) {
-            super(environment);
-        }
 
         @Override
         public void run() {
@@ -89,10 +83,6 @@ final class AddressCommand extends CommandGroup {
         @Parameters(paramLabel = "ADDRESS", description = "The address or range as 'agora address list' shows it.")
         private String address = "";
 
-        Unblock(Environment environment) {
-            super(environment);
-        }
-
         @Override
         public void run() {
             node.call(
@@ -105,10 +95,6 @@ final class AddressCommand extends CommandGroup {
     /** {@code address list}. */
     @Command(name = "list", description = "Lists the blocks in force.")
     static final class ListAll extends NodeCommand implements Runnable {
-        ListAll(Environment environment) {
-            super(environment);
-        }
-
         @Override
         public void run() {
             node.call("x:BlockedAddress/get", NodeOptions.noArguments(), ListAll::words);

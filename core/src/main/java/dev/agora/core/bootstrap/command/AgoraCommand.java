@@ -1,11 +1,12 @@
 package dev.agora.core.bootstrap.command;
 
 import dev.agora.core.bootstrap.terminal.CommandFailure;
+import dev.agora.core.bootstrap.terminal.Environment;
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.model.Release;
 import picocli.CommandLine.Command;
 
-/** The root of the command line. */
+/** The root of the command line, which holds the environment of all commands. */
 @Command(
         name = "agora",
         mixinStandardHelpOptions = true,
@@ -32,7 +33,7 @@ import picocli.CommandLine.Command;
             ManCommand.class,
             ApiCommand.class
         })
-public final class AgoraCommand implements Runnable {
+public record AgoraCommand(Environment environment) implements Runnable {
     @Override
     public void run() {
         throw new CommandFailure("name a command; 'agora --help' lists them", ExitCode.USAGE);

@@ -1,7 +1,6 @@
 package dev.agora.core.bootstrap.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.agora.core.bootstrap.terminal.Environment;
 import dev.agora.core.bootstrap.terminal.TextTable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -12,7 +11,6 @@ import picocli.CommandLine.Parameters;
         description = "Makes, lists and removes app passwords: one for each device, good for mail alone.",
         subcommands = {AppPasswordCommand.Add.class, AppPasswordCommand.ListAll.class, AppPasswordCommand.Remove.class})
 final class AppPasswordCommand extends CommandGroup {
-
     /** {@code account app-password add}. */
     @Command(name = "add", description = "Makes an app password and prints it. It is not shown again.")
     static final class Add extends NodeCommand implements Runnable {
@@ -21,10 +19,6 @@ final class AppPasswordCommand extends CommandGroup {
 
         @Parameters(index = "1", paramLabel = "NAME", description = "what it is for, such as phone")
         private String name = "";
-
-        Add(Environment environment) {
-            super(environment);
-        }
 
         @Override
         public void run() {
@@ -40,10 +34,6 @@ final class AppPasswordCommand extends CommandGroup {
     static final class ListAll extends NodeCommand implements Runnable {
         @Parameters(paramLabel = "ADDRESS", description = "user@domain")
         private String address = "";
-
-        ListAll(Environment environment) {
-            super(environment);
-        }
 
         @Override
         public void run() {
@@ -67,10 +57,6 @@ final class AppPasswordCommand extends CommandGroup {
 
         @Parameters(index = "1", paramLabel = "NAME", description = "its name in the list")
         private String name = "";
-
-        Remove(Environment environment) {
-            super(environment);
-        }
 
         @Override
         public void run() {

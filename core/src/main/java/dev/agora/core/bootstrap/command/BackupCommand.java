@@ -8,7 +8,6 @@ import dev.agora.core.admin.PartChannel;
 import dev.agora.core.bootstrap.backup.BackupDirectory;
 import dev.agora.core.bootstrap.backup.BackupWriter;
 import dev.agora.core.bootstrap.terminal.CommandFailure;
-import dev.agora.core.bootstrap.terminal.Environment;
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.bootstrap.terminal.Meter;
 import java.io.IOException;
@@ -38,16 +37,12 @@ final class BackupCommand extends NodeCommand implements Runnable {
             description = "Where the backup is, or will be; guard it like the mail itself.")
     private String directory = "";
 
-    BackupCommand(Environment environment) {
-        super(environment);
-    }
-
     @Override
     public void run() {
         if (directory.isEmpty()) {
             throw new CommandFailure("name a directory: 'agora backup DIR', 'agora backup verify DIR'", ExitCode.USAGE);
         }
-        Path path = environment.workingDirectory().resolve(directory).normalize();
+        Path path = environment().workingDirectory().resolve(directory).normalize();
         ObjectNode outcome;
         try (PartChannel parts = node.transfer("x:Backup/create", NodeOptions.noArguments())) {
             outcome = write(parts, new BackupDirectory(path));
@@ -55,8 +50,7 @@ final class BackupCommand extends NodeCommand implements Runnable {
             throw new CommandFailure(
                     NodeOptions.reason(failed) + "; no new backup was made, a former one in " + path + " is as it was");
         }
-        NodeOptions.print(
-                environment,
+        print(
                 node.isJson()
                         ? outcome + "\n"
                         : path + ": cluster " + outcome.path("cluster").asText() + " at entry "
@@ -78,7 +72,7 @@ final class BackupCommand extends NodeCommand implements Runnable {
         long files = 0;
         long copied = 0;
         long lacking = 0;
-        Meter meter = Meter.of(environment, "files", 0);
+        Meter meter = Meter.of(environment(), "files", 0);
         try (BackupWriter writer = new BackupWriter(directory, words)) {
             for (JsonNode offer = valid(parts.require()); !offer.has("result"); offer = valid(parts.require())) {
                 BackupWriter.Offer file = new BackupWriter.Offer(
@@ -121,26 +115,19 @@ final class BackupCommand extends NodeCommand implements Runnable {
     /** {@code agora backup verify}. */
     @Command(
             name = "verify",
-            mixinStandardHelpOptions = true,
             description =
                     "Reads all files of a backup and compares their checksums. Needs no node; 'sha256sum -c SHA256SUMS' does the same.")
-    static final class Verify implements Runnable {
-        private final Environment environment;
-
+    static final class Verify extends Subcommand implements Runnable {
         @Parameters(paramLabel = "DIR", description = "The directory of the backup.")
         private String directory = "";
 
-        Verify(Environment environment) {
-            this.environment = environment;
-        }
-
         @Override
         public void run() {
-            Path path = environment.workingDirectory().resolve(directory).normalize();
+            Path path = environment().workingDirectory().resolve(directory).normalize();
             BackupDirectory backup = new BackupDirectory(path);
             List<String> problems = new ArrayList<>();
             long[] files = {0};
-            Meter meter = Meter.of(environment, "files", 0);
+            Meter meter = Meter.of(environment(), "files", 0);
             try {
                 Map<String, String> label = backup.label();
                 backup.each((name, digest) -> {
@@ -153,16 +140,14 @@ final class BackupCommand extends NodeCommand implements Runnable {
                     meter.count(++files[0]);
                 });
                 meter.end();
-                NodeOptions.print(
-                        environment,
-                        path + ": cluster " + label.get("cluster") + " at entry " + label.get("entry") + ", " + files[0]
-                                + " files, " + (problems.isEmpty() ? "all whole" : problems.size() + " not whole")
-                                + "\n");
+                print(path + ": cluster " + label.get("cluster") + " at entry " + label.get("entry") + ", " + files[0]
+                        + " files, " + (problems.isEmpty() ? "all whole" : problems.size() + " not whole")
+                        + "\n");
             } catch (IOException unreadable) {
                 throw new CommandFailure(NodeOptions.reason(unreadable));
             }
             if (!problems.isEmpty()) {
-                problems.forEach(environment.err()::println);
+                problems.forEach(environment().err()::println);
                 throw new CommandFailure("the backup is damaged: make a new one into an empty directory");
             }
         }

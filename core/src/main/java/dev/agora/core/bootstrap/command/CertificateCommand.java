@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.bootstrap.terminal.Colours;
 import dev.agora.core.bootstrap.terminal.CommandFailure;
-import dev.agora.core.bootstrap.terminal.Environment;
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.bootstrap.terminal.TextTable;
 import dev.agora.core.config.EditedFile;
@@ -26,7 +25,6 @@ import picocli.CommandLine.Parameters;
             CertificateCommand.Renew.class
         })
 final class CertificateCommand extends CommandGroup {
-
     private static String names(JsonNode certificate) {
         return StatusText.list(certificate.path("names"));
     }
@@ -54,10 +52,6 @@ final class CertificateCommand extends CommandGroup {
                 description = "Its private key in PEM, not encrypted.")
         private String key = "";
 
-        Add(Environment environment) {
-            super(environment);
-        }
-
         @Override
         public void run() {
             ObjectNode arguments = NodeOptions.noArguments()
@@ -67,7 +61,7 @@ final class CertificateCommand extends CommandGroup {
         }
 
         private String read(String option, String name) {
-            Path file = environment.workingDirectory().resolve(name);
+            Path file = environment().workingDirectory().resolve(name);
             try {
                 if (Files.size(file) > MOST_BYTES) {
                     throw new CommandFailure(
@@ -97,10 +91,6 @@ final class CertificateCommand extends CommandGroup {
     static final class ListAll extends NodeCommand implements Runnable {
         private static final int FINGERPRINT_LETTERS = 16;
 
-        ListAll(Environment environment) {
-            super(environment);
-        }
-
         @Override
         public void run() {
             node.call("x:Certificate/get", NodeOptions.noArguments().put("fresh", true), this::words);
@@ -112,7 +102,7 @@ final class CertificateCommand extends CommandGroup {
             StringBuilder problems = new StringBuilder();
             for (JsonNode certificate : result) {
                 if (certificate.has("problem")) {
-                    problems.append(Colours.of(environment)
+                    problems.append(Colours.of(environment())
                                     .bad(certificate.path("problem").asText()))
                             .append('\n');
                     continue;
@@ -145,10 +135,6 @@ final class CertificateCommand extends CommandGroup {
                 description = "One of its host names, or the beginning of its fingerprint.")
         private String certificate = "";
 
-        Remove(Environment environment) {
-            super(environment);
-        }
-
         @Override
         public void run() {
             ObjectNode arguments = NodeOptions.noArguments().put("certificate", certificate);
@@ -163,10 +149,6 @@ final class CertificateCommand extends CommandGroup {
     /** {@code certificate renew}. */
     @Command(name = "renew", description = "Has the certificate of acme.names ordered now, whether or not it is time.")
     static final class Renew extends NodeCommand implements Runnable {
-        Renew(Environment environment) {
-            super(environment);
-        }
-
         @Override
         public void run() {
             node.call(

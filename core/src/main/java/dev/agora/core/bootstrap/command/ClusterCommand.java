@@ -2,7 +2,6 @@ package dev.agora.core.bootstrap.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agora.core.bootstrap.terminal.Colours;
-import dev.agora.core.bootstrap.terminal.Environment;
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import java.time.Duration;
 import java.time.ZoneId;
@@ -24,7 +23,6 @@ import picocli.CommandLine.Parameters;
             KeyCommand.class
         })
 final class ClusterCommand extends CommandGroup {
-
     /** {@code cluster status}. */
     @Command(
             name = "status",
@@ -44,16 +42,12 @@ final class ClusterCommand extends CommandGroup {
     static final class Status extends NodeCommand implements Callable<Integer> {
         private static final Duration LIMIT = Duration.ofSeconds(30);
 
-        Status(Environment environment) {
-            super(environment);
-        }
-
         @Override
         public Integer call() {
             var request = new NodeOptions.Request(
                     "x:Cluster/get", NodeOptions.noArguments().put("fresh", true), LIMIT);
             JsonNode status = node.call(
-                    request, answer -> StatusText.of(answer, ZoneId.systemDefault(), Colours.of(environment)));
+                    request, answer -> StatusText.of(answer, ZoneId.systemDefault(), Colours.of(environment())));
             return StatusSummary.takesMail(status) ? ExitCode.OK : ExitCode.NO_MAIL;
         }
     }
@@ -64,10 +58,6 @@ final class ClusterCommand extends CommandGroup {
             description =
                     "Takes the running node out of the cluster for good and stops it; its data stays where it is.")
     static final class Leave extends NodeCommand implements Runnable {
-        Leave(Environment environment) {
-            super(environment);
-        }
-
         @Override
         public void run() {
             node.call(
@@ -83,10 +73,6 @@ final class ClusterCommand extends CommandGroup {
     static final class Remove extends NodeCommand implements Runnable {
         @Parameters(paramLabel = "NODE", description = "Id of the node, as 'agora cluster status' shows it.")
         private String gone = "";
-
-        Remove(Environment environment) {
-            super(environment);
-        }
 
         @Override
         public void run() {

@@ -2,16 +2,9 @@ package dev.agora.core.bootstrap.command;
 
 import dev.agora.core.bootstrap.terminal.CommandFailure;
 import dev.agora.core.bootstrap.terminal.ExitCode;
-import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
-import picocli.CommandLine.Spec;
 
 /** A command that only holds subcommands. Called without one, it names them. */
-@Command(mixinStandardHelpOptions = true)
-abstract class CommandGroup implements Runnable {
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
+abstract class CommandGroup extends Subcommand implements Runnable {
     @Override
     public void run() {
         throw new CommandFailure(

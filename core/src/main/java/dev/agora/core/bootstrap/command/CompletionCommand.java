@@ -1,6 +1,5 @@
 package dev.agora.core.bootstrap.command;
 
-import dev.agora.core.bootstrap.terminal.Environment;
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import java.util.Comparator;
 import java.util.Locale;
@@ -8,27 +7,19 @@ import java.util.concurrent.Callable;
 import picocli.AutoComplete;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code agora completion}: has a shell complete the names of commands and options. */
 @Command(
         name = "completion",
-        mixinStandardHelpOptions = true,
         description = {
             "Prints what has a shell complete commands and options. To be put where the shell reads it at its start:",
             "  bash, zsh   source <(agora completion bash)",
             "  fish        agora completion fish | source"
         })
-final class CompletionCommand implements Callable<Integer> {
+final class CompletionCommand extends Subcommand implements Callable<Integer> {
     private static final String NAME = "agora";
-
-    private final Environment environment;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
 
     @Parameters(paramLabel = "SHELL", description = "One of ${COMPLETION-CANDIDATES}.")
     private Shell shell = Shell.bash;
@@ -40,15 +31,10 @@ final class CompletionCommand implements Callable<Integer> {
         fish
     }
 
-    CompletionCommand(Environment environment) {
-        this.environment = environment;
-    }
-
     @Override
     public Integer call() {
         CommandLine root = spec.root().commandLine();
-        NodeOptions.print(
-                environment,
+        print(
                 switch (shell) {
                     case bash, zsh -> AutoComplete.bash(NAME, root);
                     case fish -> fish(root);

@@ -2,7 +2,6 @@ package dev.agora.core.bootstrap.command;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.agora.core.bootstrap.terminal.Environment;
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.bootstrap.terminal.Settings;
 import dev.agora.core.bootstrap.terminal.TextTable;
@@ -32,32 +31,24 @@ import picocli.CommandLine.Unmatched;
             DnsCommand.class
         })
 final class ConfigCommand extends CommandGroup {
-
     /** {@code config check}. */
     @Command(
             name = "check",
-            mixinStandardHelpOptions = true,
             description =
                     "Checks the settings that serve would take from the same options, and their certificates, keys and data directory.")
-    static final class Check implements Callable<Integer> {
-        private final Environment environment;
-
+    static final class Check extends Subcommand implements Callable<Integer> {
         @Option(names = "--json", description = "Print JSON.")
         private boolean json;
 
         @Unmatched
         private List<String> settings = new ArrayList<>();
 
-        Check(Environment environment) {
-            this.environment = environment;
-        }
-
         @Override
         public Integer call() {
-            LoadResult result = Settings.check(settings, environment);
+            LoadResult result = Settings.check(settings, environment());
             if (!json) {
-                Settings.require(result, environment);
-                environment.out().println("the settings are valid");
+                Settings.require(result, environment());
+                environment().out().println("the settings are valid");
                 return ExitCode.OK;
             }
             return switch (result) {
@@ -70,7 +61,7 @@ final class ConfigCommand extends CommandGroup {
             var report = JsonNodeFactory.instance.objectNode().put("valid", problems.isEmpty());
             report.set("problems", array(problems));
             report.set("warnings", array(warnings));
-            environment.out().println(report.toPrettyString());
+            environment().out().println(report.toPrettyString());
             return problems.isEmpty() ? ExitCode.OK : ExitCode.USAGE;
         }
 
@@ -88,26 +79,17 @@ final class ConfigCommand extends CommandGroup {
     }
 
     /** {@code config show}. */
-    @Command(
-            name = "show",
-            mixinStandardHelpOptions = true,
-            description = "Shows each setting in force and where it came from.")
-    static final class Show implements Runnable {
-        private final Environment environment;
-
+    @Command(name = "show", description = "Shows each setting in force and where it came from.")
+    static final class Show extends Subcommand implements Runnable {
         @Option(names = "--json", description = "Print JSON.")
         private boolean json;
 
         @Unmatched
         private List<String> settings = new ArrayList<>();
 
-        Show(Environment environment) {
-            this.environment = environment;
-        }
-
         @Override
         public void run() {
-            AgoraConfig config = Settings.load(settings, environment);
+            AgoraConfig config = Settings.load(settings, environment());
             TextTable table = new TextTable("KEY", "VALUE", "FROM");
             ArrayNode array = JsonNodeFactory.instance.arrayNode();
             for (EffectiveSetting setting :
@@ -121,43 +103,25 @@ final class ConfigCommand extends CommandGroup {
                         .put("value", setting.value())
                         .put("from", setting.origin().toString());
             }
-            environment.out().print(json ? array.toPrettyString() + "\n" : table.text());
-            environment.out().flush();
+            print(json ? array.toPrettyString() + "\n" : table.text());
         }
     }
 
     /** {@code config reference}. */
-    @Command(
-            name = "reference",
-            mixinStandardHelpOptions = true,
-            description = "Prints the reference of all settings, Markdown.")
-    static final class Reference implements Runnable {
-        private final Environment environment;
-
-        Reference(Environment environment) {
-            this.environment = environment;
-        }
-
+    @Command(name = "reference", description = "Prints the reference of all settings, Markdown.")
+    static final class Reference extends Subcommand implements Runnable {
         @Override
         public void run() {
-            environment.out().print(ReferencePage.render());
-            environment.out().flush();
+            print(ReferencePage.render());
         }
     }
 
     /** {@code config sample}. */
-    @Command(name = "sample", mixinStandardHelpOptions = true, description = "Prints a commented sample file, TOML.")
-    static final class Sample implements Runnable {
-        private final Environment environment;
-
-        Sample(Environment environment) {
-            this.environment = environment;
-        }
-
+    @Command(name = "sample", description = "Prints a commented sample file, TOML.")
+    static final class Sample extends Subcommand implements Runnable {
         @Override
         public void run() {
-            environment.out().print(SampleFile.render());
-            environment.out().flush();
+            print(SampleFile.render());
         }
     }
 }

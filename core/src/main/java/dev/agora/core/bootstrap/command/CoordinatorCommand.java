@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.bootstrap.command.NodeOptions.Request;
 import dev.agora.core.bootstrap.terminal.Colours;
 import dev.agora.core.bootstrap.terminal.CommandFailure;
-import dev.agora.core.bootstrap.terminal.Environment;
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.node.coordinator.CoordinatorListing;
 import dev.agora.spi.CoordinatorException;
@@ -34,10 +33,6 @@ final class CoordinatorCommand extends CommandGroup {
             name = "get",
             description = "Shows the cluster's coordinator, secrets hidden, and how far each node is with it.")
     static final class Get extends NodeCommand implements Runnable {
-        Get(Environment environment) {
-            super(environment);
-        }
-
         @Override
         public void run() {
             node.call("x:Coordinator/get", NodeOptions.noArguments(), CoordinatorText::value);
@@ -53,13 +48,9 @@ final class CoordinatorCommand extends CommandGroup {
         @Mixin
         private CoordinatorValueOptions value = new CoordinatorValueOptions();
 
-        SetValue(Environment environment) {
-            super(environment);
-        }
-
         @Override
         public Integer call() {
-            ObjectNode arguments = value.arguments(environment);
+            ObjectNode arguments = value.arguments(environment());
             if (arguments.path("type").asText().isEmpty()) {
                 throw new CommandFailure("give --type, or --file with an @type", ExitCode.USAGE);
             }
@@ -81,15 +72,11 @@ final class CoordinatorCommand extends CommandGroup {
         @Mixin
         private CoordinatorValueOptions value = new CoordinatorValueOptions();
 
-        Test(Environment environment) {
-            super(environment);
-        }
-
         @Override
         public Integer call() {
             boolean works = node.call(
-                            new Request("x:Coordinator/test", value.arguments(environment), TEST_LIMIT),
-                            result -> CoordinatorText.test(result, Colours.of(environment)))
+                            new Request("x:Coordinator/test", value.arguments(environment()), TEST_LIMIT),
+                            result -> CoordinatorText.test(result, Colours.of(environment())))
                     .path("works")
                     .asBoolean();
             return works ? ExitCode.OK : ExitCode.FAILURE;
@@ -101,10 +88,6 @@ final class CoordinatorCommand extends CommandGroup {
             name = "list",
             description = "Lists the coordinators found in plugins/, with their properties; needs no running node.")
     static final class ListAll extends NodeCommand implements Runnable {
-        ListAll(Environment environment) {
-            super(environment);
-        }
-
         @Override
         public void run() {
             if (node.hasNode()) {
@@ -113,8 +96,7 @@ final class CoordinatorCommand extends CommandGroup {
             }
             try {
                 ArrayNode found = CoordinatorListing.json(CoordinatorListing.find(), "");
-                NodeOptions.print(
-                        environment, node.isJson() ? found.toPrettyString() + "\n" : CoordinatorText.list(found));
+                print(node.isJson() ? found.toPrettyString() + "\n" : CoordinatorText.list(found));
             } catch (CoordinatorException wrong) {
                 throw new CommandFailure(wrong.getMessage());
             }

@@ -8,7 +8,7 @@ import dev.agora.core.bootstrap.terminal.CommandFailure;
 import dev.agora.core.bootstrap.terminal.Environment;
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.config.EditedFile;
-import dev.agora.core.config.SecretReference;
+import dev.agora.core.config.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -74,9 +74,9 @@ final class CoordinatorValueOptions {
 
     private static String resolve(Environment environment, String name, String value) {
         try {
-            return SecretReference.resolve(value, environment.variables(), environment.workingDirectory());
-        } catch (IllegalArgumentException unresolved) {
-            throw new CommandFailure("field " + name + ": " + unresolved.getMessage(), ExitCode.USAGE);
+            return new Secrets(environment.variables(), environment.workingDirectory()).resolve(value);
+        } catch (Secrets.UnresolvedException unresolved) {
+            throw new CommandFailure("field " + name + ": " + unresolved.reason(), ExitCode.USAGE);
         }
     }
 

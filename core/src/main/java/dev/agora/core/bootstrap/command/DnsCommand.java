@@ -1,6 +1,5 @@
 package dev.agora.core.bootstrap.command;
 
-import dev.agora.core.bootstrap.terminal.Environment;
 import dev.agora.core.bootstrap.terminal.Settings;
 import dev.agora.core.config.AgoraConfig;
 import java.util.ArrayList;
@@ -13,12 +12,9 @@ import picocli.CommandLine.Unmatched;
 /** {@code config dns}: the records by which mail programs find the servers of a domain (RFC 6186, RFC 8314, RFC 8620 §2.2), for a zone file. */
 @Command(
         name = "dns",
-        mixinStandardHelpOptions = true,
         description = "Prints the DNS records by which mail programs find this cluster, for a zone file.")
-final class DnsCommand implements Runnable {
+final class DnsCommand extends Subcommand implements Runnable {
     private static final int SUBMISSIONS_PORT = 465;
-
-    private final Environment environment;
 
     @Parameters(index = "0", paramLabel = "DOMAIN", description = "Domain of the addresses, as example.org.")
     private String domain = "";
@@ -33,24 +29,20 @@ final class DnsCommand implements Runnable {
     @Unmatched
     private List<String> settings = new ArrayList<>();
 
-    DnsCommand(Environment environment) {
-        this.environment = environment;
-    }
-
     @Override
     public void run() {
-        AgoraConfig config = Settings.load(settings, environment);
+        AgoraConfig config = Settings.load(settings, environment());
         int jmap = config.jmap().port().number();
         service("_imaps", 0, config.imap().tlsPort().number());
         service("_imap", 10, config.imap().port().number());
         service("_submissions", 0, SUBMISSIONS_PORT);
         service("_jmap", 0, jmap);
         service("_autodiscover", 0, jmap);
-        environment.out().printf("%-34s CNAME %s.%n", "autoconfig." + domain + ".", host);
-        environment.out().flush();
+        environment().out().printf("%-34s CNAME %s.%n", "autoconfig." + domain + ".", host);
+        environment().out().flush();
     }
 
     private void service(String name, int priority, int port) {
-        environment.out().printf("%-34s SRV   %d 1 %d %s.%n", name + "._tcp." + domain + ".", priority, port, host);
+        environment().out().printf("%-34s SRV   %d 1 %d %s.%n", name + "._tcp." + domain + ".", priority, port, host);
     }
 }

@@ -2,14 +2,12 @@ package dev.agora.core.bootstrap.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agora.core.bootstrap.command.NodeOptions.Request;
-import dev.agora.core.bootstrap.terminal.Environment;
 import java.time.Duration;
 import picocli.CommandLine.Command;
 
 /** {@code agora events tail}. */
 @Command(name = "events", description = "Shows the events between the nodes.", subcommands = EventsCommand.Tail.class)
 final class EventsCommand extends CommandGroup {
-
     /** {@code events tail}. */
     @Command(
             name = "tail",
@@ -18,14 +16,10 @@ final class EventsCommand extends CommandGroup {
         /** No event may come for days. */
         private static final Duration LIMIT = Duration.ofDays(3650);
 
-        Tail(Environment environment) {
-            super(environment);
-        }
-
         @Override
         public void run() {
             if (!node.isJson()) {
-                NodeOptions.print(environment, line("TIME", "NODE", "NUMBER", "AGE", "EVENT") + "\n");
+                print(line("TIME", "NODE", "NUMBER", "AGE", "EVENT") + "\n");
             }
             JsonNode unusedEnd = node.stream(
                     new Request("x:Event/tail", NodeOptions.noArguments(), LIMIT),

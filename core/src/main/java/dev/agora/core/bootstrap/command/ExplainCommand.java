@@ -3,7 +3,6 @@ package dev.agora.core.bootstrap.command;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agora.core.bootstrap.terminal.Colours;
 import dev.agora.core.bootstrap.terminal.CommandFailure;
-import dev.agora.core.bootstrap.terminal.Environment;
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -35,15 +34,11 @@ final class ExplainCommand extends NodeCommand implements Callable<Integer> {
             description = "Id of a node, as 'agora cluster status' shows it; all when absent.")
     private String only = "";
 
-    ExplainCommand(Environment environment) {
-        super(environment);
-    }
-
     @Override
     public Integer call() {
         var request = new NodeOptions.Request(
                 "x:Cluster/get", NodeOptions.noArguments().put("fresh", true), LIMIT);
-        JsonNode status = node.call(request, answer -> words(answer, only, Colours.of(environment)));
+        JsonNode status = node.call(request, answer -> words(answer, only, Colours.of(environment())));
         return troubles(status, only).isEmpty() ? ExitCode.OK : ExitCode.TROUBLE;
     }
 

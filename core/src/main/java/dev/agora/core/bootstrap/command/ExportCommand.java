@@ -6,7 +6,6 @@ import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.PartChannel;
 import dev.agora.core.bootstrap.files.MailTarget;
 import dev.agora.core.bootstrap.terminal.CommandFailure;
-import dev.agora.core.bootstrap.terminal.Environment;
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.bootstrap.terminal.Meter;
 import dev.agora.core.model.UidSet;
@@ -46,17 +45,13 @@ final class ExportCommand extends NodeCommand implements Runnable {
     private long written;
     private long present;
 
-    ExportCommand(Environment environment) {
-        super(environment);
-    }
-
     @Override
     public void run() {
         if (maildir.isEmpty() == mbox.isEmpty()) {
             throw new CommandFailure("say where the mail goes: --maildir=DIR or --mbox=DIR", ExitCode.USAGE);
         }
         ImportCommand.requireAddress(address, "--maildir and --mbox");
-        Path directory = environment.workingDirectory().resolve(mbox.isEmpty() ? maildir : mbox);
+        Path directory = environment().workingDirectory().resolve(mbox.isEmpty() ? maildir : mbox);
         String account = address.toLowerCase(Locale.ROOT);
         try (PartChannel parts =
                 node.transfer("x:Mail/export", NodeOptions.noArguments().put("address", address))) {
@@ -69,7 +64,10 @@ final class ExportCommand extends NodeCommand implements Runnable {
                 write(
                         parts,
                         target,
-                        Meter.of(environment, "messages", first.path("messages").asLong()));
+                        Meter.of(
+                                environment(),
+                                "messages",
+                                first.path("messages").asLong()));
                 target.finish(); // Whoever reads "written" may delete the account next.
             }
         } catch (IOException | AdminException failed) {
@@ -79,8 +77,7 @@ final class ExportCommand extends NodeCommand implements Runnable {
                 .put("written", written)
                 .put("present", present)
                 .put("leftOut", leftOut.size());
-        NodeOptions.print(
-                environment,
+        print(
                 node.isJson()
                         ? counts + "\n"
                         : address + ": " + written + " messages written, " + present + " were there already\n");
@@ -142,7 +139,7 @@ final class ExportCommand extends NodeCommand implements Runnable {
     private void leaveOut(String what, Meter meter) {
         if (leftOut.add(what)) {
             meter.interrupt();
-            environment.err().println("left out: " + what);
+            environment().err().println("left out: " + what);
         }
     }
 

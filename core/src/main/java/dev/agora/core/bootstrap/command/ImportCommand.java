@@ -4,7 +4,6 @@ import dev.agora.core.admin.PartChannel;
 import dev.agora.core.bootstrap.command.NodeOptions.Request;
 import dev.agora.core.bootstrap.files.MailSource;
 import dev.agora.core.bootstrap.terminal.CommandFailure;
-import dev.agora.core.bootstrap.terminal.Environment;
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.bootstrap.terminal.Meter;
 import java.io.IOException;
@@ -46,10 +45,6 @@ final class ImportCommand extends NodeCommand implements Runnable {
     @Option(names = "--into", paramLabel = "MAILBOX", description = "Takes the place of INBOX; folders go below it.")
     private String into = "";
 
-    ImportCommand(Environment environment) {
-        super(environment);
-    }
-
     @Override
     public void run() {
         if (maildir.isEmpty() && mbox.isEmpty()) {
@@ -65,12 +60,12 @@ final class ImportCommand extends NodeCommand implements Runnable {
         MailUpload.Outcome outcome;
         try (PartChannel parts =
                 node.transfer("x:Mail/import", NodeOptions.noArguments().put("address", subject))) {
-            outcome = new MailUpload(environment, parts, into, Meter.of(environment, "messages", source.units()))
+            outcome = new MailUpload(environment(), parts, into, Meter.of(environment(), "messages", source.units()))
                     .run(source);
         } catch (IOException failed) {
             throw new CommandFailure(NodeOptions.reason(failed));
         }
-        NodeOptions.print(environment, node.isJson() ? outcome.json() + "\n" : subject + ": " + outcome.words() + "\n");
+        print(node.isJson() ? outcome.json() + "\n" : subject + ": " + outcome.words() + "\n");
         if (outcome.leftOut() > 0) {
             throw new CommandFailure(outcome.leftOut() + " left out, see above; all others are stored");
         }
@@ -86,7 +81,7 @@ final class ImportCommand extends NodeCommand implements Runnable {
     }
 
     private MailSource source() {
-        Path home = environment.workingDirectory();
+        Path home = environment().workingDirectory();
         try {
             return mbox.isEmpty() ? MailSource.maildir(home.resolve(maildir)) : MailSource.mbox(home.resolve(mbox));
         } catch (IOException unreadable) {
@@ -95,8 +90,11 @@ final class ImportCommand extends NodeCommand implements Runnable {
     }
 
     private void importDirectory() {
-        Path path =
-                environment.workingDirectory().resolve(subject).toAbsolutePath().normalize();
+        Path path = environment()
+                .workingDirectory()
+                .resolve(subject)
+                .toAbsolutePath()
+                .normalize();
         if (!into.isEmpty()
                 || (subject.indexOf('@') > 0
                         && subject.indexOf('/') < 0

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.bootstrap.terminal.CommandFailure;
-import dev.agora.core.bootstrap.terminal.Environment;
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.bootstrap.terminal.TextTable;
 import dev.agora.core.crypto.ClusterKey;
@@ -39,26 +38,18 @@ import picocli.CommandLine.Parameters;
             KeyCommand.Remove.class
         })
 final class KeyCommand extends CommandGroup {
-
     private static String nodes(JsonNode nodes) {
         return nodes.isEmpty() ? "-" : StatusText.list(nodes);
     }
 
     /** {@code cluster key generate}. */
-    @Command(
-            name = "generate",
-            mixinStandardHelpOptions = true,
-            description = "Prints a new cluster key of 256 random bits.")
-    static final class Generate implements Runnable {
-        private final Environment environment;
-
-        Generate(Environment environment) {
-            this.environment = environment;
-        }
-
+    @Command(name = "generate", description = "Prints a new cluster key of 256 random bits.")
+    static final class Generate extends Subcommand implements Runnable {
         @Override
         public void run() {
-            environment.out().println(ClusterKey.generate(RandomSource.secure().bytes(ClusterKey.BYTES)));
+            environment()
+                    .out()
+                    .println(ClusterKey.generate(RandomSource.secure().bytes(ClusterKey.BYTES)));
         }
     }
 
@@ -67,10 +58,6 @@ final class KeyCommand extends CommandGroup {
             name = "list",
             description = "Lists the keys by their fingerprints, and which nodes seal with them, have or lack them.")
     static final class ListAll extends NodeCommand implements Runnable {
-        ListAll(Environment environment) {
-            super(environment);
-        }
-
         @Override
         public void run() {
             node.call("x:ClusterKey/get", NodeOptions.noArguments(), ListAll::words);
@@ -112,10 +99,6 @@ final class KeyCommand extends CommandGroup {
                         "File with the key, - for standard input. The key itself is no argument: every user of the machine could read it.")
         private String file = "";
 
-        Add(Environment environment) {
-            super(environment);
-        }
-
         @Override
         public void run() {
             ObjectNode arguments = NodeOptions.noArguments().put("key", read());
@@ -124,8 +107,8 @@ final class KeyCommand extends CommandGroup {
 
         private String read() {
             try (InputStream input = file.equals("-")
-                    ? environment.in()
-                    : Files.newInputStream(environment.workingDirectory().resolve(file))) {
+                    ? environment().in()
+                    : Files.newInputStream(environment().workingDirectory().resolve(file))) {
                 byte[] key = input.readNBytes(MOST_BYTES + 1);
                 if (key.length > MOST_BYTES) {
                     throw new CommandFailure("a key has at most " + MOST_BYTES + " bytes", ExitCode.USAGE);
@@ -163,10 +146,6 @@ final class KeyCommand extends CommandGroup {
                 description = "A node that may lack the key and so be cut off, such as a stolen one.")
         private List<String> except = new ArrayList<>();
 
-        OnKey(Environment environment) {
-            super(environment);
-        }
-
         ObjectNode arguments() {
             ObjectNode arguments = NodeOptions.noArguments().put("fingerprint", parsed().toString());
             ArrayNode nodes = arguments.putArray("except");
@@ -187,10 +166,6 @@ final class KeyCommand extends CommandGroup {
     /** {@code cluster key use}. */
     @Command(name = "use", description = "Has all nodes seal with a key. Refused while a node lacks it.")
     static final class Use extends OnKey {
-        Use(Environment environment) {
-            super(environment);
-        }
-
         @Override
         public void run() {
             node.call(
@@ -209,10 +184,6 @@ final class KeyCommand extends CommandGroup {
                     "Removes a key that is not in use: nodes that have no other one are shut out, and tokens of that time end. Refused while a live node"
                             + " seals with it.")
     static final class Remove extends OnKey {
-        Remove(Environment environment) {
-            super(environment);
-        }
-
         @Override
         public void run() {
             node.call("x:ClusterKey/remove", arguments(), Remove::words);

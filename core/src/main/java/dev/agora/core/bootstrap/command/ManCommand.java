@@ -1,6 +1,5 @@
 package dev.agora.core.bootstrap.command;
 
-import dev.agora.core.bootstrap.terminal.Environment;
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -12,11 +11,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
-import picocli.CommandLine.Spec;
 
 /** {@code agora man}: prints the manual page, which is made of the same descriptions as {@code --help}. The build of the archive runs it. */
 @Command(name = "man", hidden = true, description = "Prints the manual page agora(1), for man -l.")
-final class ManCommand implements Callable<Integer> {
+final class ManCommand extends Subcommand implements Callable<Integer> {
     private static final String HEAD = """
             .TH AGORA 1
             .SH NAME
@@ -41,20 +39,11 @@ final class ManCommand implements Callable<Integer> {
             The data of a node is in data.path. A command finds its node by \\-\\-data.path, \\-\\-config or AGORA_DATA_PATH, else it is the one below ./data or in /var/lib/agora.
             """;
 
-    private final Environment environment;
-
-    @Spec
-    private CommandSpec spec = CommandSpec.create();
-
-    ManCommand(Environment environment) {
-        this.environment = environment;
-    }
-
     @Override
     public Integer call() {
         StringBuilder page = new StringBuilder(HEAD);
         describe(page, spec.root().commandLine());
-        NodeOptions.print(environment, page + TAIL);
+        print(page + TAIL);
         return ExitCode.OK;
     }
 

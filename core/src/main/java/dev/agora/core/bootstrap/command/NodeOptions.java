@@ -8,7 +8,6 @@ import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.PartChannel;
 import dev.agora.core.bootstrap.terminal.CommandFailure;
 import dev.agora.core.bootstrap.terminal.Environment;
-import dev.agora.core.bootstrap.terminal.OutputClosedException;
 import dev.agora.core.bootstrap.terminal.Settings;
 import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
@@ -24,7 +23,7 @@ import picocli.CommandLine.Option;
 final class NodeOptions {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
-    private final Environment environment;
+    private final Subcommand owner;
 
     @Option(
             names = {"--data.path", "--db-path"},
@@ -42,8 +41,8 @@ final class NodeOptions {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    NodeOptions(Environment environment) {
-        this.environment = environment;
+    NodeOptions(Subcommand owner) {
+        this.owner = owner;
     }
 
     /** Sends a command and prints its result, as JSON or in words. */
@@ -55,7 +54,7 @@ final class NodeOptions {
     JsonNode call(Request request, Function<JsonNode, String> words) {
         try {
             JsonNode result = ask(request);
-            print(environment, json ? result.toPrettyString() + "\n" : words.apply(result));
+            owner.print(json ? result.toPrettyString() + "\n" : words.apply(result));
             return result;
         } catch (AdminException refused) {
             throw new CommandFailure(refused.reason());
@@ -75,11 +74,8 @@ final class NodeOptions {
     JsonNode stream(Request request, Function<JsonNode, String> item, Function<JsonNode, String> words) {
         try {
             JsonNode result = new AdminClient(path(), request.limit())
-                    .stream(
-                            request.command(),
-                            request.arguments(),
-                            received -> print(environment, item.apply(received)));
-            print(environment, words.apply(result));
+                    .stream(request.command(), request.arguments(), received -> owner.print(item.apply(received)));
+            owner.print(words.apply(result));
             return result;
         } catch (AdminException refused) {
             throw new CommandFailure(refused.reason());
@@ -125,19 +121,12 @@ final class NodeOptions {
     }
 
     private Path path() {
+        Environment environment = owner.environment();
         if (dataPath.isEmpty() && !config.isEmpty()) {
             return Settings.load(List.of("--config=" + config), environment).dataPath();
         }
         String named = dataPath.isEmpty() ? environment.variables().getOrDefault("AGORA_DATA_PATH", "") : dataPath;
         return NodeFinder.find(named, environment.workingDirectory());
-    }
-
-    /** Prints at once. @throws OutputClosedException when what reads the output has gone */
-    static void print(Environment environment, String text) {
-        environment.out().print(text);
-        if (environment.out().checkError()) {
-            throw new OutputClosedException();
-        }
     }
 
     /** A command, its arguments, and how long the node may be silent. */

@@ -2,7 +2,6 @@ package dev.agora.core.bootstrap.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agora.core.bootstrap.command.NodeOptions.Request;
-import dev.agora.core.bootstrap.terminal.Environment;
 import dev.agora.core.bootstrap.terminal.TextTable;
 import java.time.Duration;
 import picocli.CommandLine.Command;
@@ -20,10 +19,6 @@ final class RecoverCommand extends NodeCommand implements Runnable {
 
     @Option(names = "--use", paramLabel = "NODE", description = "Id of the node whose data is kept.")
     private String chosen = "";
-
-    RecoverCommand(Environment environment) {
-        super(environment);
-    }
 
     @Override
     public void run() {

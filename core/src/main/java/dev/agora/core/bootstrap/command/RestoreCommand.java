@@ -7,7 +7,6 @@ import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.PartChannel;
 import dev.agora.core.bootstrap.backup.BackupDirectory;
 import dev.agora.core.bootstrap.terminal.CommandFailure;
-import dev.agora.core.bootstrap.terminal.Environment;
 import dev.agora.core.bootstrap.terminal.Meter;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -36,13 +35,9 @@ final class RestoreCommand extends NodeCommand implements Runnable {
 
     private long leftOut;
 
-    RestoreCommand(Environment environment) {
-        super(environment);
-    }
-
     @Override
     public void run() {
-        Path path = environment.workingDirectory().resolve(directory).normalize();
+        Path path = environment().workingDirectory().resolve(directory).normalize();
         BackupDirectory backup = new BackupDirectory(path);
         try {
             ObjectNode arguments = NodeOptions.noArguments().put("merge", isMerged);
@@ -50,8 +45,7 @@ final class RestoreCommand extends NodeCommand implements Runnable {
             arguments.put("cluster", label.get("cluster")).put("key", label.get("key"));
             try (PartChannel parts = node.transfer("x:Backup/restore", arguments)) {
                 JsonNode done = send(backup, parts);
-                NodeOptions.print(
-                        environment,
+                print(
                         node.isJson()
                                 ? done + "\n"
                                 : path + ": " + done.path("summary").asText() + "\n");
@@ -69,7 +63,7 @@ final class RestoreCommand extends NodeCommand implements Runnable {
         if (!ready.has("ready")) {
             return AdminClient.result(ready);
         }
-        Meter meter = Meter.of(environment, "files", 0);
+        Meter meter = Meter.of(environment(), "files", 0);
         long[] files = {0};
         backup.each((name, digest) -> {
             parts.begin(NodeOptions.noArguments().put("file", nameInside(name)));
@@ -87,14 +81,14 @@ final class RestoreCommand extends NodeCommand implements Runnable {
         });
         parts.send(NodeOptions.noArguments().put("end", true));
         meter.end();
-        Meter messages = Meter.of(environment, "messages", 0);
+        Meter messages = Meter.of(environment(), "messages", 0);
         JsonNode part = parts.require();
         long stored = 0;
         while (part.has("stored") || part.has("reason")) {
             if (part.has("reason")) {
                 leftOut++;
                 messages.interrupt();
-                environment
+                environment()
                         .err()
                         .println("left out: " + part.path("source").asText() + ": "
                                 + part.path("reason").asText());

@@ -1,7 +1,6 @@
 package dev.agora.core.bootstrap.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.agora.core.bootstrap.terminal.Environment;
 import java.net.URI;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -17,10 +16,6 @@ final class UiCommand extends NodeCommand implements Runnable {
             paramLabel = "ADDRESS",
             description = "The account to sign in; the first administrator when absent.")
     private String address = "";
-
-    UiCommand(Environment environment) {
-        super(environment);
-    }
 
     @Override
     public void run() {

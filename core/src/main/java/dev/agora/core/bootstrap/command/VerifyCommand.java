@@ -1,7 +1,6 @@
 package dev.agora.core.bootstrap.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.agora.core.bootstrap.terminal.Environment;
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.bootstrap.terminal.Meter;
 import java.time.Duration;
@@ -28,13 +27,9 @@ final class VerifyCommand extends NodeCommand implements Callable<Integer> {
     /** How long the node may be silent; the whole takes as long as it needs. */
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
-    VerifyCommand(Environment environment) {
-        super(environment);
-    }
-
     @Override
     public Integer call() {
-        Meter meter = Meter.of(environment, "rows", 0);
+        Meter meter = Meter.of(environment(), "rows", 0);
         JsonNode verdict = node.stream(
                 new NodeOptions.Request("x:Cluster/verify", NodeOptions.noArguments(), LIMIT),
                 progress -> {

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.agora.core.admin.AdminException;
 import dev.agora.core.bootstrap.terminal.Colours;
 import dev.agora.core.bootstrap.terminal.CommandFailure;
-import dev.agora.core.bootstrap.terminal.Environment;
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.runtime.Ticker;
 import java.time.Duration;
@@ -31,10 +30,6 @@ final class WaitCommand extends NodeCommand implements Callable<Integer> {
             defaultValue = "120")
     private long seconds = 120;
 
-    WaitCommand(Environment environment) {
-        super(environment);
-    }
-
     @Override
     public Integer call() throws InterruptedException {
         Ticker ticker = Ticker.system();
@@ -47,7 +42,7 @@ final class WaitCommand extends NodeCommand implements Callable<Integer> {
             Thread.sleep(PAUSE);
             reason = look();
         }
-        NodeOptions.print(environment, isForMail ? "the node takes mail\n" : "the node runs\n");
+        print(isForMail ? "the node takes mail\n" : "the node runs\n");
         return ExitCode.OK;
     }
 
