@@ -33,7 +33,7 @@ final class GossipTwins implements AutoCloseable {
     static void show(Findings findings) {
         try (GossipTwins run = new GossipTwins()) {
             GossipMembership one = run.start(1, List.of());
-            List<String> seeds = List.of("127.0.0.1:" + one.boundPort());
+            List<HostPort> seeds = List.of(new HostPort("127.0.0.1", one.boundPort()));
             GossipMembership first = run.start(TWIN, seeds);
             Patience.await("gossip has joined", () -> sees(one, first) && first.isEstablished());
             GossipMembership second = run.start(TWIN, seeds);
@@ -58,7 +58,7 @@ final class GossipTwins implements AutoCloseable {
                 .isPresent();
     }
 
-    private GossipMembership start(int id, List<String> seeds) {
+    private GossipMembership start(int id, List<HostPort> seeds) {
         BootId boot = random.bootId();
         NodeId node = new NodeId(id);
         HostPort anyPort = new HostPort("127.0.0.1", 0);

@@ -11,13 +11,12 @@ import java.util.List;
  *
  * @param bind where to listen; port 0 = choose one
  * @param advertise where others reach it; port 0 = the bound one
- * @param seeds as written in {@code cluster.seed-nodes}: {@code host[:port]}
+ * @param seeds those of {@code cluster.seed-nodes}; port 0 = not given
  */
 public record GossipSettings(
-        NodeId node, BootId boot, HostPort bind, HostPort advertise, List<String> seeds, GossipConfig config) {
-    /** Copies the list and checks that each seed is an address. */
+        NodeId node, BootId boot, HostPort bind, HostPort advertise, List<HostPort> seeds, GossipConfig config) {
+    /** Copies the list. */
     public GossipSettings {
         seeds = List.copyOf(seeds);
-        seeds.forEach(Seed::parse);
     }
 }

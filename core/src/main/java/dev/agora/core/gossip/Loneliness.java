@@ -15,14 +15,14 @@ final class Loneliness {
     private static final long FIRST_NANOS = Duration.ofSeconds(5).toNanos();
     private static final long NEXT_NANOS = Duration.ofMinutes(1).toNanos();
 
-    private final List<String> seeds;
+    private final List<Seed> seeds;
     private final SeedProbe probe;
     private long sayNanos;
     private boolean alone = true;
     /** Published to whoever reads the status; empty while somebody is seen. */
     private volatile String words = "";
 
-    Loneliness(List<String> seeds, SeedProbe probe, long nowNanos) {
+    Loneliness(List<Seed> seeds, SeedProbe probe, long nowNanos) {
         this.seeds = seeds;
         this.probe = probe;
         this.sayNanos = nowNanos + FIRST_NANOS;

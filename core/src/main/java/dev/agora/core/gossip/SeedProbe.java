@@ -54,11 +54,10 @@ final class SeedProbe {
     }
 
     /** The seed as it was written, and what was found there. */
-    String describe(String written) {
-        Seed seed = Seed.parse(written);
+    String describe(Seed seed) {
         List<Finding> findings = new ArrayList<>();
         try {
-            for (InetAddress address : InetAddress.getAllByName(seed.host())) {
+            for (InetAddress address : InetAddress.getAllByName(seed.given().host())) {
                 for (HostPort candidate : seed.candidates(ownPort)) {
                     if (findings.size() < MAX_ADDRESSES) {
                         findings.add(look(new InetSocketAddress(address, candidate.port())));
@@ -66,10 +65,10 @@ final class SeedProbe {
                 }
             }
         } catch (UnknownHostException unknown) {
-            return written + " (the name has no address: correct it, or mend the name service)";
+            return seed + " (the name has no address: correct it, or mend the name service)";
         }
         Finding best = findings.stream().min(Comparator.naturalOrder()).orElse(Finding.SILENT);
-        return written + " (" + best.words + ")";
+        return seed + " (" + best.words + ")";
     }
 
     private Finding look(InetSocketAddress address) {

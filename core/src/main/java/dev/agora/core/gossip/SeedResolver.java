@@ -24,8 +24,8 @@ final class SeedResolver {
     private final AtomicBoolean busy = new AtomicBoolean();
     private final AtomicBoolean onlySelf = new AtomicBoolean();
 
-    SeedResolver(List<String> seeds, InetSocketAddress bound) {
-        this.seeds = seeds.stream().map(Seed::parse).toList();
+    SeedResolver(List<Seed> seeds, InetSocketAddress bound) {
+        this.seeds = seeds;
         this.bound = bound;
     }
 

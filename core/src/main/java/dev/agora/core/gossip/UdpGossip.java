@@ -13,9 +13,7 @@ import dev.agora.core.gossip.engine.PeerStart;
 import dev.agora.core.gossip.engine.Silence;
 import dev.agora.core.model.BootId;
 import dev.agora.core.model.HostPort;
-import dev.agora.core.model.NodeId;
 import dev.agora.core.runtime.Lane;
-import dev.agora.core.runtime.LaneTimer;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Ticker;
 import io.netty.channel.socket.DatagramPacket;
@@ -29,7 +27,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,7 +55,6 @@ public final class UdpGossip implements AutoCloseable {
     private final LongAdder malformed = new LongAdder();
     private final LongAdder overflowed = new LongAdder();
     private final AtomicBoolean closed = new AtomicBoolean();
-    private volatile @Nullable LaneTimer ticks; // Null until start() has begun it; close() ends it.
     private int ticked; // Confined to the lane.
     private volatile Map<BootId, Silence> silences = Map.of(); // Published by the lane to silences().
     private volatile boolean established; // Published by the lane to isEstablished().
@@ -79,9 +75,10 @@ public final class UdpGossip implements AutoCloseable {
         long now = ticker.nanos();
         this.socket = new UdpSocket(settings.bind());
         int port = socket.bound().getPort();
-        this.seeds = new SeedResolver(settings.seeds(), socket.bound());
+        List<Seed> given = settings.seeds().stream().map(Seed::new).toList();
+        this.seeds = new SeedResolver(given, socket.bound());
         SeedProbe probe = new SeedProbe(port, foreign::hasOtherKey, at -> seeds.isOwn(at.getAddress(), at.getPort()));
-        this.loneliness = new Loneliness(settings.seeds(), probe, now);
+        this.loneliness = new Loneliness(given, probe, now);
         HostPort advertised = AddressBook.canonical(
                 settings.advertise().port() == 0
                         ? new HostPort(settings.advertise().host(), port)
@@ -106,8 +103,8 @@ public final class UdpGossip implements AutoCloseable {
             GossipListener listener) {
         UdpGossip gossip = new UdpGossip(settings, description, sealer, ticker, random, listener);
         gossip.socket.receive(gossip::received);
-        gossip.lane.execute(() -> gossip.step(new GossipEvent.Tick()));
-        gossip.ticks = gossip.lane.every(settings.config().tick(), gossip::tick);
+        gossip.tell(new GossipEvent.Tick());
+        var _ = gossip.lane.every(settings.config().tick(), gossip::tick);
         return gossip;
     }
 
@@ -148,45 +145,22 @@ public final class UdpGossip implements AutoCloseable {
                 change.apply(engine.self().description().bytes()))));
     }
 
-    /** Probes a peer at once, because something suggests that it died. */
-    public void suspectHint(NodeId id) {
-        lane.execute(() -> step(new GossipEvent.SuspectHint(id)));
-    }
-
-    /** Convicts a peer at whose port nobody listens any more, unless it answers the next ping. */
-    public void processDied(NodeId id) {
-        lane.execute(() -> step(new GossipEvent.ProcessDied(id)));
-    }
-
-    /** Declares a peer as removed for good. */
-    public void remove(NodeId id) {
-        lane.execute(() -> step(new GossipEvent.Remove(id)));
-    }
-
-    /** Tells all that this node stops, then closes. */
-    public void stop() {
-        farewell(new GossipEvent.Stop());
-    }
-
-    /** Tells all that this node leaves for good, then closes. */
-    public void leave() {
-        farewell(new GossipEvent.Leave());
+    /** Gives the engine an event from outside, such as evidence that a peer died. */
+    public void tell(GossipEvent event) {
+        lane.execute(() -> step(event));
     }
 
     /** Closes without a word, as a crash would. Idempotent. */
     @Override
     public void close() {
         if (closed.compareAndSet(false, true)) {
-            LaneTimer running = ticks;
-            if (running != null) {
-                running.cancel();
-            }
             lane.close();
             socket.close();
         }
     }
 
-    private void farewell(GossipEvent event) {
+    /** Gives the engine a {@link GossipEvent.Stop} or a {@link GossipEvent.Leave}, waits until the peers are told, and closes. */
+    public void farewell(GossipEvent event) {
         if (closed.get()) {
             return;
         }
@@ -225,7 +199,7 @@ public final class UdpGossip implements AutoCloseable {
             listener.changed(change, engine.facts());
         }
         if (effects.resolveSeeds()) {
-            seeds.resolve(found -> lane.execute(() -> step(new GossipEvent.SeedsResolved(found))));
+            seeds.resolve(found -> tell(new GossipEvent.SeedsResolved(found)));
         }
         established = engine.isEstablished();
         replayed = engine.replayed();

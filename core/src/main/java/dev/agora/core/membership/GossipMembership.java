@@ -5,6 +5,7 @@ import dev.agora.core.crypto.DatagramSealer;
 import dev.agora.core.gossip.GossipCounters;
 import dev.agora.core.gossip.GossipSettings;
 import dev.agora.core.gossip.UdpGossip;
+import dev.agora.core.gossip.engine.GossipEvent;
 import dev.agora.core.gossip.engine.PeerChange;
 import dev.agora.core.gossip.engine.PeerFact;
 import dev.agora.core.gossip.engine.Silence;
@@ -82,17 +83,17 @@ public final class GossipMembership implements Membership, AutoCloseable {
 
     /** Probes a member at once, because something suggests that it died, such as a closed node-RPC connection. */
     public void suspectHint(NodeId id) {
-        gossip.suspectHint(id);
+        gossip.tell(new GossipEvent.SuspectHint(id));
     }
 
     /** Convicts a member at whose port nobody listens any more, unless it answers the next ping. */
     public void processDied(NodeId id) {
-        gossip.processDied(id);
+        gossip.tell(new GossipEvent.ProcessDied(id));
     }
 
     /** Declares a member as removed for good. */
     public void remove(NodeId id) {
-        gossip.remove(id);
+        gossip.tell(new GossipEvent.Remove(id));
     }
 
     /** Whether another member holds this process for the one that bears its node id: then no live namesake was found. */
@@ -127,12 +128,12 @@ public final class GossipMembership implements Membership, AutoCloseable {
 
     /** Tells all that this node stops, then closes. */
     public void stop() {
-        gossip.stop();
+        gossip.farewell(new GossipEvent.Stop());
     }
 
     /** Tells all that this node leaves for good, then closes. */
     public void leave() {
-        gossip.leave();
+        gossip.farewell(new GossipEvent.Leave());
     }
 
     /** Closes without a word, as a crash would. Idempotent. */

@@ -20,7 +20,7 @@ final class GossipSetup {
                 boot,
                 new HostPort(cluster.bindAddr(), cluster.bindPort().number()),
                 new HostPort(cluster.advertiseAddr(), cluster.bindPort().number()),
-                cluster.seeds().stream().map(GossipSetup::seed).toList(),
+                cluster.seeds(),
                 GossipConfig.lan()
                         .withHeartbeat(cluster.heartbeat())
                         .withPhi(cluster.phiSuspect(), cluster.phiConvict()));
@@ -39,9 +39,5 @@ final class GossipSetup {
                 LogFormats.CURRENT.highest(),
                 0,
                 0);
-    }
-
-    private static String seed(HostPort seed) {
-        return seed.port() == 0 ? seed.host() : seed.toString();
     }
 }

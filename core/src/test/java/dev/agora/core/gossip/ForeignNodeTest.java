@@ -26,7 +26,8 @@ class ForeignNodeTest {
     void bothNodesNameTheOtherWhenTheirKeysDiffer() {
         try (LogLines lines = new LogLines("dev.agora.core.gossip");
                 UdpGossip one = start(1, "correct horse battery staple", List.of());
-                UdpGossip odd = start(2, "another cluster altogether", List.of("127.0.0.1:" + one.boundPort()))) {
+                UdpGossip odd =
+                        start(2, "another cluster altogether", List.of(new HostPort("127.0.0.1", one.boundPort())))) {
             await().atMost(Duration.ofSeconds(60))
                     .until(() -> lines.has("node at 127.0.0.1:" + one.boundPort() + " has another cluster key")
                             && lines.has("node at 127.0.0.1:" + odd.boundPort() + " has another cluster key"));
@@ -36,7 +37,7 @@ class ForeignNodeTest {
         }
     }
 
-    private static UdpGossip start(int id, String key, List<String> seeds) {
+    private static UdpGossip start(int id, String key, List<HostPort> seeds) {
         NodeId node = new NodeId(id);
         BootId boot = new BootId(id, 1);
         return UdpGossip.start(

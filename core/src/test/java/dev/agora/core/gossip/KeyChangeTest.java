@@ -43,7 +43,7 @@ class KeyChangeTest {
         private final Map<Integer, MemberState> seen = new ConcurrentHashMap<>();
         private final Queue<String> doubts = new ConcurrentLinkedQueue<>();
 
-        Node(int id, KeyRing ring, List<String> seeds) {
+        Node(int id, KeyRing ring, List<HostPort> seeds) {
             keys = new Keychain(ring, _ -> {});
             NodeId node = new NodeId(id);
             BootId boot = new BootId(id, RandomSource.secure().nextLong());
@@ -62,8 +62,8 @@ class KeyChangeTest {
                     });
         }
 
-        String seed() {
-            return "127.0.0.1:" + gossip.boundPort();
+        HostPort seed() {
+            return new HostPort("127.0.0.1", gossip.boundPort());
         }
 
         boolean sees(int id) {

@@ -2,6 +2,7 @@ package dev.agora.core.gossip;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agora.core.model.HostPort;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
@@ -22,30 +23,35 @@ class SeedProbeTest {
         try (ServerSocket web = new ServerSocket(0, 1, LOOPBACK)) {
             port = web.getLocalPort();
 
-            assertThat(probe.describe("127.0.0.1:" + port)).startsWith("127.0.0.1:" + port + " (no node: a program");
+            assertThat(probe.describe(seed(port))).startsWith("127.0.0.1:" + port + " (no node: a program");
         }
-        assertThat(probe.describe("127.0.0.1:" + port)).startsWith("127.0.0.1:" + port + " (nothing listens there");
+        assertThat(probe.describe(seed(port))).startsWith("127.0.0.1:" + port + " (nothing listens there");
     }
 
     @Test
     void saysThatASilentAddressDoesNotAnswer() throws IOException {
         try (DatagramSocket silent = new DatagramSocket(new InetSocketAddress(LOOPBACK, 0))) {
-            assertThat(probe.describe("127.0.0.1:" + silent.getLocalPort())).contains("(no answer:");
+            assertThat(probe.describe(seed(silent.getLocalPort()))).contains("(no answer:");
         }
     }
 
     @Test
     void saysThatANameHasNoAddress() {
-        assertThat(probe.describe("mail-2.invalid")).startsWith("mail-2.invalid (the name has no address");
+        assertThat(probe.describe(new Seed(new HostPort("mail-2.invalid", 0))))
+                .startsWith("mail-2.invalid (the name has no address");
     }
 
     @Test
     void blamesNoFirewallForThisNodesOwnAddress() {
-        assertThat(probe.describe("127.0.0.1:6")).isEqualTo("127.0.0.1:6 (this node itself)");
+        assertThat(probe.describe(seed(6))).isEqualTo("127.0.0.1:6 (this node itself)");
     }
 
     @Test
     void namesANodeWithAnotherKey() {
-        assertThat(probe.describe("127.0.0.1:5")).contains("(a node with another cluster key");
+        assertThat(probe.describe(seed(5))).contains("(a node with another cluster key");
+    }
+
+    private static Seed seed(int port) {
+        return new Seed(new HostPort("127.0.0.1", port));
     }
 }

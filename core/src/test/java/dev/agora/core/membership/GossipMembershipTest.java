@@ -141,15 +141,15 @@ class GossipMembershipTest {
                 .until(() -> viewer.view().member(new NodeId(id)).map(Member::state), Optional.of(state)::equals);
     }
 
-    private static List<String> seedOf(GossipMembership node) {
-        return List.of("127.0.0.1:" + node.boundPort());
+    private static List<HostPort> seedOf(GossipMembership node) {
+        return List.of(new HostPort("127.0.0.1", node.boundPort()));
     }
 
-    private GossipMembership start(int id, long key, List<String> seeds) {
+    private GossipMembership start(int id, long key, List<HostPort> seeds) {
         return start(id, key, seeds, 0);
     }
 
-    private GossipMembership start(int id, long key, List<String> seeds, int port) {
+    private GossipMembership start(int id, long key, List<HostPort> seeds, int port) {
         BootId boot = random.bootId();
         HostPort address = new HostPort("127.0.0.1", port);
         GossipSettings settings =

@@ -74,8 +74,7 @@ public final class GossipEngine {
         this.table = new MemberTable(config, self, health, watches, rumours, outbox);
         this.proofs = new Proofs(random);
         this.strangers = new Strangers(random);
-        Prober.Parts parts =
-                new Prober.Parts(config, self, table, watches, health, rumours, new Prober.Wire(random, outbox));
+        Prober.Parts parts = new Prober.Parts(config, self, table, watches, health, rumours, random, outbox);
         this.prober = new Prober(parts);
         this.clash = new NodeClash(parts);
         this.refutation = new Refutation(parts);

@@ -6,8 +6,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +29,7 @@ final class MemberTable {
     private final Watches watches;
     private final Rumours rumours;
     private final Outbox outbox;
-    private final PeerList peers = new PeerList();
+    private final NavigableMap<NodeId, Peer> peers = new TreeMap<>();
     /** Null after a change, until it is asked for. */
     private @Nullable Summary summary;
 
@@ -67,7 +69,7 @@ final class MemberTable {
     /** The facts of node ids from {@code first} to {@code last}, this node's own included, in ascending order. */
     List<PeerFact> all(NodeId first, NodeId last) {
         List<PeerFact> facts = new ArrayList<>();
-        peers.between(first, last).forEach(peer -> facts.add(peer.fact()));
+        peers.subMap(first, true, last, true).values().forEach(peer -> facts.add(peer.fact()));
         if (first.compareTo(self.id()) <= 0 && self.id().compareTo(last) <= 0) {
             int place = Collections.binarySearch(facts, self.fact(), Comparator.comparing(PeerFact::id));
             facts.add(-1 - place, self.fact());
@@ -207,7 +209,7 @@ final class MemberTable {
             return; // A short rumour; push-pull brings the whole fact.
         }
         Peer peer = new Peer(fact);
-        peers.put(peer);
+        peers.put(fact.id(), peer);
         String reason = teller.equals(fact.id()) ? "said so itself" : "told by " + teller;
         outbox.report(new PeerChange.Joined(fact, reason));
         if (fact.status() == MemberState.SUSPECT) {

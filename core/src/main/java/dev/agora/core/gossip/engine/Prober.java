@@ -40,8 +40,8 @@ final class Prober {
         this.health = parts.health();
         this.watches = parts.watches();
         this.rumours = parts.rumours();
-        this.random = parts.wire().random();
-        this.outbox = parts.wire().outbox();
+        this.random = parts.random();
+        this.outbox = parts.outbox();
     }
 
     /** What all parts of one engine share. */
@@ -52,10 +52,8 @@ final class Prober {
             Watches watches,
             LocalHealth health,
             Rumours rumours,
-            Wire wire) {}
-
-    /** What a part needs to send. */
-    record Wire(RandomSource random, Outbox outbox) {}
+            RandomSource random,
+            Outbox outbox) {}
 
     /** The pings of one heartbeat. */
     void heartbeat(long nowNanos) {

@@ -31,8 +31,8 @@ final class Reconciliation {
     Reconciliation(Prober.Parts parts) {
         this.config = parts.config();
         this.table = parts.table();
-        this.random = parts.wire().random();
-        this.outbox = parts.wire().outbox();
+        this.random = parts.random();
+        this.outbox = parts.outbox();
     }
 
     /** A tick begins. Returns whether so many peers became known in the last one that there are probably more. */

@@ -39,7 +39,7 @@ final class Refutation {
 
     Refutation(Prober.Parts parts) {
         this.parts = parts;
-        this.outbox = parts.wire().outbox();
+        this.outbox = parts.outbox();
     }
 
     /** The node {@code teller} at {@code from} says that this one is suspected or down. */
@@ -75,7 +75,7 @@ final class Refutation {
         }
         tests.add(new HashSet<>());
         for (int ping = 0; ping < BURST; ping++) {
-            long nonce = parts.wire().random().nextLong() | 1L;
+            long nonce = parts.random().nextLong() | 1L;
             tests.getLast().add(nonce);
             outbox.send(present.address, new GossipMessage.Ping(nonce), List.of());
         }
