@@ -16,15 +16,18 @@ import org.slf4j.LoggerFactory;
  * from all of them, and publishes to the one in use and to the previous one. Safe for all threads without locks;
  * opening and closing block their caller.
  */
-final class Backends {
+public final class Backends {
     private static final Logger log = LoggerFactory.getLogger(Backends.class);
     private static final String NONE_BESIDE = "no coordinator is open beside the one in use";
 
     private final MessageHandler handler;
+    private final Runnable onReplaced;
     private final AtomicReference<Open> open;
 
-    Backends(MessageHandler handler) {
+    /** @param onReplaced told when another coordinator is in use */
+    Backends(MessageHandler handler, Runnable onReplaced) {
         this.handler = handler;
+        this.onReplaced = onReplaced;
         Coordinator absent = new AbsentCoordinator("no coordinator is in use yet", Instant.EPOCH);
         this.open = new AtomicReference<>(new Open(new Backend("None", absent, () -> {}), false, null, null));
     }
@@ -62,10 +65,16 @@ final class Backends {
         Backend fresh = Backend.open(type, coordinator, handler);
         Open before = open.getAndUpdate(now -> new Open(fresh, true, now.beside(), now.old()));
         before.primary().close();
+        onReplaced.run();
     }
 
-    /** Opens one beside the one in use; one that was beside before is closed. */
-    void openBeside(long epoch, String type, Coordinator coordinator) {
+    /**
+     * First step of a live switch: starts another coordinator and subscribes to it beside the one in use. One that was beside before is closed.
+     *
+     * @param epoch number of the switch
+     * @throws CoordinatorException when it cannot be started; nothing has changed then
+     */
+    public void openBeside(long epoch, String type, Coordinator coordinator) {
         Numbered fresh = new Numbered(epoch, Backend.open(type, coordinator, handler));
         Open before = open.getAndUpdate(now -> new Open(now.primary(), now.inUse(), fresh, now.old()));
         log.info(
@@ -77,15 +86,19 @@ final class Backends {
     }
 
     /** Health of the one beside; down when there is none. */
-    CoordinatorHealth besideHealth() {
+    public CoordinatorHealth besideHealth() {
         Numbered beside = open.get().beside();
         return beside == null
                 ? new CoordinatorHealth.Down(NONE_BESIDE, Instant.EPOCH)
                 : beside.backend().health();
     }
 
-    /** Puts the one beside in use; the one before stays open and is published to until {@link #closeOld}. Repeating it does nothing. */
-    void switchTo(long epoch) {
+    /**
+     * Second step: puts the one beside in use. The same sealed frames go to it and to the one before until {@link #closeOld}. Repeating it does nothing.
+     *
+     * @throws CoordinatorException of kind BUG when none is open beside for that switch
+     */
+    public void switchTo(long epoch) {
         Open before = open.getAndUpdate(now -> now.isBeside(epoch) ? now.switched() : now);
         if (before.isBeside(epoch)) {
             log.info(
@@ -94,6 +107,7 @@ final class Backends {
                     before.primary().type(),
                     primary().type());
             close(before.old());
+            onReplaced.run();
         } else if (!before.isOld(epoch)) {
             throw new CoordinatorException(
                     CoordinatorException.Kind.BUG,
@@ -102,8 +116,8 @@ final class Backends {
         }
     }
 
-    /** Closes the one that the switch replaced; without effect when it is closed already. */
-    void closeOld(long epoch) {
+    /** Last step, when all nodes have switched: closes the one that the switch replaced. Repeating it does nothing. */
+    public void closeOld(long epoch) {
         Open before = open.getAndUpdate(
                 now -> now.isOld(epoch) ? new Open(now.primary(), now.inUse(), now.beside(), null) : now);
         Numbered old = before.old();
@@ -116,8 +130,8 @@ final class Backends {
         }
     }
 
-    /** Closes the one beside; without effect when another or none is there. */
-    void dropBeside(long epoch, String why) {
+    /** Instead of {@link #switchTo}: closes the one beside; without effect when another or none is there. */
+    public void dropBeside(long epoch, String why) {
         Open before = open.getAndUpdate(
                 now -> now.isBeside(epoch) ? new Open(now.primary(), now.inUse(), null, now.old()) : now);
         Numbered beside = before.beside();

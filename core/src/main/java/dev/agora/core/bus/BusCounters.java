@@ -1,20 +1,35 @@
 package dev.agora.core.bus;
 
-import java.util.Collections;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.atomic.LongAdder;
 
-/** A snapshot of all counters. */
-public record BusCounters(Map<BusCounter, Long> values) {
-    /** Copies the map. */
-    public BusCounters {
-        EnumMap<BusCounter, Long> copy = new EnumMap<>(BusCounter.class);
-        copy.putAll(values);
-        values = Collections.unmodifiableMap(copy);
+/** The present value of each {@link BusCounter}. Safe for all threads. */
+public final class BusCounters {
+    private final Map<BusCounter, LongAdder> counts = new EnumMap<>(BusCounter.class);
+
+    BusCounters() {
+        for (BusCounter counter : BusCounter.values()) {
+            counts.put(counter, new LongAdder());
+        }
     }
 
     /** One counter. */
     public long of(BusCounter counter) {
-        return values.getOrDefault(counter, 0L);
+        return Objects.requireNonNull(counts.get(counter)).sum();
+    }
+
+    void count(BusCounter counter) {
+        count(counter, 1);
+    }
+
+    void count(BusCounter counter, long more) {
+        Objects.requireNonNull(counts.get(counter)).add(more);
+    }
+
+    @Override
+    public String toString() {
+        return counts.toString();
     }
 }

@@ -7,7 +7,12 @@ import dev.agora.core.runtime.Sources;
 
 /** The dependencies that the sending and the receiving half of the bus share. */
 record BusParts(
-        BusSettings settings, Lane lane, DatagramSealer sealer, Membership membership, Sources sources, Tally tally) {
+        BusSettings settings,
+        Lane lane,
+        DatagramSealer sealer,
+        Membership membership,
+        Sources sources,
+        BusCounters counters) {
     long nanos() {
         return sources.ticker().nanos();
     }

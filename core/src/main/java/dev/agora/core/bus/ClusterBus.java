@@ -6,11 +6,13 @@ import dev.agora.core.event.ClusterEvent;
 import dev.agora.core.membership.Membership;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.Repeats;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Stages;
 import dev.agora.spi.Coordinator;
 import dev.agora.spi.CoordinatorHealth;
 import dev.agora.spi.EventReporter;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -44,7 +46,7 @@ public final class ClusterBus implements AutoCloseable {
     private final Receiver receiver;
     private final Backends backends;
     private final BusWatch watch;
-    private final InboxDrops drops = new InboxDrops(MAX_INBOX_FRAMES, MAX_INBOX_BYTES);
+    private final Repeats drops = new Repeats(Duration.ofMinutes(1));
     private final AtomicBoolean settled = new AtomicBoolean();
     private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -56,10 +58,11 @@ public final class ClusterBus implements AutoCloseable {
             NodeRpc rpc,
             Sources sources,
             EpochStore epochs) {
-        this.parts = new BusParts(settings, lane, sealer, membership, sources, new Tally());
+        this.parts = new BusParts(settings, lane, sealer, membership, sources, new BusCounters());
         this.epoch = new Epoch(lane, epochs);
-        Inbox inbox = new Inbox(lane, MAX_INBOX_FRAMES, MAX_INBOX_BYTES, this::received, this::dropped, parts.tally());
-        this.backends = new Backends(inbox::offer);
+        Inbox inbox =
+                new Inbox(lane, MAX_INBOX_FRAMES, MAX_INBOX_BYTES, this::received, this::dropped, parts.counters());
+        this.backends = new Backends(inbox::offer, this::describe);
         this.publisher = new Publisher(parts, backends::targets, epoch, this::publishFailed);
         this.calls = new NodeCalls(parts, rpc, publisher, epoch, this::isUp, listeners);
         this.receiver = calls.receiver();
@@ -83,44 +86,11 @@ public final class ClusterBus implements AutoCloseable {
             settled.set(true);
         }
         backends.use(type, coordinator);
-        watch.describe();
     }
 
-    /**
-     * First step of a live switch: starts another coordinator and subscribes to it beside the one in use. Blocks as long as its start does.
-     *
-     * @param number of the switch
-     * @throws dev.agora.spi.CoordinatorException when it cannot be started; nothing has changed then
-     */
-    public void openBeside(long number, String type, Coordinator coordinator) {
-        backends.openBeside(number, type, coordinator);
-    }
-
-    /** Health of the coordinator beside; down when there is none. */
-    public CoordinatorHealth besideHealth() {
-        return backends.besideHealth();
-    }
-
-    /**
-     * Second step: the coordinator beside is in use from now on, and the same sealed frames go to it and to the one before until
-     * {@link #closeOld}. Repeating it does nothing.
-     *
-     * @param number of the switch
-     * @throws dev.agora.spi.CoordinatorException of kind BUG when none is open beside for that switch
-     */
-    public void switchTo(long number) {
-        backends.switchTo(number);
-        watch.describe();
-    }
-
-    /** Last step, when all nodes have switched: closes the coordinator before. Repeating it does nothing. */
-    public void closeOld(long number) {
-        backends.closeOld(number);
-    }
-
-    /** Instead of {@link #switchTo}: closes the coordinator beside; without effect when another or none is there. */
-    public void dropBeside(long number, String why) {
-        backends.dropBeside(number, why);
+    /** The open coordinators, for the steps of a live switch. */
+    public Backends backends() {
+        return backends;
     }
 
     /**
@@ -167,9 +137,9 @@ public final class ClusterBus implements AutoCloseable {
         return watch.peerFault();
     }
 
-    /** A snapshot of the counters. */
+    /** What the bus has counted since its start. */
     public BusCounters counters() {
-        return parts.tally().snapshot();
+        return parts.counters();
     }
 
     /** Where a coordinator of this bus reports to. */
@@ -177,7 +147,7 @@ public final class ClusterBus implements AutoCloseable {
         return new EventReporter() {
             @Override
             public void possibleGap(String reason) {
-                parts.tally().count(BusCounter.POSSIBLE_GAPS);
+                parts.counters().count(BusCounter.POSSIBLE_GAPS);
                 log.info("bus: frames may have been missed: {}", reason);
                 lane.execute(() -> receiver.step(new ReceiveEvent.MaybeMissed()));
             }
@@ -215,15 +185,24 @@ public final class ClusterBus implements AutoCloseable {
 
     /** Runs behind what waited when the first payload was dropped: finds out by the peers' positions which frames these were. */
     private void dropped() {
-        drops.say(
-                parts.tally().snapshot().of(BusCounter.DROPPED),
-                backends.primary().type(),
-                parts.nanos());
+        if (drops.next() > 0) {
+            log.warn(
+                    "bus: payloads of coordinator {} were dropped, {} since the start, because more than {} of them or {} MiB waited to be taken in; the frames"
+                            + " are fetched from the other nodes. If this goes on, the node is too slow for what comes, or somebody floods the topic",
+                    backends.primary().type(),
+                    counters().of(BusCounter.DROPPED),
+                    MAX_INBOX_FRAMES,
+                    MAX_INBOX_BYTES >> 20);
+        }
         receiver.step(new ReceiveEvent.MaybeMissed());
     }
 
     private boolean isUp() {
         return backends.primary().health() instanceof CoordinatorHealth.Up;
+    }
+
+    private void describe() {
+        watch.describe();
     }
 
     private void publishFailed() {

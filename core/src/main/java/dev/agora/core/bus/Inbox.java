@@ -17,19 +17,19 @@ final class Inbox {
     private final long maxBytes;
     private final Consumer<byte[]> taker;
     private final Runnable onDrop;
-    private final Tally tally;
+    private final BusCounters counters;
     private final AtomicLong payloads = new AtomicLong();
     private final AtomicLong bytes = new AtomicLong();
     private final AtomicBoolean dropping = new AtomicBoolean();
 
     /** @param onDrop told on the lane, once for all payloads dropped since it was told before */
-    Inbox(Lane lane, int maxPayloads, long maxBytes, Consumer<byte[]> taker, Runnable onDrop, Tally tally) {
+    Inbox(Lane lane, int maxPayloads, long maxBytes, Consumer<byte[]> taker, Runnable onDrop, BusCounters counters) {
         this.lane = lane;
         this.maxPayloads = maxPayloads;
         this.maxBytes = maxBytes;
         this.taker = taker;
         this.onDrop = onDrop;
-        this.tally = tally;
+        this.counters = counters;
     }
 
     /** Takes a payload, or drops it. */
@@ -54,7 +54,7 @@ final class Inbox {
     }
 
     private void drop() {
-        tally.count(BusCounter.DROPPED);
+        counters.count(BusCounter.DROPPED);
         if (dropping.compareAndSet(false, true)) {
             lane.execute(() -> {
                 dropping.set(false);

@@ -1,14 +1,25 @@
 package dev.agora.core.bus;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.MessageLite;
+import com.google.protobuf.Parser;
+import com.google.protobuf.UnsafeByteOperations;
 import dev.agora.core.bus.engine.ReceiveEffect;
 import dev.agora.core.bus.engine.ReceiveEvent;
 import dev.agora.core.membership.Member;
+import dev.agora.core.model.BootId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.rpc.RpcException;
 import dev.agora.core.runtime.Stages;
+import dev.agora.core.wireformat.bus.HelloAnswerRecord;
+import dev.agora.core.wireformat.bus.HelloRequestRecord;
+import dev.agora.core.wireformat.event.FetchAnswerRecord;
+import dev.agora.core.wireformat.event.FetchRequestRecord;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +30,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -66,9 +78,9 @@ final class NodeCalls implements Receiver.Calls {
         this.epoch = epoch;
         this.isUp = isUp;
         this.receiver = new Receiver(parts, listeners, this, publisher.echoes());
-        rpc.serveAsync(FETCH, (_, bytes) -> onLane(() -> FetchCodec.encode(frames(FetchCodec.request(bytes)))));
+        rpc.serveAsync(FETCH, (_, bytes) -> onLane(() -> frames(parse(FetchRequestRecord.parser(), bytes))));
         rpc.serveAsync(
-                HELLO, (caller, bytes) -> onLane(() -> HelloCodec.encode(welcome(caller, HelloCodec.request(bytes)))));
+                HELLO, (caller, bytes) -> onLane(() -> welcome(caller, parse(HelloRequestRecord.parser(), bytes))));
     }
 
     Receiver receiver() {
@@ -78,28 +90,31 @@ final class NodeCalls implements Receiver.Calls {
     @Override
     public void hello(ReceiveEffect.Hello hello) {
         NodeId node = hello.node();
-        byte[] request = HelloCodec.encode(new HelloCodec.Request(hello.random(), place(), isUrgent()));
-        call(node, HELLO, request, parts.settings().heartbeat())
-                .thenApply(HelloCodec::answer)
+        hello(node, greeting(hello.random(), isUrgent()))
                 .whenComplete((answer, failure) -> parts.lane().execute(() -> {
                     if (failure != null) {
                         receiver.step(new ReceiveEvent.HelloFailed(node, hello.random(), words(failure)));
                         return;
                     }
-                    epoch.seenElsewhere(answer.epochOfCaller());
-                    HelloCodec.Place callee = answer.callee();
+                    epoch.seenElsewhere(answer.getEpochOfCaller());
+                    BootId boot = new BootId(answer.getBootHigh(), answer.getBootLow());
                     receiver.step(new ReceiveEvent.HelloAnswered(
-                            node, answer.random(), callee.boot(), callee.epoch(), callee.position()));
+                            node, answer.getRandom(), boot, answer.getEpoch(), answer.getPosition()));
                 }));
     }
 
     @Override
     public void fetch(ReceiveEffect.Fetch fetch) {
-        byte[] request =
-                FetchCodec.encode(new FetchCodec.Request(fetch.origin(), fetch.boot(), fetch.from(), fetch.to()));
+        FetchRequestRecord request = FetchRequestRecord.newBuilder()
+                .setOrigin(fetch.origin().value())
+                .setBootHigh(fetch.boot().high())
+                .setBootLow(fetch.boot().low())
+                .setFrom(fetch.from())
+                .setTo(fetch.to())
+                .build();
         Duration limit = parts.settings().heartbeat().multipliedBy(FETCH_HEARTBEATS);
         call(fetch.asked(), FETCH, request, limit)
-                .thenApply(FetchCodec::answer)
+                .thenApply(bytes -> parse(FetchAnswerRecord.parser(), bytes))
                 .whenComplete((answer, failure) -> parts.lane()
                         .execute(() -> receiver.step(
                                 failure == null
@@ -108,11 +123,12 @@ final class NodeCalls implements Receiver.Calls {
     }
 
     /** Ends in an event whatever comes: the engine does not ask that node again before. */
-    private ReceiveEvent fetched(ReceiveEffect.Fetch fetch, FetchCodec.Answer answer) {
+    private ReceiveEvent fetched(ReceiveEffect.Fetch fetch, FetchAnswerRecord answer) {
         try {
             return new ReceiveEvent.Fetched(
                     fetch,
-                    answer.frames().stream()
+                    answer.getFramesList().stream()
+                            .map(ByteString::toByteArray)
                             .map(receiver::open)
                             .flatMap(Optional::stream)
                             .toList());
@@ -122,10 +138,18 @@ final class NodeCalls implements Receiver.Calls {
         }
     }
 
+    private CompletionStage<HelloAnswerRecord> hello(NodeId node, HelloRequestRecord request) {
+        return call(node, HELLO, request, parts.settings().heartbeat()).thenApply(bytes -> {
+            HelloAnswerRecord answer = parse(HelloAnswerRecord.parser(), bytes);
+            requireNotNegative(answer.getEpoch(), answer.getPosition(), answer.getEpochOfCaller());
+            return answer;
+        });
+    }
+
     /** A call that cannot even be made has failed like one that is not answered. */
-    private CompletionStage<byte[]> call(NodeId node, String method, byte[] request, Duration limit) {
+    private CompletionStage<byte[]> call(NodeId node, String method, MessageLite request, Duration limit) {
         try {
-            return rpc.call(node, method, request, limit);
+            return rpc.call(node, method, request.toByteArray(), limit);
         } catch (RuntimeException fault) {
             log.debug("bus: call {} of node {} cannot be made", method, node, fault);
             return CompletableFuture.failedFuture(fault);
@@ -143,12 +167,11 @@ final class NodeCalls implements Receiver.Calls {
 
     /** Asks the live peers which epoch they saw of this node id; ends within a heartbeat. */
     CompletableFuture<Long> epochReported() {
-        byte[] request = HelloCodec.encode(
-                new HelloCodec.Request(1, new HelloCodec.Place(parts.settings().boot(), 0, 0), false));
+        HelloRequestRecord request = greeting().setRandom(1).build();
         List<CompletableFuture<Long>> answers = new ArrayList<>();
         for (Member member : parts.membership().view().livePeers()) {
-            answers.add(call(member.id(), HELLO, request, parts.settings().heartbeat())
-                    .thenApply(bytes -> HelloCodec.answer(bytes).epochOfCaller())
+            answers.add(hello(member.id(), request)
+                    .thenApply(HelloAnswerRecord::getEpochOfCaller)
                     .toCompletableFuture()
                     .copy()
                     .completeOnTimeout(0L, parts.settings().heartbeat().toNanos(), TimeUnit.NANOSECONDS)
@@ -167,11 +190,11 @@ final class NodeCalls implements Receiver.Calls {
     private void tell() {
         tellPlanned = false;
         long last = publisher.last();
-        byte[] request = HelloCodec.encode(new HelloCodec.Request(0, place(), true));
+        HelloRequestRecord request = greeting(0, true);
         for (Member member : parts.membership().view().livePeers()) {
             NodeId node = member.id();
             if (telling.add(node)) {
-                call(node, HELLO, request, parts.settings().heartbeat())
+                hello(node, request)
                         .whenComplete((answer, failure) -> parts.lane().execute(() -> told(node, last, failure)));
             }
         }
@@ -184,25 +207,50 @@ final class NodeCalls implements Receiver.Calls {
         }
     }
 
-    private HelloCodec.Answer welcome(NodeId caller, HelloCodec.Request request) {
-        HelloCodec.Place place = request.caller();
-        receiver.step(new ReceiveEvent.Told(caller, place.boot(), place.position(), request.urgent()));
-        return new HelloCodec.Answer(request.random(), place(), receiver.epochBeside(caller, place.boot()));
+    private HelloAnswerRecord welcome(NodeId caller, HelloRequestRecord request) {
+        requireNotNegative(request.getEpoch(), request.getPosition());
+        BootId boot = new BootId(request.getBootHigh(), request.getBootLow());
+        receiver.step(new ReceiveEvent.Told(caller, boot, request.getPosition(), request.getUrgent()));
+        BootId own = parts.settings().boot();
+        return HelloAnswerRecord.newBuilder()
+                .setRandom(request.getRandom())
+                .setBootHigh(own.high())
+                .setBootLow(own.low())
+                .setEpoch(epoch.present())
+                .setPosition(publisher.last())
+                .setEpochOfCaller(receiver.epochBeside(caller, boot))
+                .build();
     }
 
-    private FetchCodec.Answer frames(FetchCodec.Request request) {
-        if (!request.origin().equals(parts.settings().node())) {
-            return new FetchCodec.Answer(
-                    receiver.ring(request.origin(), request.boot(), request.from(), request.to(), ANSWER_BYTES));
+    private FetchAnswerRecord frames(FetchRequestRecord request) {
+        NodeId origin = new NodeId(request.getOrigin());
+        BootId boot = new BootId(request.getBootHigh(), request.getBootLow());
+        List<byte[]> frames = List.of();
+        if (!origin.equals(parts.settings().node())) {
+            frames = receiver.ring(origin, boot, request.getFrom(), request.getTo(), ANSWER_BYTES);
+        } else if (boot.equals(parts.settings().boot())) {
+            frames = publisher.frames(request.getFrom(), request.getTo(), ANSWER_BYTES);
         }
-        if (!request.boot().equals(parts.settings().boot())) {
-            return new FetchCodec.Answer(List.of());
-        }
-        return new FetchCodec.Answer(publisher.frames(request.from(), request.to(), ANSWER_BYTES));
+        return FetchAnswerRecord.newBuilder()
+                .addAllFrames(
+                        frames.stream().map(UnsafeByteOperations::unsafeWrap).toList())
+                .build();
     }
 
-    private HelloCodec.Place place() {
-        return new HelloCodec.Place(parts.settings().boot(), epoch.present(), publisher.last());
+    /** A hello that tells this node's epoch and position. */
+    private HelloRequestRecord greeting(long random, boolean isUrgent) {
+        return greeting()
+                .setRandom(random)
+                .setEpoch(epoch.present())
+                .setPosition(publisher.last())
+                .setUrgent(isUrgent)
+                .build();
+    }
+
+    /** A hello that names only this start; for all threads. */
+    private HelloRequestRecord.Builder greeting() {
+        BootId own = parts.settings().boot();
+        return HelloRequestRecord.newBuilder().setBootHigh(own.high()).setBootLow(own.low());
     }
 
     private boolean isUrgent() {
@@ -210,7 +258,7 @@ final class NodeCalls implements Receiver.Calls {
     }
 
     /** Fails when the lane is held up: too many calls wait for it, or this one has waited too long. */
-    private CompletionStage<byte[]> onLane(Supplier<byte[]> work) {
+    private CompletionStage<byte[]> onLane(Supplier<MessageLite> work) {
         if (waiting.incrementAndGet() > MAX_WAITING) {
             waiting.decrementAndGet();
             throw new RpcException(RpcException.Kind.NOT_SENT, MAX_WAITING + " calls wait for the bus already", null);
@@ -219,12 +267,27 @@ final class NodeCalls implements Receiver.Calls {
         parts.lane().execute(() -> {
             waiting.decrementAndGet();
             try {
-                result.complete(work.get());
+                result.complete(work.get().toByteArray());
             } catch (RuntimeException failure) {
                 result.completeExceptionally(new RpcException(RpcException.Kind.FAILED, words(failure), failure));
             }
         });
         return result.orTimeout(ANSWER_LIMIT_SECONDS, TimeUnit.SECONDS);
+    }
+
+    private static <T> T parse(Parser<T> parser, byte[] bytes) {
+        try {
+            return parser.parseFrom(bytes);
+        } catch (InvalidProtocolBufferException malformed) {
+            throw new IllegalArgumentException("malformed bus message of " + bytes.length + " bytes", malformed);
+        }
+    }
+
+    private static void requireNotNegative(long... numbers) {
+        if (LongStream.of(numbers).anyMatch(number -> number < 0)) {
+            throw new IllegalArgumentException(
+                    "epochs and positions must not be negative, were " + Arrays.toString(numbers));
+        }
     }
 
     private static String words(Throwable failure) {

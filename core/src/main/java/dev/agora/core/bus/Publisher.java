@@ -93,9 +93,9 @@ final class Publisher {
     }
 
     private void offer(ClusterEvent event) {
-        parts.tally().count(BusCounter.PUBLISHED);
+        parts.counters().count(BusCounter.PUBLISHED);
         if (event instanceof AuthenticationFailures failures) {
-            parts.tally().count(BusCounter.FAILURES_LEFT_OUT, outgoing.offerFailures(failures));
+            parts.counters().count(BusCounter.FAILURES_LEFT_OUT, outgoing.offerFailures(failures));
         } else if (!outgoing.offer(event)) {
             parts.lane().execute(() -> noteOverflow(event));
         }
@@ -168,7 +168,7 @@ final class Publisher {
 
     /** Counts each time, and says it at most every ten seconds. */
     private void noteOverflow(ClusterEvent event) {
-        parts.tally().count(BusCounter.OVERFLOWS);
+        parts.counters().count(BusCounter.OVERFLOWS);
         onFailure.run();
         if (overflows.next() > 0) {
             log.warn(
@@ -193,7 +193,7 @@ final class Publisher {
         calm.sent(batch.events().size());
         byte[] frame = parts.sealer().seal(EventCodec.encode(batch));
         journal.add(batch.sequence(), frame);
-        parts.tally().count(BusCounter.FRAMES_PUBLISHED);
+        parts.counters().count(BusCounter.FRAMES_PUBLISHED);
         Payload payload = Payload.copyOf(frame);
         for (Coordinator target : targets.get()) {
             SendWindow window = window(target);
@@ -242,7 +242,7 @@ final class Publisher {
 
     private void failed(String why) {
         trouble = why;
-        parts.tally().count(BusCounter.PUBLISH_FAILED);
+        parts.counters().count(BusCounter.PUBLISH_FAILED);
         sayFailing();
         onFailure.run();
     }

@@ -75,7 +75,7 @@ final class Receiver {
         Optional<Opened> opened = parts.sealer().open(payload);
         Optional<EventBatch> batch = opened.flatMap(frame -> EventCodec.decode(frame.plaintext()));
         if (opened.isEmpty() || batch.isEmpty()) {
-            parts.tally().count(BusCounter.REFUSED);
+            parts.counters().count(BusCounter.REFUSED);
             return Optional.empty();
         }
         return Optional.of(new Frame(opened.get().origin(), opened.get().boot(), batch.get(), payload));
@@ -112,7 +112,7 @@ final class Receiver {
         switch (effect) {
             case ReceiveEffect.Deliver deliver -> deliver(deliver.origin(), deliver.batch());
             case ReceiveEffect.Resync resync -> {
-                parts.tally().count(BusCounter.RESYNCS);
+                parts.counters().count(BusCounter.RESYNCS);
                 if (resync.origin().equals(parts.settings().node())) {
                     log.info("bus: this node reads its own state again: {}", resync.reason());
                 } else {
@@ -121,7 +121,7 @@ final class Receiver {
                 tell("a resync", resync.origin(), to -> to.resync(resync.origin(), resync.reason()));
             }
             case ReceiveEffect.Reread reread -> {
-                parts.tally().count(BusCounter.REREADS);
+                parts.counters().count(BusCounter.REREADS);
                 tell("a re-read", parts.settings().node(), to -> to.reread(reread.generation(), reread.origins()));
             }
             case ReceiveEffect.Hello hello -> calls.hello(hello);
@@ -134,11 +134,11 @@ final class Receiver {
                         followed.epoch(),
                         followed.baseline() + 1);
             case ReceiveEffect.Missing missing -> {
-                parts.tally().count(BusCounter.GAPS);
+                parts.counters().count(BusCounter.GAPS);
                 log.debug(
                         "bus: frames {} to {} of node {} are missing", missing.from(), missing.to(), missing.origin());
             }
-            case ReceiveEffect.Counted counted -> parts.tally().count(counter(counted.what()), counted.more());
+            case ReceiveEffect.Counted counted -> parts.counters().count(counter(counted.what()), counted.more());
         }
     }
 
@@ -151,7 +151,7 @@ final class Receiver {
                 tell(present.get(index), place, event);
             }
         }
-        parts.tally().count(BusCounter.DELIVERED, batch.events().size());
+        parts.counters().count(BusCounter.DELIVERED, batch.events().size());
     }
 
     private static void tell(BusListener listener, EventPlace place, ClusterEvent event) {
@@ -192,7 +192,7 @@ final class Receiver {
             echoes.came(frame.sequence());
             return;
         }
-        parts.tally().count(BusCounter.UNPROVEN);
+        parts.counters().count(BusCounter.UNPROVEN);
         if (twins.next() > 0) {
             log.error(
                     "bus: a frame of node {} with another boot id {} came; either a replay of an earlier start, or two nodes run with "

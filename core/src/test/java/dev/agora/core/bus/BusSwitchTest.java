@@ -43,12 +43,12 @@ class BusSwitchTest {
     void losesAndRepeatsNothingWhileNodesSwitchOneAfterTheOther() {
         List<ClusterEvent> sent = new ArrayList<>();
         List<Runnable> steps = List.of(
-                () -> one.bus.openBeside(7, "Other", one.coordinator(other)),
-                () -> two.bus.openBeside(7, "Other", two.coordinator(other)),
-                () -> one.bus.switchTo(7),
-                () -> two.bus.switchTo(7),
-                () -> two.bus.closeOld(7),
-                () -> one.bus.closeOld(7),
+                () -> one.bus.backends().openBeside(7, "Other", one.coordinator(other)),
+                () -> two.bus.backends().openBeside(7, "Other", two.coordinator(other)),
+                () -> one.bus.backends().switchTo(7),
+                () -> two.bus.backends().switchTo(7),
+                () -> two.bus.backends().closeOld(7),
+                () -> one.bus.backends().closeOld(7),
                 () -> cluster.provider.broker().stop());
         for (Runnable step : steps) {
             publish(sent, 50);
@@ -66,29 +66,29 @@ class BusSwitchTest {
 
     @Test
     void dropsTheOneBesideAndStaysWithThePresentOne() {
-        one.bus.openBeside(8, "Other", one.coordinator(other));
-        assertThat(one.bus.besideHealth()).isInstanceOf(CoordinatorHealth.Up.class);
+        one.bus.backends().openBeside(8, "Other", one.coordinator(other));
+        assertThat(one.bus.backends().besideHealth()).isInstanceOf(CoordinatorHealth.Up.class);
 
-        one.bus.dropBeside(9, "another switch");
+        one.bus.backends().dropBeside(9, "another switch");
         assertThat(other.broker().connections()).isEqualTo(1);
-        one.bus.dropBeside(8, "node 3 has no jar for it");
+        one.bus.backends().dropBeside(8, "node 3 has no jar for it");
 
         assertThat(other.broker().connections()).isZero();
-        assertThat(one.bus.besideHealth()).isInstanceOf(CoordinatorHealth.Down.class);
+        assertThat(one.bus.backends().besideHealth()).isInstanceOf(CoordinatorHealth.Down.class);
         assertThat(one.bus.health().words()).isEqualTo("InMemory up");
     }
 
     @Test
     void switchesOnlyToWhatIsOpenBesideAndOnlyOnce() {
-        assertThatThrownBy(() -> one.bus.switchTo(3))
+        assertThatThrownBy(() -> one.bus.backends().switchTo(3))
                 .isInstanceOf(CoordinatorException.class)
                 .hasMessageContaining("switch 3 needs its coordinator open beside");
-        one.bus.openBeside(3, "Other", one.coordinator(other));
+        one.bus.backends().openBeside(3, "Other", one.coordinator(other));
 
-        one.bus.switchTo(3);
-        one.bus.switchTo(3);
-        one.bus.closeOld(3);
-        one.bus.closeOld(3);
+        one.bus.backends().switchTo(3);
+        one.bus.backends().switchTo(3);
+        one.bus.backends().closeOld(3);
+        one.bus.backends().closeOld(3);
 
         assertThat(one.bus.health().type()).isEqualTo("Other");
         assertThat(cluster.provider.broker().connections()).isEqualTo(1);
@@ -99,9 +99,10 @@ class BusSwitchTest {
         var broken = one.coordinator(other);
         broken.start();
 
-        assertThatThrownBy(() -> one.bus.openBeside(4, "Other", broken)).isInstanceOf(CoordinatorException.class);
+        assertThatThrownBy(() -> one.bus.backends().openBeside(4, "Other", broken))
+                .isInstanceOf(CoordinatorException.class);
 
-        assertThat(one.bus.besideHealth()).isInstanceOf(CoordinatorHealth.Down.class);
+        assertThat(one.bus.backends().besideHealth()).isInstanceOf(CoordinatorHealth.Down.class);
         assertThat(other.broker().connections()).isZero();
     }
 

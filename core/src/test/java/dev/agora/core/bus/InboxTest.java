@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** What waits for a lane that is held up. */
 class InboxTest {
     private final Lane lane = new Lane("test");
-    private final Tally tally = new Tally();
+    private final BusCounters counters = new BusCounters();
     private final CompletableFuture<Void> heldUp = new CompletableFuture<>();
     private final List<String> seen = new CopyOnWriteArrayList<>();
 
@@ -37,7 +37,7 @@ class InboxTest {
 
         await().atMost(Duration.ofSeconds(20))
                 .untilAsserted(() -> assertThat(seen).containsExactly("10 bytes", "10 bytes", "dropped"));
-        assertThat(tally.snapshot().of(BusCounter.DROPPED)).isEqualTo(3);
+        assertThat(counters.of(BusCounter.DROPPED)).isEqualTo(3);
     }
 
     @Test
@@ -63,6 +63,6 @@ class InboxTest {
                 maxBytes,
                 bytes -> seen.add(bytes.length + " bytes"),
                 () -> seen.add("dropped"),
-                tally);
+                counters);
     }
 }

@@ -82,14 +82,17 @@ final class CoordinatorSlots {
         Optional<Map<String, String>> given = fields.open(value);
         Optional<Trouble> trouble = given.isEmpty()
                 ? Optional.of(new Trouble(FOREIGN_KEY, true))
-                : attempt(new Open(type, given.get()), true, made -> bus.openBeside(epoch, type, made));
+                : attempt(
+                        new Open(type, given.get()),
+                        true,
+                        made -> bus.backends().openBeside(epoch, type, made));
         beside = trouble.isPresent() ? NOTHING : new Open(type, given.orElseThrow());
         trouble.ifPresent(why -> log.warn("coordinator {} cannot be opened beside: {}", type, why.why()));
         return trouble;
     }
 
     void dropBeside(long epoch, String why) {
-        bus.dropBeside(epoch, why);
+        bus.backends().dropBeside(epoch, why);
         beside = NOTHING;
     }
 
@@ -99,9 +102,9 @@ final class CoordinatorSlots {
     }
 
     void switchTo(long epoch) {
-        bus.switchTo(epoch);
+        bus.backends().switchTo(epoch);
         if (!displaced.equals(NOTHING)) {
-            bus.closeOld(epoch); // A stand-in, which nothing is to be published to.
+            bus.backends().closeOld(epoch); // A stand-in, which nothing is to be published to.
             displaced = NOTHING;
         }
         inUse = beside;
@@ -109,7 +112,7 @@ final class CoordinatorSlots {
     }
 
     void closeOld(long epoch) {
-        bus.closeOld(epoch);
+        bus.backends().closeOld(epoch);
     }
 
     /** Why the one open beside is not up; empty when it is, or none is open. */
@@ -118,7 +121,7 @@ final class CoordinatorSlots {
         if (open.equals(NOTHING) || open.type().equals(CoordinatorLoader.DISABLED)) {
             return Optional.empty();
         }
-        return switch (bus.besideHealth()) {
+        return switch (bus.backends().besideHealth()) {
             case CoordinatorHealth.Up _ -> Optional.empty();
             case CoordinatorHealth.Degraded(String reason, var since) -> Optional.of(reason);
             case CoordinatorHealth.Down(String reason, var since) -> Optional.of(reason);

@@ -59,6 +59,6 @@ final class MetricsSetup {
     }
 
     private static MeterSources.Bus bus(ClusterBus bus) {
-        return new MeterSources.Bus(bus::counters, bus::peers, bus::health);
+        return new MeterSources.Bus(bus.counters()::of, bus::peers, bus::health);
     }
 }

@@ -1,6 +1,6 @@
 package dev.agora.core.node.metrics;
 
-import dev.agora.core.bus.BusCounters;
+import dev.agora.core.bus.BusCounter;
 import dev.agora.core.bus.BusHealth;
 import dev.agora.core.bus.PeerHealth;
 import dev.agora.core.disk.DiskGauge;
@@ -56,5 +56,6 @@ public record MeterSources(
             Supplier<Optional<ClusterTotals>> totals) {}
 
     /** The sources for the bus. */
-    public record Bus(Supplier<BusCounters> counters, Supplier<List<PeerHealth>> peers, Supplier<BusHealth> health) {}
+    public record Bus(
+            ToLongFunction<BusCounter> counters, Supplier<List<PeerHealth>> peers, Supplier<BusHealth> health) {}
 }

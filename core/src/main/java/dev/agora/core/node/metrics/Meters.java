@@ -194,8 +194,8 @@ final class Meters implements AutoCloseable {
 
     private void bus(MeterSources.Bus bus) {
         gauge(Metric.COORDINATOR_UP, "", () -> truth(bus.health().get().isUp()));
-        BUS_COUNTERS.forEach((metric, counter) ->
-                counter(metric, "", () -> bus.counters().get().of(counter)));
+        BUS_COUNTERS.forEach(
+                (metric, counter) -> counter(metric, "", () -> bus.counters().applyAsLong(counter)));
     }
 
     private static double truth(boolean is) {

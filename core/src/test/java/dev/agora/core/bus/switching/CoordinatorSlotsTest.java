@@ -96,7 +96,7 @@ class CoordinatorSlotsTest {
         assertThat(slots.reopen()).isEmpty();
 
         assertThat(health()).isEqualTo("Zenoh up");
-        assertThat(node.bus.besideHealth()).isInstanceOf(CoordinatorHealth.Down.class);
+        assertThat(node.bus.backends().besideHealth()).isInstanceOf(CoordinatorHealth.Down.class);
         assertThat(node.bus.counters().of(BusCounter.POSSIBLE_GAPS)).isEqualTo(2);
         assertThat(slots.use(before)).isEmpty();
         assertThat(node.bus.counters().of(BusCounter.POSSIBLE_GAPS))

@@ -1,7 +1,6 @@
 package dev.agora.core.node.metrics;
 
 import dev.agora.core.bus.BusCounter;
-import dev.agora.core.bus.BusCounters;
 import dev.agora.core.bus.BusHealth;
 import dev.agora.core.bus.PeerHealth;
 import dev.agora.core.disk.DiskSpace;
@@ -70,7 +69,8 @@ final class SampleNode {
                         () -> log,
                         () -> Optional.of(new ClusterTotals(3, 40, 5000, 1))),
                 new MeterSources.Bus(
-                        () -> new BusCounters(Map.of(BusCounter.PUBLISHED, 31L, BusCounter.REPAIRED, 7L)),
+                        counter -> Map.of(BusCounter.PUBLISHED, 31L, BusCounter.REPAIRED, 7L)
+                                .getOrDefault(counter, 0L),
                         () -> List.of(peer(2, 6)),
                         () -> new BusHealth("Nats", new CoordinatorHealth.Up(BEGIN), readings, "")));
     }
