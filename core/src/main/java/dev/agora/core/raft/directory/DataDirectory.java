@@ -3,21 +3,19 @@ package dev.agora.core.raft.directory;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.wireformat.raft.IdentityRecord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,13 +39,11 @@ public final class DataDirectory implements AutoCloseable {
 
     private final Path path;
     private final FileChannel lockFile;
-    private final FileLock lock;
     private Identity identity;
 
-    private DataDirectory(Path path, FileChannel lockFile, FileLock lock, Identity identity) {
+    private DataDirectory(Path path, FileChannel lockFile, Identity identity) {
         this.path = path;
         this.lockFile = lockFile;
-        this.lock = lock;
         this.identity = identity;
     }
 
@@ -64,7 +60,7 @@ public final class DataDirectory implements AutoCloseable {
         FileChannel file = FileChannel.open(
                 path.resolve(LOCK), StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
         try {
-            FileLock lock = lock(path, file);
+            lock(path, file);
             setAsideIfOrdered(path, random);
             Identity identity;
             if (Files.exists(path.resolve(IDENTITY))) {
@@ -79,7 +75,7 @@ public final class DataDirectory implements AutoCloseable {
                 identity = Identity.empty(node.orElse(otherwise), random.dataId());
                 write(path, identity);
             }
-            return new DataDirectory(path, file, lock, identity);
+            return new DataDirectory(path, file, identity);
         } catch (IOException | RuntimeException failure) {
             file.close();
             throw failure;
@@ -131,14 +127,8 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    private static FileLock lock(Path path, FileChannel file) throws IOException {
-        @Nullable FileLock lock;
-        try {
-            lock = file.tryLock();
-        } catch (OverlappingFileLockException sameProcess) {
-            lock = null;
-        }
-        if (lock == null) {
+    private static void lock(Path path, FileChannel file) throws IOException {
+        if (!DurableFiles.tryLock(file)) {
             ByteBuffer holder = ByteBuffer.allocate(32);
             file.read(holder, 0);
             String pid = new String(holder.array(), 0, holder.position(), StandardCharsets.US_ASCII).strip();
@@ -148,7 +138,6 @@ public final class DataDirectory implements AutoCloseable {
         file.truncate(0);
         String pid = Long.toString(ProcessHandle.current().pid());
         file.write(ByteBuffer.wrap(pid.getBytes(StandardCharsets.US_ASCII)), 0);
-        return lock;
     }
 
     /** The identity that a directory holds. */
@@ -215,9 +204,6 @@ public final class DataDirectory implements AutoCloseable {
     /** Unlocks it. Idempotent. */
     @Override
     public void close() throws IOException {
-        if (lock.isValid()) {
-            lock.release();
-        }
-        lockFile.close();
+        lockFile.close(); // This releases the lock.
     }
 }

@@ -1,9 +1,8 @@
 package dev.agora.core.raft.directory;
 
+import dev.agora.core.runtime.DurableFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -49,10 +48,7 @@ public final class StrayData {
             return false;
         }
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            FileLock lock = channel.tryLock();
-            return lock == null;
-        } catch (OverlappingFileLockException sameProcess) {
-            return true;
+            return !DurableFiles.tryLock(channel);
         }
     }
 }

@@ -3,8 +3,6 @@ package dev.agora.core.store.rocks;
 import dev.agora.core.runtime.DurableFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
-import java.nio.channels.FileLock;
-import java.nio.channels.OverlappingFileLockException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +10,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The store's directory: {@code LOCK}, {@code FORMAT} with the number of the format, {@code ACTIVE} with the name of the database in use, and
@@ -25,13 +22,11 @@ final class StoreDirectory implements AutoCloseable {
 
     private final Path root;
     private final FileChannel channel;
-    private final FileLock lock;
     private String active;
 
-    private StoreDirectory(Path root, FileChannel channel, FileLock lock, String active) {
+    private StoreDirectory(Path root, FileChannel channel, String active) {
         this.root = root;
         this.channel = channel;
-        this.lock = lock;
         this.active = active;
     }
 
@@ -42,8 +37,7 @@ final class StoreDirectory implements AutoCloseable {
             Files.createDirectories(root);
             FileChannel channel =
                     FileChannel.open(root.resolve("LOCK"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            FileLock lock = tryLock(channel);
-            if (lock == null) {
+            if (!DurableFiles.tryLock(channel)) {
                 channel.close();
                 throw new StoreException(
                         "data directory " + root + " is in use by another process: stop that one, or"
@@ -52,7 +46,7 @@ final class StoreDirectory implements AutoCloseable {
             }
             Path pointer = root.resolve(ACTIVE);
             String active = Files.exists(pointer) ? Files.readString(pointer).strip() : "db-1";
-            StoreDirectory directory = new StoreDirectory(root, channel, lock, active);
+            StoreDirectory directory = new StoreDirectory(root, channel, active);
             directory.removeOthers();
             if (format(root) != format) {
                 directory.write(FORMAT, Integer.toString(format));
@@ -140,16 +134,7 @@ final class StoreDirectory implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        lock.close();
-        channel.close();
-    }
-
-    private static @Nullable FileLock tryLock(FileChannel channel) throws IOException {
-        try {
-            return channel.tryLock();
-        } catch (OverlappingFileLockException heldByThisProcess) {
-            return null;
-        }
+        channel.close(); // This releases the lock.
     }
 
     private static void delete(Path tree) throws IOException {
