@@ -11,6 +11,7 @@ import dev.agora.core.event.ClusterEvent.AuthenticationFailures;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Repeats;
+import dev.agora.core.runtime.SoleTask;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.Store;
@@ -26,7 +27,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -64,9 +64,8 @@ public final class AddressBlocking implements BusListener, AutoCloseable {
     /** Failed logins of an address by name, which a good one makes up for. */
     private final Cache<String, Long> mistakes;
 
-    private final AtomicBoolean sweepPlanned = new AtomicBoolean();
-
     private final List<Runnable> sweeps = new CopyOnWriteArrayList<>();
+    private final SoleTask sweep = new SoleTask(lane, () -> sweeps.forEach(Runnable::run));
 
     /**
      * Blocks nobody until {@link #load}.
@@ -354,11 +353,8 @@ public final class AddressBlocking implements BusListener, AutoCloseable {
     }
 
     private void took(boolean isNews) {
-        if (isNews && sweepPlanned.compareAndSet(false, true)) {
-            lane.execute(() -> {
-                sweepPlanned.set(false);
-                sweeps.forEach(Runnable::run);
-            });
+        if (isNews) {
+            sweep.plan();
         }
     }
 }

@@ -16,7 +16,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /** {@code agora address}: blocks, lifts and lists. An administrator may block any range, loopback and members included; the answer warns. */
 public record AddressAdmin(AddressBlocking blocking, MemberAddresses members) {
@@ -108,24 +107,17 @@ public record AddressAdmin(AddressBlocking blocking, MemberAddresses members) {
 
     private void warn(ObjectNode result, AddressRange range) {
         ArrayNode warnings = result.putArray("warnings");
-        warnIf(
-                () -> range.overlaps(LOOPBACK_4) || range.overlaps(LOOPBACK_6),
-                warnings,
-                "it has loopback addresses: clients that come from them on the nodes' own machines are kept out, an MTA that"
-                        + " delivers by LMTP and the web interface included");
-        warnIf(
-                () -> members.test(range),
-                warnings,
-                "a node of the cluster is in it: the nodes go on to reach each other, mail clients on that machine do not");
-        warnIf(
-                () -> blocking.isAllowed(range),
-                warnings,
-                "security.allowed-ips has addresses in it: those are not kept out");
-    }
-
-    private static void warnIf(Supplier<Boolean> condition, ArrayNode warnings, String text) {
-        if (condition.get()) {
-            warnings.add(text);
+        if (range.overlaps(LOOPBACK_4) || range.overlaps(LOOPBACK_6)) {
+            warnings.add(
+                    "it has loopback addresses: clients that come from them on the nodes' own machines are kept out, an MTA that"
+                            + " delivers by LMTP and the web interface included");
+        }
+        if (members.test(range)) {
+            warnings.add(
+                    "a node of the cluster is in it: the nodes go on to reach each other, mail clients on that machine do not");
+        }
+        if (blocking.isAllowed(range)) {
+            warnings.add("security.allowed-ips has addresses in it: those are not kept out");
         }
     }
 
