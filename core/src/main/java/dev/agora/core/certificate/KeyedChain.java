@@ -51,6 +51,7 @@ public record KeyedChain(
     public static KeyedChain of(String chainText, String keyText) {
         String chainPem = Pem.withoutKeys(chainText); // The chain is stored unsealed.
         X509Certificate own = own(chainPem);
+        requireStrong(own);
         byte[] key = Pem.privateKey(keyText);
         requirePair(own, key(key, own.getPublicKey().getAlgorithm()));
         try {
@@ -92,12 +93,6 @@ public record KeyedChain(
             return Optional.of(
                     "the certificate is not valid before " + begins + ": bring it then, or set this node's clock");
         }
-        if (own(chainPem).getPublicKey() instanceof RSAKey key
-                && key.getModulus().bitLength() < LEAST_RSA_BITS) {
-            return Optional.of(
-                    "the certificate's RSA key has " + key.getModulus().bitLength()
-                            + " bits, which clients refuse: bring one with at least " + LEAST_RSA_BITS);
-        }
         return Optional.empty();
     }
 
@@ -127,6 +122,14 @@ public record KeyedChain(
                     "the certificate chain cannot be read (" + malformed.getMessage()
                             + "): give PEM, the server's own first",
                     malformed);
+        }
+    }
+
+    private static void requireStrong(X509Certificate certificate) {
+        if (certificate.getPublicKey() instanceof RSAKey key && key.getModulus().bitLength() < LEAST_RSA_BITS) {
+            throw new IllegalArgumentException(
+                    "the certificate's RSA key has " + key.getModulus().bitLength()
+                            + " bits, which clients refuse: bring one with at least " + LEAST_RSA_BITS);
         }
     }
 

@@ -61,15 +61,18 @@ class KeyedChainTest {
     }
 
     @Test
-    void findsAFlawInAShortRsaKey() throws Exception {
+    void refusesAShortRsaKeyAlsoInWatchedFiles(@TempDir Path files) throws Exception {
         KeyPairGenerator generator = KeyPairGenerator.getInstance("RSA");
         generator.initialize(1024);
         KeyPair pair = generator.generateKeyPair();
 
-        KeyedChain chain = KeyedChain.of(
-                selfSigned(pair), Pem.encode("PRIVATE KEY", pair.getPrivate().getEncoded()));
+        Path both = Files.writeString(
+                files.resolve("both.pem"),
+                selfSigned(pair) + Pem.encode("PRIVATE KEY", pair.getPrivate().getEncoded()));
 
-        assertThat(chain.flaw(NOW)).get().asString().contains("1024 bits", "at least 2048");
+        assertThatThrownBy(new WatchedFiles(both, both)::changed)
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContainingAll("1024 bits", "at least 2048");
     }
 
     @Test
