@@ -155,7 +155,9 @@ final class ValueParser {
     private static boolean isRange(String entry) {
         int slash = entry.indexOf('/');
         String address = slash < 0 ? entry : entry.substring(0, slash);
-        if (!isLiteral(address)) {
+        // Java reads 10.1 as 10.0.0.1, which nobody means who names a range.
+        boolean isInFull = address.indexOf(':') >= 0 || address.split("\\.", -1).length == 4;
+        if (!isInFull || !isLiteral(address)) {
             return false;
         }
         int bits = InetAddress.ofLiteral(address).getAddress().length * 8;
