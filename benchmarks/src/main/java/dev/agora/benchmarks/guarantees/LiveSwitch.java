@@ -6,7 +6,7 @@ import dev.agora.core.bus.switching.CoordinatorChange;
 import dev.agora.core.bus.switching.CoordinatorFields;
 import dev.agora.core.bus.switching.CoordinatorMaker;
 import dev.agora.core.bus.switching.CoordinatorSwitch;
-import dev.agora.core.bus.switching.OwnCoordinator;
+import dev.agora.core.config.CoordinatorConfig;
 import dev.agora.core.crypto.KeyRing;
 import dev.agora.core.crypto.SecretSealer;
 import dev.agora.core.model.HostPort;
@@ -123,7 +123,7 @@ final class LiveSwitch implements Guarantee {
         RandomSource random = RandomSource.secure();
         CoordinatorLoader loader = CoordinatorLoader.of(
                 List.of(stage.site().provider(), stage.other().provider()), "the trial");
-        OwnCoordinator own = new OwnCoordinator(
+        CoordinatorConfig own = new CoordinatorConfig(
                 stage.site().provider().type(),
                 true,
                 Optional.empty(),

@@ -6,6 +6,7 @@ import dev.agora.spi.CoordinatorException;
 import dev.agora.spi.CoordinatorException.Kind;
 import dev.agora.spi.CoordinatorProvider;
 import dev.agora.spi.CoordinatorSettings;
+import dev.agora.spi.PropertySpec;
 import dev.agora.spi.SpiVersion;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,6 +15,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -109,6 +112,14 @@ public final class CoordinatorLoader {
         return Optional.ofNullable(byType.get(type));
     }
 
+    /** The keys of those properties of a type that are of a kind; none for an unknown type. */
+    public Set<String> keys(String type, Predicate<PropertySpec> kind) {
+        return find(type).map(CoordinatorProvider::properties).orElse(List.of()).stream()
+                .filter(kind)
+                .map(PropertySpec::key)
+                .collect(Collectors.toSet());
+    }
+
     /** Whether coordinators of a type listen on the node's own address, so that only one of them can be open; false for an unknown type. */
     public boolean listens(String type) {
         return find(type.equals(DEFAULT) ? DEFAULT_PROVIDER : type)
@@ -169,7 +180,7 @@ public final class CoordinatorLoader {
             return new AbsentCoordinator(absence(DEFAULT_PROVIDER), loan.clock().instant());
         }
         try {
-            return new DefaultCoordinator(create(provider, Map.of(), loan), loan.clock());
+            return create(provider, Map.of(), loan);
         } catch (CoordinatorException failure) {
             return new AbsentCoordinator(
                     failure.code() + ": " + failure.getMessage(), loan.clock().instant());

@@ -7,6 +7,7 @@ import java.util.TreeMap;
 
 /**
  * The coordinator as the node's own settings have it; type and fields are judged by {@code CoordinatorRules}.
+ * Unless it is an override, it counts only until the cluster has stored a value.
  *
  * @param type value of {@code @type}
  * @param typeWasSet whether somebody set it; then its provider must be there
@@ -31,8 +32,9 @@ public record CoordinatorConfig(
         return shown;
     }
 
+    /** Without the values of the fields: only the plug-in knows which are secret. */
     @Override
     public String toString() {
-        return type + shown(Set.of());
+        return type + new TreeMap<>(fields).keySet();
     }
 }

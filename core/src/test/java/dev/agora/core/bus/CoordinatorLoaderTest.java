@@ -5,23 +5,18 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.agora.core.model.BootId;
 import dev.agora.spi.Coordinator;
-import dev.agora.spi.CoordinatorCapabilities;
 import dev.agora.spi.CoordinatorContext;
 import dev.agora.spi.CoordinatorException;
 import dev.agora.spi.CoordinatorHealth;
 import dev.agora.spi.CoordinatorProvider;
-import dev.agora.spi.MessageHandler;
 import dev.agora.spi.Payload;
 import dev.agora.spi.PropertySpec;
 import dev.agora.spi.SpiVersion;
-import dev.agora.spi.Subscription;
 import dev.agora.spi.tck.InMemoryProvider;
 import dev.agora.spi.tck.LogLines;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -108,17 +103,6 @@ class CoordinatorLoaderTest {
     }
 
     @Test
-    void degradesWhenTheDefaultIsRefusedAtItsStart() {
-        try (Coordinator coordinator = new DefaultCoordinator(new Refused(), loan.clock())) {
-            coordinator.start();
-
-            assertThat(coordinator.health())
-                    .isEqualTo(new CoordinatorHealth.Degraded("NO_LIBRARY: use another platform", Instant.EPOCH));
-            assertThat(coordinator.publish(Payload.EMPTY)).isCompletedExceptionally();
-        }
-    }
-
-    @Test
     void runsWithoutABackendWhenDisabledOrTheDefaultIsAbsent() {
         try (Coordinator disabled = loader().create(CoordinatorLoader.DISABLED, Map.of(), loan);
                 Coordinator absent = loader().create(CoordinatorLoader.DEFAULT, Map.of(), loan)) {
@@ -165,41 +149,5 @@ class CoordinatorLoaderTest {
                 throw new CoordinatorException(CoordinatorException.Kind.CONFIG, "NO_LIBRARY", "use another platform");
             }
         };
-    }
-
-    /** A coordinator that no retry starts. */
-    private static final class Refused implements Coordinator {
-        @Override
-        public void start() {
-            throw new CoordinatorException(CoordinatorException.Kind.CONFIG, "NO_LIBRARY", "use another platform");
-        }
-
-        @Override
-        public CompletionStage<Void> publish(Payload payload) {
-            return CompletableFuture.completedStage(null);
-        }
-
-        @Override
-        public Subscription subscribe(MessageHandler handler) {
-            return () -> {};
-        }
-
-        @Override
-        public CoordinatorCapabilities capabilities() {
-            return new CoordinatorCapabilities(
-                    CoordinatorCapabilities.Delivery.AT_MOST_ONCE,
-                    CoordinatorCapabilities.Ordering.NONE,
-                    false,
-                    false,
-                    Payload.MAX_BYTES);
-        }
-
-        @Override
-        public CoordinatorHealth health() {
-            return new CoordinatorHealth.Up(Instant.EPOCH);
-        }
-
-        @Override
-        public void close() {}
     }
 }

@@ -2,14 +2,12 @@ package dev.agora.core.bus.switching;
 
 import dev.agora.core.bus.CoordinatorLoader;
 import dev.agora.core.bus.CoordinatorLoan;
+import dev.agora.core.config.CoordinatorConfig;
 import dev.agora.spi.Coordinator;
-import dev.agora.spi.CoordinatorProvider;
 import dev.agora.spi.PropertySpec;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /**
  * Creates coordinators from the plug-ins found, with this node's resources. Fields marked local-only never leave the
@@ -18,10 +16,10 @@ import java.util.stream.Collectors;
 public final class CoordinatorMaker {
     private final CoordinatorLoader loader;
     private final CoordinatorLoan loan;
-    private final OwnCoordinator own;
+    private final CoordinatorConfig own;
 
     /** Makes with {@code loader} and {@code loan}; local-only fields come from {@code own}. */
-    public CoordinatorMaker(CoordinatorLoader loader, CoordinatorLoan loan, OwnCoordinator own) {
+    public CoordinatorMaker(CoordinatorLoader loader, CoordinatorLoan loan, CoordinatorConfig own) {
         this.loader = loader;
         this.loan = loan;
         this.own = own;
@@ -33,7 +31,7 @@ public final class CoordinatorMaker {
     }
 
     /** What the node's own settings say. */
-    OwnCoordinator own() {
+    CoordinatorConfig own() {
         return own;
     }
 
@@ -64,7 +62,7 @@ public final class CoordinatorMaker {
 
     /** The fields without those that stay on the node. */
     Map<String, String> shared(String type, Map<String, String> fields) {
-        Set<String> local = keys(type, PropertySpec::localOnly);
+        Set<String> local = loader.keys(type, PropertySpec::localOnly);
         Map<String, String> shared = new TreeMap<>(fields);
         shared.keySet().removeAll(local);
         return shared;
@@ -85,32 +83,24 @@ public final class CoordinatorMaker {
         boolean isOfOther = own.typeWasSet() && !own.type().equals(type);
         Map<String, String> fields = new TreeMap<>(own.fields());
         if (isOfOther) {
-            fields.keySet().retainAll(keys(type, _ -> true));
+            fields.keySet().retainAll(loader.keys(type, _ -> true));
         }
         return fields;
     }
 
     /** Keys of secret fields, as far as the plug-in is here to tell. */
     public Set<String> secretKeys(String type) {
-        return keys(type, PropertySpec::secret);
+        return loader.keys(type, PropertySpec::secret);
     }
 
     private Map<String, String> withLocal(String type, Map<String, String> fields) {
         Map<String, String> all = new TreeMap<>(fields);
-        for (String key : keys(type, PropertySpec::localOnly)) {
+        for (String key : loader.keys(type, PropertySpec::localOnly)) {
             String value = own.fields().get(key);
             if (value != null) {
                 all.put(key, value);
             }
         }
         return all;
-    }
-
-    private Set<String> keys(String type, Predicate<PropertySpec> kind) {
-        return loader.find(type).map(CoordinatorProvider::properties).stream()
-                .flatMap(java.util.List::stream)
-                .filter(kind)
-                .map(PropertySpec::key)
-                .collect(Collectors.toSet());
     }
 }

@@ -2,6 +2,7 @@ package dev.agora.core.bus.switching;
 
 import dev.agora.core.bus.ClusterBus;
 import dev.agora.core.bus.CoordinatorLoader;
+import dev.agora.core.membership.CoordinatorState;
 import dev.agora.core.store.row.CoordinatorValue;
 import dev.agora.spi.Coordinator;
 import dev.agora.spi.CoordinatorException;
@@ -41,13 +42,14 @@ final class CoordinatorSlots {
     /**
      * Puts one of the node's own settings in use; with trouble the bus runs on node calls alone.
      *
-     * @throws CoordinatorException when its settings do not let it start
+     * @throws CoordinatorException when its settings do not let it start; the default has none, and never keeps a node from starting
      */
     Optional<Trouble> useOwn(String type, Map<String, String> given) {
         try {
             bus.use(type, maker.make(type, given));
         } catch (CoordinatorException failed) {
-            boolean mayPass = failed.kind() == CoordinatorException.Kind.TRANSIENT;
+            boolean isDefault = type.equals(CoordinatorLoader.DEFAULT) && given.isEmpty();
+            boolean mayPass = isDefault || failed.kind() == CoordinatorException.Kind.TRANSIENT;
             if (!mayPass && !CoordinatorLoader.isFault(failed)) {
                 throw failed;
             }
@@ -139,12 +141,16 @@ final class CoordinatorSlots {
         return trouble;
     }
 
+    /** Puts a stand-in in use. A retry that fails as before changes nothing, and is not logged. */
     private Optional<Trouble> inUseIsLost(String type, Trouble trouble) {
-        log.error(
-                "coordinator {} cannot be opened; events travel by node calls alone until it is mended: {}",
-                type,
-                trouble.why());
-        bus.use(type, maker.absent(trouble.why()));
+        CoordinatorState lost = new CoordinatorState(type, CoordinatorState.Code.DEGRADED, trouble.why());
+        if (!inUse.equals(NOTHING) || !bus.health().state().equals(lost)) {
+            log.error(
+                    "coordinator {} cannot be opened; events travel by node calls alone until it is mended: {}",
+                    type,
+                    trouble.why());
+            bus.use(type, maker.absent(trouble.why()));
+        }
         inUse = NOTHING;
         return Optional.of(trouble);
     }

@@ -4,6 +4,7 @@ import dev.agora.core.bus.BusListener;
 import dev.agora.core.bus.ClusterBus;
 import dev.agora.core.bus.CoordinatorLoader;
 import dev.agora.core.bus.EventPlace;
+import dev.agora.core.config.CoordinatorConfig;
 import dev.agora.core.event.ClusterEvent;
 import dev.agora.core.membership.CoordinatorReport;
 import dev.agora.core.membership.Membership;
@@ -82,7 +83,7 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
      *     the cluster that cannot be opened, leaves the bus degraded instead, so that it can be mended
      */
     public void start() {
-        OwnCoordinator own = maker.own();
+        CoordinatorConfig own = maker.own();
         if (own.override().isPresent() || own.typeWasSet()) {
             maker.loader().require(maker.ownType());
         }
@@ -257,7 +258,7 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
     }
 
     private CoordinatorStep first() {
-        OwnCoordinator own = maker.own();
+        CoordinatorConfig own = maker.own();
         boolean takesNone = Set.of(CoordinatorLoader.DEFAULT, CoordinatorLoader.DISABLED)
                 .contains(own.type()); // Then they are the override's, and not the cluster's.
         Map<String, String> given = takesNone ? Map.of() : own.fields();

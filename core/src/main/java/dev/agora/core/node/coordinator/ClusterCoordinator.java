@@ -9,7 +9,6 @@ import dev.agora.core.bus.switching.CoordinatorMaker;
 import dev.agora.core.bus.switching.CoordinatorProbe;
 import dev.agora.core.bus.switching.CoordinatorRows;
 import dev.agora.core.bus.switching.CoordinatorSwitch;
-import dev.agora.core.bus.switching.OwnCoordinator;
 import dev.agora.core.bus.switching.ProbeMembership;
 import dev.agora.core.config.CoordinatorConfig;
 import dev.agora.core.crypto.SecretSealer;
@@ -63,8 +62,7 @@ public record ClusterCoordinator(CoordinatorMaker maker, CoordinatorSwitch follo
                 around.sources.clock(),
                 bus.reporter(),
                 around.threads);
-        OwnCoordinator own = new OwnCoordinator(config.type(), config.typeWasSet(), config.override(), config.fields());
-        CoordinatorMaker maker = new CoordinatorMaker(loader, loan, own);
+        CoordinatorMaker maker = new CoordinatorMaker(loader, loan, config);
         CoordinatorSwitch.Parts parts =
                 new CoordinatorSwitch.Parts(bus, around.membership, around.rpc, rows, around.sources.ticker());
         CoordinatorSwitch follower =

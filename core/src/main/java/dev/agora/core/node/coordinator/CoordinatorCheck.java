@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -91,25 +90,18 @@ public final class CoordinatorCheck implements CoordinatorRules {
         if (!config.typeWasSet() || override.equals(config.type())) {
             return List.of(new Value(OVERRIDE, override, config.fields()));
         }
-        Set<String> known = keys(loader, override, _ -> true);
+        Set<String> known = loader.keys(override, _ -> true);
         Map<String, String> overriding = new TreeMap<>(config.fields());
         overriding.keySet().retainAll(known);
         List<Value> values = new ArrayList<>(List.of(new Value(OVERRIDE, override, overriding)));
         boolean isJarMissing = loader.find(config.type()).isEmpty(); // An override is the way out of that.
         if (!isJarMissing) {
-            Set<String> own = keys(loader, config.type(), _ -> true);
+            Set<String> own = loader.keys(config.type(), _ -> true);
             Map<String, String> rest = new TreeMap<>(config.fields());
             rest.keySet().removeIf(key -> known.contains(key) && !own.contains(key));
             values.add(new Value(ConfigKeys.COORDINATOR_TYPE, config.type(), rest));
         }
         return values;
-    }
-
-    private static Set<String> keys(CoordinatorLoader loader, String type, Predicate<PropertySpec> kind) {
-        return loader.find(type).map(CoordinatorProvider::properties).orElse(List.of()).stream()
-                .filter(kind)
-                .map(PropertySpec::key)
-                .collect(Collectors.toSet());
     }
 
     private static List<ConfigProblem> problems(
@@ -169,7 +161,7 @@ public final class CoordinatorCheck implements CoordinatorRules {
 
     /** The key of the first field that causes the refusal, else that of the type. */
     private static String blamed(Value value, String refusal, CoordinatorLoader loader, DryLoan dry) {
-        Set<String> required = keys(loader, value.type, PropertySpec::required);
+        Set<String> required = loader.keys(value.type, PropertySpec::required);
         for (String field : new TreeMap<>(value.fields).keySet()) {
             // Without a required field another refusal would be heard whatever its value.
             boolean causes = required.contains(field)

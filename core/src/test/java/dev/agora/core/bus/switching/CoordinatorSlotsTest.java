@@ -10,6 +10,8 @@ import dev.agora.core.model.NodeId;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.store.row.CoordinatorValue;
 import dev.agora.spi.CoordinatorHealth;
+import dev.agora.spi.PeerAddress;
+import dev.agora.spi.tck.LogLines;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -66,6 +68,30 @@ class CoordinatorSlotsTest {
 
         assertThat(slots.useOwnAgain()).isEmpty();
         assertThat(health()).isEqualTo("Zenoh up");
+    }
+
+    @Test
+    void opensTheDefaultOnceItsTakenAddressIsFree() {
+        PeerAddress address = new PeerAddress(1, "127.0.0.1", 7001);
+        ports.take(address);
+        try (LogLines log = new LogLines(CoordinatorSlots.class.getName())) {
+            assertThat(slots.useOwn("Default", Map.of()))
+                    .hasValueSatisfying(trouble -> assertThat(trouble.forGood()).isFalse());
+            assertThat(slots.use(value("Default", Map.of()))).isPresent();
+
+            assertThat(health()).startsWith("Default degraded: cannot listen at port 7001");
+            assertThat(log.with("cannot be opened")).hasSize(1);
+        }
+        ports.release(address);
+
+        assertThat(slots.use(value("Default", Map.of()))).isEmpty();
+        assertThat(health()).isEqualTo("Default up");
+    }
+
+    @Test
+    void refusesToStartWithFieldsForTheDefault() {
+        assertThatThrownBy(() -> slots.useOwn("Default", Map.of("tuning", "much")))
+                .hasMessageContaining("takes no fields");
     }
 
     @Test

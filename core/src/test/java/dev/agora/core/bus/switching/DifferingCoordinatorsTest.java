@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.bus.PeerHealth;
+import dev.agora.core.config.CoordinatorConfig;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,7 @@ class DifferingCoordinatorsTest {
     void sayWhichNodeIsOverriddenAndHearEachOtherAllTheSame() {
         SwitchNode one = cluster.start(1, 1, TestCluster.own("First"));
         SwitchNode two = cluster.start(2, 1, TestCluster.own("First"));
-        SwitchNode three = cluster.start(3, 1, new OwnCoordinator("First", true, Optional.of("Second"), Map.of()));
+        SwitchNode three = cluster.start(3, 1, new CoordinatorConfig("First", true, Optional.of("Second"), Map.of()));
 
         awaitReason(one, three, "this node uses coordinator First and that node Second", "is set on that node");
         awaitReason(three, two, "this node uses coordinator Second and that node First", "is set on this node");

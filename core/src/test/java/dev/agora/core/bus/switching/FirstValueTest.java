@@ -2,6 +2,7 @@ package dev.agora.core.bus.switching;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agora.core.config.CoordinatorConfig;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -21,7 +22,7 @@ class FirstValueTest {
     @Test
     void leavesTheFieldsOfAnOverrideOnItsNode() {
         SwitchNode node = cluster.start(
-                1, 1, new OwnCoordinator("Default", false, Optional.of("First"), Map.of("authSecret", "s3cret")));
+                1, 1, new CoordinatorConfig("Default", false, Optional.of("First"), Map.of("authSecret", "s3cret")));
 
         Awaitility.await()
                 .atMost(Duration.ofSeconds(60))
@@ -35,8 +36,9 @@ class FirstValueTest {
     @Test
     void offersItsOwnFieldsForATestUntilAValueIsStored() {
         Map<String, String> fields = Map.of("authSecret", "s3cret");
-        SwitchNode set = cluster.start(2, 1, new OwnCoordinator("First", true, Optional.empty(), fields));
-        SwitchNode overridden = cluster.start(3, 1, new OwnCoordinator("First", true, Optional.of("Second"), fields));
+        SwitchNode set = cluster.start(2, 1, new CoordinatorConfig("First", true, Optional.empty(), fields));
+        SwitchNode overridden =
+                cluster.start(3, 1, new CoordinatorConfig("First", true, Optional.of("Second"), fields));
 
         assertThat(cluster.row()).as("the value, while the leader is absent").isEmpty();
         assertThat(set.follower.presentType()).isEqualTo("First");

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.bus.switching.CoordinatorChange.Result;
+import dev.agora.core.config.CoordinatorConfig;
 import dev.agora.core.membership.CoordinatorReport.Stage;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.store.row.StoredCoordinator.Phase;
@@ -135,7 +136,7 @@ class InPlaceSwitchTest {
     void takesANodeWithAnOverrideThatListensAlong() {
         startThree("First");
         cluster.stop(3);
-        cluster.start(3, 2, new OwnCoordinator("First", true, Optional.of("Default"), Map.of()));
+        cluster.start(3, 2, new CoordinatorConfig("First", true, Optional.of("Default"), Map.of()));
         assertThat(node(3).bus.health().words()).isEqualTo("Default up");
 
         assertThat(set(1, "Zenoh", Map.of())).isEqualTo(new Result.Switched(2));

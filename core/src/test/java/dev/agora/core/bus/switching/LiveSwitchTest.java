@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.bus.switching.CoordinatorChange.Result;
+import dev.agora.core.config.CoordinatorConfig;
 import dev.agora.core.membership.CoordinatorReport.Stage;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.runtime.RandomSource;
@@ -218,7 +219,7 @@ class LiveSwitchTest {
     void startsWithTheOverrideAndComesBackWithTheNextSwitch() {
         startThree();
         cluster.stop(3);
-        SwitchNode third = cluster.start(3, 2, new OwnCoordinator("First", true, Optional.of("Disabled"), Map.of()));
+        SwitchNode third = cluster.start(3, 2, new CoordinatorConfig("First", true, Optional.of("Disabled"), Map.of()));
         awaitStable(1);
         assertThat(third.bus.health().words()).startsWith("Disabled degraded");
 

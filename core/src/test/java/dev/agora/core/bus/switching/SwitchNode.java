@@ -8,6 +8,7 @@ import dev.agora.core.bus.CoordinatorLoan;
 import dev.agora.core.bus.CoordinatorThreads;
 import dev.agora.core.bus.EpochStore;
 import dev.agora.core.bus.EventPlace;
+import dev.agora.core.config.CoordinatorConfig;
 import dev.agora.core.crypto.Plane;
 import dev.agora.core.crypto.PlaneSealer;
 import dev.agora.core.crypto.SecretSealer;
@@ -61,7 +62,7 @@ final class SwitchNode implements AutoCloseable {
     private final BootId boot;
     private final CoordinatorThreads threads = new CoordinatorThreads();
 
-    SwitchNode(TestCluster cluster, NodeId id, long boot, List<CoordinatorProvider> providers, OwnCoordinator own) {
+    SwitchNode(TestCluster cluster, NodeId id, long boot, List<CoordinatorProvider> providers, CoordinatorConfig own) {
         this.cluster = cluster;
         this.id = id;
         this.boot = new BootId(id.value(), boot);

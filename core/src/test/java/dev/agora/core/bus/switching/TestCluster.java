@@ -1,5 +1,6 @@
 package dev.agora.core.bus.switching;
 
+import dev.agora.core.config.CoordinatorConfig;
 import dev.agora.core.crypto.KeyRing;
 import dev.agora.core.crypto.TestKeys;
 import dev.agora.core.membership.CoordinatorReport;
@@ -47,26 +48,26 @@ final class TestCluster implements AutoCloseable {
         found.addAll(List.of(further));
     }
 
-    SwitchNode start(int id, long boot, OwnCoordinator own) {
+    SwitchNode start(int id, long boot, CoordinatorConfig own) {
         SwitchNode node = new SwitchNode(this, new NodeId(id), boot, found, own);
         nodes.put(node.id, node);
         node.start();
         return node;
     }
 
-    SwitchNode startWithoutSecond(int id, long boot, OwnCoordinator own) {
+    SwitchNode startWithoutSecond(int id, long boot, CoordinatorConfig own) {
         return startWith(id, boot, own, first);
     }
 
-    SwitchNode startWith(int id, long boot, OwnCoordinator own, CoordinatorProvider only) {
+    SwitchNode startWith(int id, long boot, CoordinatorConfig own, CoordinatorProvider only) {
         SwitchNode node = new SwitchNode(this, new NodeId(id), boot, List.of(only), own);
         nodes.put(node.id, node);
         node.start();
         return node;
     }
 
-    static OwnCoordinator own(String type) {
-        return new OwnCoordinator(type, true, Optional.empty(), Map.of());
+    static CoordinatorConfig own(String type) {
+        return new CoordinatorConfig(type, true, Optional.empty(), Map.of());
     }
 
     Optional<StoredCoordinator> row() {
