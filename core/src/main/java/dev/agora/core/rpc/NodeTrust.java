@@ -1,5 +1,6 @@
 package dev.agora.core.rpc;
 
+import dev.agora.core.crypto.Pem;
 import dev.agora.spi.TlsMaterial;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -12,11 +13,8 @@ import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.spec.PKCS8EncodedKeySpec;
-import java.util.Base64;
 import java.util.Collection;
-import javax.net.ssl.KeyManager;
 import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
@@ -32,19 +30,13 @@ public final class NodeTrust {
         try {
             KeyStore store = KeyStore.getInstance("PKCS12");
             store.load(null, NO_PASSWORD);
-            store.setKeyEntry(
-                    "node",
-                    privateKey(tls.privateKeyPem()),
-                    NO_PASSWORD,
-                    certificates(tls.chainPem()).toArray(Certificate[]::new));
+            Certificate[] chain = certificates(tls.chainPem()).toArray(Certificate[]::new);
+            PrivateKey key = KeyFactory.getInstance(chain[0].getPublicKey().getAlgorithm())
+                    .generatePrivate(new PKCS8EncodedKeySpec(Pem.privateKey(tls.privateKeyPem())));
+            store.setKeyEntry("node", key, NO_PASSWORD, chain);
             KeyManagerFactory factory = KeyManagerFactory.getInstance("PKIX");
             factory.init(store, NO_PASSWORD);
-            for (KeyManager manager : factory.getKeyManagers()) {
-                if (manager instanceof X509ExtendedKeyManager extended) {
-                    return extended;
-                }
-            }
-            throw new IllegalStateException("the platform has no X.509 key manager");
+            return (X509ExtendedKeyManager) factory.getKeyManagers()[0];
         } catch (GeneralSecurityException | IOException unreadable) {
             throw new IllegalArgumentException("the node's certificate or key cannot be read", unreadable);
         }
@@ -61,12 +53,7 @@ public final class NodeTrust {
             }
             TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
             factory.init(store);
-            for (TrustManager manager : factory.getTrustManagers()) {
-                if (manager instanceof X509ExtendedTrustManager extended) {
-                    return extended;
-                }
-            }
-            throw new IllegalStateException("the platform has no X.509 trust manager");
+            return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
         } catch (GeneralSecurityException | IOException unreadable) {
             throw new IllegalArgumentException("the cluster's authorities cannot be read", unreadable);
         }
@@ -75,19 +62,5 @@ public final class NodeTrust {
     private static Collection<? extends Certificate> certificates(String pem) throws CertificateException {
         return CertificateFactory.getInstance("X.509")
                 .generateCertificates(new ByteArrayInputStream(pem.getBytes(StandardCharsets.US_ASCII)));
-    }
-
-    private static PrivateKey privateKey(String pem) throws GeneralSecurityException {
-        String base64 = pem.replaceAll("-----[A-Z ]+-----", "");
-        byte[] der = Base64.getMimeDecoder().decode(base64);
-        GeneralSecurityException last = new GeneralSecurityException("no key");
-        for (String algorithm : new String[] {"EC", "Ed25519", "RSA"}) {
-            try {
-                return KeyFactory.getInstance(algorithm).generatePrivate(new PKCS8EncodedKeySpec(der));
-            } catch (GeneralSecurityException other) {
-                last = other;
-            }
-        }
-        throw last;
     }
 }
