@@ -2,6 +2,7 @@ package dev.agora.core.bus.switching;
 
 import dev.agora.core.bus.ClusterBus;
 import dev.agora.core.bus.CoordinatorLoader;
+import dev.agora.core.membership.CoordinatorState;
 import dev.agora.core.store.row.CoordinatorValue;
 import dev.agora.spi.Coordinator;
 import dev.agora.spi.CoordinatorException;
@@ -41,13 +42,14 @@ final class CoordinatorSlots {
     /**
      * Puts one of the node's own settings in use; with trouble the bus runs on node calls alone.
      *
-     * @throws CoordinatorException when its settings do not let it start
+     * @throws CoordinatorException when its settings do not let it start; the default has none, and never keeps a node from starting
      */
     Optional<Trouble> useOwn(String type, Map<String, String> given) {
         try {
             bus.use(type, maker.make(type, given));
         } catch (CoordinatorException failed) {
-            boolean mayPass = failed.kind() == CoordinatorException.Kind.TRANSIENT;
+            boolean isDefault = type.equals(CoordinatorLoader.DEFAULT) && given.isEmpty();
+            boolean mayPass = isDefault || failed.kind() == CoordinatorException.Kind.TRANSIENT;
             if (!mayPass && !CoordinatorLoader.isFault(failed)) {
                 throw failed;
             }
@@ -82,14 +84,17 @@ final class CoordinatorSlots {
         Optional<Map<String, String>> given = fields.open(value);
         Optional<Trouble> trouble = given.isEmpty()
                 ? Optional.of(new Trouble(FOREIGN_KEY, true))
-                : attempt(new Open(type, given.get()), true, made -> bus.openBeside(epoch, type, made));
+                : attempt(
+                        new Open(type, given.get()),
+                        true,
+                        made -> bus.backends().openBeside(epoch, type, made));
         beside = trouble.isPresent() ? NOTHING : new Open(type, given.orElseThrow());
         trouble.ifPresent(why -> log.warn("coordinator {} cannot be opened beside: {}", type, why.why()));
         return trouble;
     }
 
     void dropBeside(long epoch, String why) {
-        bus.dropBeside(epoch, why);
+        bus.backends().dropBeside(epoch, why);
         beside = NOTHING;
     }
 
@@ -99,9 +104,9 @@ final class CoordinatorSlots {
     }
 
     void switchTo(long epoch) {
-        bus.switchTo(epoch);
+        bus.backends().switchTo(epoch);
         if (!displaced.equals(NOTHING)) {
-            bus.closeOld(epoch); // A stand-in, which nothing is to be published to.
+            bus.backends().closeOld(epoch); // A stand-in, which nothing is to be published to.
             displaced = NOTHING;
         }
         inUse = beside;
@@ -109,7 +114,7 @@ final class CoordinatorSlots {
     }
 
     void closeOld(long epoch) {
-        bus.closeOld(epoch);
+        bus.backends().closeOld(epoch);
     }
 
     /** Why the one open beside is not up; empty when it is, or none is open. */
@@ -118,7 +123,7 @@ final class CoordinatorSlots {
         if (open.equals(NOTHING) || open.type().equals(CoordinatorLoader.DISABLED)) {
             return Optional.empty();
         }
-        return switch (bus.besideHealth()) {
+        return switch (bus.backends().besideHealth()) {
             case CoordinatorHealth.Up _ -> Optional.empty();
             case CoordinatorHealth.Degraded(String reason, var since) -> Optional.of(reason);
             case CoordinatorHealth.Down(String reason, var since) -> Optional.of(reason);
@@ -136,12 +141,16 @@ final class CoordinatorSlots {
         return trouble;
     }
 
+    /** Puts a stand-in in use. A retry that fails as before changes nothing, and is not logged. */
     private Optional<Trouble> inUseIsLost(String type, Trouble trouble) {
-        log.error(
-                "coordinator {} cannot be opened; events travel by node calls alone until it is mended: {}",
-                type,
-                trouble.why());
-        bus.use(type, maker.absent(trouble.why()));
+        CoordinatorState lost = new CoordinatorState(type, CoordinatorState.Code.DEGRADED, trouble.why());
+        if (!inUse.equals(NOTHING) || !bus.health().state().equals(lost)) {
+            log.error(
+                    "coordinator {} cannot be opened; events travel by node calls alone until it is mended: {}",
+                    type,
+                    trouble.why());
+            bus.use(type, maker.absent(trouble.why()));
+        }
         inUse = NOTHING;
         return Optional.of(trouble);
     }

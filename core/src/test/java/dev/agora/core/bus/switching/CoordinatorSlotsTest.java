@@ -10,6 +10,8 @@ import dev.agora.core.model.NodeId;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.store.row.CoordinatorValue;
 import dev.agora.spi.CoordinatorHealth;
+import dev.agora.spi.PeerAddress;
+import dev.agora.spi.tck.LogLines;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -69,6 +71,30 @@ class CoordinatorSlotsTest {
     }
 
     @Test
+    void opensTheDefaultOnceItsTakenAddressIsFree() {
+        PeerAddress address = new PeerAddress(1, "127.0.0.1", 7001);
+        ports.take(address);
+        try (LogLines log = new LogLines(CoordinatorSlots.class.getName())) {
+            assertThat(slots.useOwn("Default", Map.of()))
+                    .hasValueSatisfying(trouble -> assertThat(trouble.forGood()).isFalse());
+            assertThat(slots.use(value("Default", Map.of()))).isPresent();
+
+            assertThat(health()).startsWith("Default degraded: cannot listen at port 7001");
+            assertThat(log.with("cannot be opened")).hasSize(1);
+        }
+        ports.release(address);
+
+        assertThat(slots.use(value("Default", Map.of()))).isEmpty();
+        assertThat(health()).isEqualTo("Default up");
+    }
+
+    @Test
+    void refusesToStartWithFieldsForTheDefault() {
+        assertThatThrownBy(() -> slots.useOwn("Default", Map.of("tuning", "much")))
+                .hasMessageContaining("takes no fields");
+    }
+
+    @Test
     void showsTheOneInUseAsDegradedWhileAnotherHasItsAddressAndReportsAGap() {
         slots.useOwn("Default", Map.of());
 
@@ -96,7 +122,7 @@ class CoordinatorSlotsTest {
         assertThat(slots.reopen()).isEmpty();
 
         assertThat(health()).isEqualTo("Zenoh up");
-        assertThat(node.bus.besideHealth()).isInstanceOf(CoordinatorHealth.Down.class);
+        assertThat(node.bus.backends().besideHealth()).isInstanceOf(CoordinatorHealth.Down.class);
         assertThat(node.bus.counters().of(BusCounter.POSSIBLE_GAPS)).isEqualTo(2);
         assertThat(slots.use(before)).isEmpty();
         assertThat(node.bus.counters().of(BusCounter.POSSIBLE_GAPS))
