@@ -2,6 +2,7 @@ package dev.agora.core.config;
 
 import dev.agora.core.model.HostPort;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -11,6 +12,7 @@ import java.util.OptionalLong;
  *
  * @param dataPath absolute directory of the node's data
  * @param minFreeBytes free space on its disk below which no new mail is taken; empty = by the size of the disk
+ * @param eraseInterval how often deleted mail is taken off the disk; zero = never
  * @param clientTls certificate of all client listeners but JMAP; empty = self-signed
  * @param smarthost host that takes outgoing mail
  * @param effective every setting in force with its origin, in the order of the table, secrets hidden
@@ -22,6 +24,7 @@ public record AgoraConfig(
         RpcConfig rpc,
         Path dataPath,
         OptionalLong minFreeBytes,
+        Duration eraseInterval,
         JmapConfig jmap,
         LmtpConfig lmtp,
         ImapConfig imap,

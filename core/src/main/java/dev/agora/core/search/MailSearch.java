@@ -358,7 +358,9 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
             try {
                 step.run(open());
             } catch (IOException | UncheckedIOException | StoreClosedException failed) {
-                log.warn("words of deleted mail stay in the search index until next week: {}", failed.toString());
+                log.warn(
+                        "words of deleted mail stay in the search index until it is written anew the next time: {}",
+                        failed.toString());
             }
         });
     }

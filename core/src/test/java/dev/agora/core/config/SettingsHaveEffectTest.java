@@ -62,6 +62,7 @@ class SettingsHaveEffectTest {
             Map.entry("reads.logins-when-isolated", "acceptLoginsWhenIsolated"),
             Map.entry("data.path", "dataPath"),
             Map.entry("data.min-free", "minFreeBytes"),
+            Map.entry("data.erase-interval", "eraseInterval"),
             Map.entry("jmap.write-routing", "redirectWrites"),
             Map.entry("jmap.ws-throttle", "webSocketThrottle"),
             Map.entry("tls.cert-path", "clientTls"),

@@ -31,6 +31,13 @@ final class NodeKeys {
                                 "the disk runs full before mail is refused, and the node waits for space",
                                 "mail is refused while there is room"),
                 row(
+                                "data.erase-interval",
+                                KeyType.DURATION,
+                                "30d",
+                                "How often a replica writes its store and search index anew, so that deleted mail leaves the disk; counted in whole days, 0 = never.")
+                        .between(0, 31_536_000_000L)
+                        .effects("the disk is busy with rewriting", "deleted mail stays on the disk for long"),
+                row(
                         "admin.port",
                         KeyType.PORT,
                         "8090",

@@ -125,6 +125,7 @@ public final class ConfigLoader {
                 values.find("data.min-free", Long.class).stream()
                         .mapToLong(Long::longValue)
                         .findFirst(),
+                values.duration("data.erase-interval"),
                 jmap,
                 lmtp(values),
                 imap(values),

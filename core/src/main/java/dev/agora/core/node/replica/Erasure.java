@@ -20,29 +20,30 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes deleted mail off this replica's disk once a week: has the store and the search index written anew without it. The node id decides on which day a week
- * begins, so the nodes take turns. A file keeps the last week that was done, so restarts change nothing. Runs on a lane of its own (ADR 69).
+ * Takes deleted mail off this replica's disk once in each {@code data.erase-interval}: has the store and the search index written anew without it. The node id decides on which day
+ * an interval begins, so the nodes take turns. A file keeps the last one that was done, so restarts change nothing. Runs on a lane of its own (ADR 69).
  */
 public final class Erasure implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Erasure.class);
     private static final Duration LOOK = Duration.ofMinutes(1);
-    private static final int DAYS_OF_WEEK = 7;
 
     /** The old files stay until the next snapshot, so the disk must hold the store a second time, and the mail that comes in meanwhile. */
     private static final double ROOM_FACTOR = 1.25;
 
     private final Path file;
     private final NodeId node;
+    private final long intervalDays;
     private final RocksStore store;
     private final DiskGauge disk;
     private final WallClock clock;
     private final Lane lane = new Lane("erasure");
     private final Repeats failures = new Repeats(Duration.ofDays(1));
 
-    /** Does nothing until it is started; keeps its file in {@code folder}. */
-    Erasure(Path folder, NodeId node, RocksStore store, DiskGauge disk, WallClock clock) {
+    /** Does nothing until it is started; keeps its file in {@code folder}. A part of a day in {@code interval} counts as a day. */
+    Erasure(Path folder, NodeId node, Duration interval, RocksStore store, DiskGauge disk, WallClock clock) {
         this.file = folder.resolve("ERASED");
         this.node = node;
+        this.intervalDays = Math.ceilDiv(interval.toMillis(), Duration.ofDays(1).toMillis());
         this.store = store;
         this.disk = disk;
         this.clock = clock;
@@ -53,14 +54,17 @@ public final class Erasure implements AutoCloseable {
         var _ = lane.every(LOOK, () -> look(index));
     }
 
-    /** Erases when that was last done in another week, also in a later one: the clock may have been wrong. Blocks. */
+    /** Erases when that was last done in another interval, also in a later one: the clock may have been wrong. Blocks. */
     void look(Runnable index) {
+        if (intervalDays == 0) {
+            return;
+        }
         long day = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC).toEpochDay();
-        String week = Long.toString(Math.floorDiv(day + node.value(), DAYS_OF_WEEK));
+        String turn = Long.toString(Math.floorDiv(day + node.value(), intervalDays));
         try {
             boolean isFirst = !Files.exists(file);
-            if (isFirst || (!Files.readString(file, StandardCharsets.ISO_8859_1).equals(week) && erase(index))) {
-                DurableFiles.replace(file, week.getBytes(StandardCharsets.US_ASCII));
+            if (isFirst || (!Files.readString(file, StandardCharsets.ISO_8859_1).equals(turn) && erase(index))) {
+                DurableFiles.replace(file, turn.getBytes(StandardCharsets.US_ASCII));
             }
         } catch (IOException | StoreException failed) {
             if (failures.next() > 0) {
@@ -75,7 +79,7 @@ public final class Erasure implements AutoCloseable {
         long free = disk.read().freeBytes();
         if (free < needed) {
             throw new IOException("writing the store anew needs " + DiskSpace.words(needed) + ", and "
-                    + DiskSpace.words(free) + " are free: make room");
+                    + DiskSpace.words(free) + " are free: make room, or set data.erase-interval to 0");
         }
         if (!store.rewrite()) {
             return false;

@@ -1,12 +1,12 @@
 package dev.agora.core.node.replica;
-import java.util.List;
-import java.util.Collections;
-import java.time.Duration;
 
 import dev.agora.core.config.AgoraConfig;
 import dev.agora.core.config.ClusterConfig;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.raft.RaftNodeSettings;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 
 /** A node's part in replication, from its settings. */
 public final class RaftSetup {

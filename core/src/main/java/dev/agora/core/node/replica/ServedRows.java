@@ -47,8 +47,9 @@ public record ServedRows(
         if (config.cluster().replica() != ReplicaKind.NONE) {
             closing.add("reads of front ends", new ReadServer(own, raft.rpc(), timeout));
             Path folder = config.dataPath().resolve(DataDirectory.STORE);
-            Erasure erasure =
-                    closing.add("erasure", new Erasure(folder, node, own, DiskGauge.of(folder), sources.clock()));
+            Erasure erasure = closing.add(
+                    "erasure",
+                    new Erasure(folder, node, config.eraseInterval(), own, DiskGauge.of(folder), sources.clock()));
             return new ServedRows(own, raft, Optional.empty(), Optional.of(erasure), timeout);
         }
         RemoteStore remote = closing.add(
@@ -95,7 +96,7 @@ public record ServedRows(
         MailSearch search =
                 closing.add("search", new MailSearch(config.dataPath().resolve("search"), store, source));
         relay.tellOfMail(search);
-        erasure.ifPresent(weekly -> weekly.start(search::erase));
+        erasure.ifPresent(ofReplica -> ofReplica.start(search::erase));
         RemoteSearch.serve(raft.rpc(), search, store);
         return search;
     }

@@ -31,7 +31,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Deleted mail leaves the files of the store, once a week. */
+/** Deleted mail leaves the files of the store, here once a week. */
 class ErasureTest {
     private static final Duration DAY = Duration.ofDays(1);
     private static final Duration WEEK = Duration.ofDays(7);
@@ -42,6 +42,7 @@ class ErasureTest {
     private final RandomSource random = RandomSource.seeded(1);
     private final List<Instant> erased = new ArrayList<>();
     private Instant now = Instant.parse("2026-01-01T12:00:00Z");
+    private Duration interval = WEEK;
     private long freeBytes = Long.MAX_VALUE;
     private SingleNodeMail node;
 
@@ -108,6 +109,17 @@ class ErasureTest {
     }
 
     @Test
+    void erasesNeverWhenTheIntervalIsZero() {
+        interval = Duration.ZERO;
+        look(1);
+        now = now.plus(DAY.multipliedBy(400));
+
+        look(1);
+
+        assertThat(erased).isEmpty();
+    }
+
+    @Test
     void goesOnAfterTheClockWasYearsAhead() {
         now = now.plus(DAY.multipliedBy(3650));
         look(1);
@@ -148,7 +160,13 @@ class ErasureTest {
 
     /** Each look is that of another start of the node. Its lane never runs, so there is nothing to close. */
     private void look(int id) {
-        new Erasure(folder, new NodeId(id), node.store, () -> new DiskSpace(freeBytes, Long.MAX_VALUE), () -> now)
+        new Erasure(
+                        folder,
+                        new NodeId(id),
+                        interval,
+                        node.store,
+                        () -> new DiskSpace(freeBytes, Long.MAX_VALUE),
+                        () -> now)
                 .look(() -> erased.add(now));
     }
 
