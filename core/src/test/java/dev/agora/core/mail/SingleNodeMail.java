@@ -7,15 +7,18 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.model.OperationId;
 import dev.agora.core.model.Position;
 import dev.agora.core.notify.Feed;
 import dev.agora.core.notify.PositionNotifier;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Ticker;
+import dev.agora.core.runtime.WallClock;
 import dev.agora.core.search.MailSearch;
 import dev.agora.core.security.ReplicatedAccounts;
 import dev.agora.core.store.ChangeListener;
+import dev.agora.core.store.CountingStore;
 import dev.agora.core.store.NoOtherNodes;
 import dev.agora.core.store.SingleNodeLog;
 import dev.agora.core.store.blob.BlobFiles;
@@ -23,7 +26,10 @@ import dev.agora.core.store.blob.BlobSettings;
 import dev.agora.core.store.blob.Blobs;
 import dev.agora.core.store.command.Applied;
 import dev.agora.core.store.command.Command;
+import dev.agora.core.store.command.CommandCodec;
+import dev.agora.core.store.command.Entry;
 import dev.agora.core.store.command.LogFormats;
+import dev.agora.core.store.command.Operation;
 import dev.agora.core.store.command.OperationResult;
 import dev.agora.core.store.rocks.RocksStore;
 import dev.agora.core.store.write.JobKeeper;
@@ -33,17 +39,23 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Mail, deliveries and accounts of one node, over a store on disk and a log that applies at once. */
 public final class SingleNodeMail implements AutoCloseable {
     /** The replica. */
     public final RocksStore store;
+
+    /** The replica as {@link #objects}, {@link #delivery} and {@link #accounts} read it. */
+    public final CountingStore counted;
 
     /** Its log. */
     public final SingleNodeLog log;
@@ -106,6 +118,7 @@ public final class SingleNodeMail implements AutoCloseable {
         });
         notifier = new PositionNotifier(store, task -> Thread.ofVirtual().start(task));
         told.set(notifier);
+        counted = new CountingStore(store);
         log = new SingleNodeLog(store);
         writer = new OperationWriter(
                 log, new NoOtherNodes(), self, store, new OperationWriter.Times(limit, limit), Sources.system());
@@ -122,15 +135,15 @@ public final class SingleNodeMail implements AutoCloseable {
         blobs.start();
         bodies = new Bodies(store, blobs);
         mail = new ReplicatedMail(store, writer, bodies, () -> noSpace);
-        objects = new MailObjects(store, writer, bodies, () -> noSpace);
-        delivery = new ReplicatedDelivery(store, writer, bodies, () -> noSpace);
+        objects = new MailObjects(counted, writer, bodies, () -> noSpace);
+        delivery = new ReplicatedDelivery(counted, writer, bodies, () -> noSpace);
         search = new MailSearch(
                 folder.resolve("index"),
                 store,
                 email -> bodies.read(new MessageRow.Source(
                                 email.content().blob(), email.content().header()))
                         .found());
-        accounts = new ReplicatedAccounts(store, writer, RandomSource.secure(), ReplicatedAccounts.Policy.STANDARD);
+        accounts = new ReplicatedAccounts(counted, writer, RandomSource.secure(), ReplicatedAccounts.Policy.STANDARD);
         jobs = new JobKeeper(log, store, writer);
     }
 
@@ -144,6 +157,20 @@ public final class SingleNodeMail implements AutoCloseable {
         CommitOutcome<Applied> outcome = writer.write(command);
         assertThat(outcome).isInstanceOf(CommitOutcome.Committed.class);
         return ((CommitOutcome.Committed<Applied>) outcome).result().result();
+    }
+
+    /** Applies the commands that {@code commands} makes of 0 up to {@code count}, as one entry. */
+    public void writeMany(int count, IntFunction<Command> commands) {
+        RandomSource random = RandomSource.secure();
+        Instant now = WallClock.system().instant();
+        List<Operation> operations = IntStream.range(0, count)
+                .mapToObj(number -> new Operation(
+                        new OperationId(
+                                ByteBuffer.wrap(random.bytes(Long.BYTES)).getLong(), number),
+                        now,
+                        commands.apply(number)))
+                .toList();
+        assertThat(log.submit(CommandCodec.encode(new Entry(now, operations)))).isCompleted();
     }
 
     /** A message on its way in. */

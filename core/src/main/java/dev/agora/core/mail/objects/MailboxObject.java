@@ -27,6 +27,9 @@ public record MailboxObject(
     /** Longest name in octets, those of the mailboxes above it and the slashes between counted in. */
     public static final int MOST_NAME_OCTETS = MailboxName.MAX_BYTES;
 
+    /** Most levels of the tree of mailboxes. */
+    public static final int MOST_LEVELS = MailboxName.MAX_LEVELS;
+
     /** What is wrong with a name; empty when a mailbox may have it. */
     public static Optional<String> problem(String name) {
         return name.indexOf(MailboxName.SEPARATOR) >= 0

@@ -29,7 +29,17 @@ final class BlobUses {
 
     /** A message names a blob no more. */
     static void release(WriteSet writes, BlobId blob, AccountId account, long email) {
+        forget(writes, blob, account, email);
+        dropIfUnused(writes, blob);
+    }
+
+    /** The same, but the bytes stay until {@link #dropIfUnused}. */
+    static void forget(WriteSet writes, BlobId blob, AccountId account, long email) {
         writes.delete(Table.BLOB_USES, Keys.blobUse(blob, account, email));
+    }
+
+    /** Removes the bytes of a blob that nothing names. */
+    static void dropIfUnused(WriteSet writes, BlobId blob) {
         if (writes.isEmpty(Table.BLOB_USES, Keys.blob(blob))) {
             writes.delete(Table.BLOBS, Keys.blob(blob));
             writes.delete(Table.LARGE_BLOBS, Keys.blob(blob));

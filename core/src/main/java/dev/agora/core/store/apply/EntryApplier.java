@@ -7,6 +7,7 @@ import dev.agora.core.store.StateReader;
 import dev.agora.core.store.command.Applied;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.Entry;
+import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.command.Operation;
 import dev.agora.core.store.command.OperationResult;
 import dev.agora.core.store.command.ResultCodec;
@@ -57,9 +58,15 @@ public final class EntryApplier {
             results.add(entry.apply(operations.get(ordinal), ordinal));
         }
         Remembered.OPERATIONS.trim(entry.writes, entry.now, operations.size());
-        Remembered.DELIVERIES.trim(entry.writes, entry.now, operations.size());
+        Remembered.DELIVERIES.trim(entry.writes, entry.now, entry.fingerprintsAdded(operations.size()));
         entry.writes.put(Table.META, Keys.CLOCK, Keys.number(entry.now));
         return new Effects(entry.writes, results, entry.moves, entry.revoked);
+    }
+
+    /** At least one for each operation; a delivery adds one for each recipient. */
+    private int fingerprintsAdded(int operations) {
+        int added = writes.writes(Remembered.DELIVERIES.times()).size();
+        return added > operations && new MailReads(writes).logFormat() >= LogFormats.HELD_BOUNDS ? added : operations;
     }
 
     private Applied apply(Operation operation, int ordinal) {

@@ -1,7 +1,6 @@
 package dev.agora.core.store.apply;
 
 import dev.agora.core.model.AccountId;
-import dev.agora.core.model.EmailId;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.OperationId;
 import dev.agora.core.model.Position;
@@ -18,7 +17,6 @@ import dev.agora.core.store.command.JobProgress;
 import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.command.OperationResult;
 import dev.agora.core.store.command.OperationResult.MessagesChanged;
-import dev.agora.core.store.row.EmailCodec;
 import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.StoredEmail;
 import dev.agora.core.store.row.Table;
@@ -36,24 +34,6 @@ import java.util.function.Function;
 final class Jobs {
     private static final int MOST_ROWS = 1000;
     private static final JobProgress BEGIN = new JobProgress(0, MessagesChanged.NOTHING);
-
-    /** Tables whose rows begin with an account, in the order in which a deleted one loses them. */
-    private static final List<Table> OF_ACCOUNTS = List.of(
-            Table.EMAILS,
-            Table.SUMMARIES,
-            Table.UIDS,
-            Table.UID_MAPS,
-            Table.LISTS,
-            Table.THREADS,
-            Table.THREAD_PARTS,
-            Table.THREAD_KEYS,
-            Table.CHANGES,
-            Table.VANISHED,
-            Table.METADATA,
-            Table.OBJECTS,
-            Table.MAILBOX_NAMES,
-            Table.SUBSCRIPTIONS,
-            Table.MAILBOXES);
 
     private Jobs() {}
 
@@ -120,7 +100,8 @@ final class Jobs {
 
     private static Applied step(WriteSet writes, Place place, Job job, OperationId id, long index, StepListener moved) {
         return switch (job) {
-            case Job.DropAccount(AccountId account) -> new Applied(drop(writes, account), Position.NONE, index);
+            case Job.DropAccount(AccountId account) ->
+                new Applied(AccountRemoval.step(writes, account, id), Position.NONE, index);
             case Job.DropMailbox(AccountId account, MailboxId mailbox) ->
                 edit(AccountEdit.open(writes, account, place), index, moved, edit -> drop(edit, mailbox));
             case Job.Messages(Command.ChangeMessages change) ->
@@ -207,31 +188,6 @@ final class Jobs {
         }
         writes.delete(Table.MAILBOXES, prefix);
         return new OperationResult.Done();
-    }
-
-    private static OperationResult drop(WriteSet writes, AccountId account) {
-        for (Table table : OF_ACCOUNTS) {
-            if (table == Table.EMAILS
-                    ? forgetSome(writes, account)
-                    : deleteSome(writes, table, Keys.account(account))) {
-                return new OperationResult.Running();
-            }
-        }
-        return new OperationResult.Done();
-    }
-
-    private static boolean forgetSome(WriteSet writes, AccountId account) {
-        List<StoredEmail> emails = new ArrayList<>();
-        writes.scanPrefix(Table.EMAILS, Keys.account(account), (key, row) -> {
-            emails.add(EmailCodec.email(Keys.emailOf(key), row));
-            return emails.size() < MOST_ROWS;
-        });
-        for (StoredEmail email : emails) {
-            EmailId id = email.id();
-            writes.delete(Table.EMAILS, Keys.email(account, id));
-            BlobUses.release(writes, email.content().blob(), account, id.value());
-        }
-        return !emails.isEmpty();
     }
 
     private static boolean deleteSome(WriteSet writes, Table table, byte[] prefix) {

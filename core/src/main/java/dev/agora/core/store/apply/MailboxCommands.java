@@ -138,6 +138,9 @@ final class MailboxCommands {
 
     /** Gives a mailbox another name that is free, or another place; those below it follow. */
     static void move(AccountEdit edit, StoredMailbox mailbox, Optional<MailboxId> above, String level) {
+        if (edit.reads().logFormat() >= LogFormats.HELD_BOUNDS) {
+            NamesBelow.requireAllowed(edit, mailbox, mailbox.withName(above, level));
+        }
         edit.writes().delete(Table.MAILBOX_NAMES, Keys.name(edit.id(), mailbox.parent(), mailbox.name()));
         edit.writes()
                 .put(

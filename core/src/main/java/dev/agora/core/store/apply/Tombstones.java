@@ -2,7 +2,9 @@ package dev.agora.core.store.apply;
 
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Position;
+import dev.agora.core.store.MailReads;
 import dev.agora.core.store.command.Command;
+import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.command.OperationResult;
 import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.Table;
@@ -17,6 +19,12 @@ final class Tombstones {
 
     static OperationResult remove(WriteSet writes, Command.RemoveTombstones command) {
         AccountId account = command.account();
+        MailReads reads = new MailReads(writes);
+        if (reads.logFormat() >= LogFormats.HELD_BOUNDS
+                && reads.account(account).isEmpty()) {
+            return new OperationResult
+                    .Done(); // A mark could land among the rows that the removal of the account has passed.
+        }
         for (Tombstone tombstone : command.tombstones()) {
             Position at = tombstone.at();
             switch (tombstone) {

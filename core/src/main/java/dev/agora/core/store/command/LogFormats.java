@@ -32,9 +32,15 @@ public record LogFormats(int highest, Map<Class<? extends Command>, Integer> sin
     /** From this format on, a restore skips the ids that clients may remember. */
     public static final int SKIPPED_IDS = 9;
 
+    /**
+     * From this format on, a mailbox does not move where the name of one below it would be too long or too deep. Old fingerprints of deliveries go as fast as new
+     * ones come. The removal of a deleted account notes how far it is.
+     */
+    public static final int HELD_BOUNDS = 10;
+
     /** The formats of this version. */
     public static final LogFormats CURRENT = new LogFormats(
-            SKIPPED_IDS,
+            HELD_BOUNDS,
             Map.ofEntries(
                     Map.entry(Command.ChangeEmails.class, 3),
                     Map.entry(Command.ChangeMailbox.class, 3),

@@ -48,7 +48,7 @@ import java.util.Optional;
  * UPLOADS          millis 8, account 8, sha-256 32                 empty; until they are purged
  * OBJECTS          account 8, kind 1, id 8 (0 = their number)      ObjectRow | number 8
  * JOBS             operation id 16                                 JobRow
- * JOB_PROGRESS     operation id 16                                 JobProgressRow
+ * JOB_PROGRESS     operation id 16                                 JobProgressRow | of a deleted account: place of the table 1, last key removed
  * DUE              millis 8, account 8, mailbox 8, uid 4           email 8; of messages that left a mailbox, until they are purged
  * SETTINGS         key                                             the bytes as they are | Coordinator: CoordinatorRow
  * BLOCKS           range in CIDR form                              BlockRecord

@@ -16,7 +16,7 @@ public final class MailboxName {
     public static final int MAX_BYTES = 1024;
 
     /** Levels a name may have. */
-    static final int MAX_LEVELS = 32;
+    public static final int MAX_LEVELS = 32;
 
     private MailboxName() {}
 

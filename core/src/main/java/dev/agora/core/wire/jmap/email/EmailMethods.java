@@ -55,7 +55,7 @@ public final class EmailMethods {
     public static ObjectNode limits(long mostOctets) {
         ObjectNode limits = Json.object()
                 .putNull("maxMailboxesPerEmail")
-                .putNull("maxMailboxDepth")
+                .put("maxMailboxDepth", MailboxObject.MOST_LEVELS)
                 .put("maxSizeMailboxName", MailboxObject.MOST_NAME_OCTETS)
                 .put("maxSizeAttachmentsPerEmail", mostOctets / 4 * 3)
                 .put("mayCreateTopLevelMailbox", true);

@@ -1,0 +1,79 @@
+package dev.agora.core.store;
+
+import dev.agora.core.model.AccountId;
+import dev.agora.core.model.Position;
+import dev.agora.core.store.row.Table;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** Counts what is read of another store, so that tests can bound work without a clock. Safe for all threads. */
+public final class CountingStore implements Store {
+    private final Store store;
+    private final AtomicLong rows = new AtomicLong();
+    private final AtomicLong scans = new AtomicLong();
+
+    /** Counts nothing yet. */
+    public CountingStore(Store store) {
+        this.store = store;
+    }
+
+    /** Rows that were asked for or visited since the last call. */
+    public long takeRows() {
+        return rows.getAndSet(0);
+    }
+
+    /** Scans that began since the last call. */
+    public long takeScans() {
+        return scans.getAndSet(0);
+    }
+
+    @Override
+    public <T> T read(Function<MailReads, T> read) {
+        return store.read(reads -> read.apply(new MailReads(new Counter(reads.rows()))));
+    }
+
+    @Override
+    public long appliedIndex() {
+        return store.appliedIndex();
+    }
+
+    @Override
+    public boolean awaitApplied(long index, Duration timeout) {
+        return store.awaitApplied(index, timeout);
+    }
+
+    @Override
+    public Position applied(AccountId account) {
+        return store.applied(account);
+    }
+
+    @Override
+    public void whenApplied(AccountId account, Position position, Runnable action) {
+        store.whenApplied(account, position, action);
+    }
+
+    private final class Counter implements StateReader {
+        private final StateReader state;
+
+        Counter(StateReader state) {
+            this.state = state;
+        }
+
+        @Override
+        public byte @Nullable [] get(Table table, byte[] key) {
+            rows.incrementAndGet();
+            return state.get(table, key);
+        }
+
+        @Override
+        public void scan(Table table, byte[] from, byte[] to, RowVisitor visitor) {
+            scans.incrementAndGet();
+            state.scan(table, from, to, (key, value) -> {
+                rows.incrementAndGet();
+                return visitor.row(key, value);
+            });
+        }
+    }
+}
