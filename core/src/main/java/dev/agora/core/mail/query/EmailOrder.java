@@ -19,12 +19,9 @@ import java.util.function.Function;
 final class EmailOrder implements Comparator<EmailOrder.Placed> {
     private final List<EmailSort> rules;
     private final Function<EmailObject, Optional<Summary>> summaries;
-    private final Function<ThreadId, List<EmailObject>> threads;
+    private final ThreadFlags threads;
 
-    EmailOrder(
-            List<EmailSort> rules,
-            Function<EmailObject, Optional<Summary>> summaries,
-            Function<ThreadId, List<EmailObject>> threads) {
+    EmailOrder(List<EmailSort> rules, Function<EmailObject, Optional<Summary>> summaries, ThreadFlags threads) {
         this.rules = rules;
         this.summaries = summaries;
         this.threads = threads;
@@ -68,16 +65,8 @@ final class EmailOrder implements Comparator<EmailOrder.Placed> {
                                 envelope.flatMap(Envelope::subject).orElse("")))
                         .text());
             case HAS_FLAG -> email.flags().contains(rule.flag()) ? 1L : 0L;
-            case ALL_IN_THREAD_HAVE_FLAG ->
-                threads.apply(email.thread()).stream()
-                                .allMatch(one -> one.flags().contains(rule.flag()))
-                        ? 1L
-                        : 0L;
-            case SOME_IN_THREAD_HAVE_FLAG ->
-                threads.apply(email.thread()).stream()
-                                .anyMatch(one -> one.flags().contains(rule.flag()))
-                        ? 1L
-                        : 0L;
+            case ALL_IN_THREAD_HAVE_FLAG -> threads.allHave(email.thread(), rule.flag()) ? 1L : 0L;
+            case SOME_IN_THREAD_HAVE_FLAG -> threads.someHave(email.thread(), rule.flag()) ? 1L : 0L;
         };
     }
 

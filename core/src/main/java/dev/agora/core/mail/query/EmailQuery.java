@@ -116,7 +116,7 @@ public final class EmailQuery {
         private final AccountView view;
         private final Question question;
         private final Map<Words, FoundEmails> found;
-        private final Map<ThreadId, List<EmailObject>> threads = new HashMap<>();
+        private final ThreadFlags threads;
         private final Turns turns = new Turns();
         private final Map<EmailId, Optional<Summary>> summaries = new HashMap<>();
         private List<EmailObject> visited = List.of();
@@ -125,6 +125,7 @@ public final class EmailQuery {
             this.view = view;
             this.question = question;
             this.found = found;
+            this.threads = new ThreadFlags(view::thread);
         }
 
         Found run() {
@@ -186,7 +187,7 @@ public final class EmailQuery {
         }
 
         private Found sorted(Optional<MailboxId> mailbox) {
-            EmailOrder order = new EmailOrder(question.sort, this::summary, this::thread);
+            EmailOrder order = new EmailOrder(question.sort, this::summary, threads);
             List<EmailOrder.Placed> all = new ArrayList<>();
             candidates(mailbox, email -> {
                 if (fits(question.filter, email)) {
@@ -263,10 +264,6 @@ public final class EmailQuery {
             return Objects.requireNonNull(summaries.get(email.id()));
         }
 
-        private List<EmailObject> thread(ThreadId thread) {
-            return threads.computeIfAbsent(thread, view::thread);
-        }
-
         private boolean fits(EmailFilter filter, EmailObject email) {
             return switch (filter) {
                 case EmailFilter.And(var filters) -> filters.stream().allMatch(inner -> fits(inner, email));
@@ -282,19 +279,13 @@ public final class EmailQuery {
                                     .isEmpty();
                 case EmailFilter.Size(long least, long below) -> email.octets() >= least && email.octets() < below;
                 case EmailFilter.HasFlag(String flag) -> email.flags().contains(flag);
-                case EmailFilter.ThreadHasFlag(String flag, boolean all) -> threadHas(email, flag, all);
+                case EmailFilter.ThreadHasFlag(String flag, boolean all) ->
+                    all ? threads.allHave(email.thread(), flag) : threads.someHave(email.thread(), flag);
                 case EmailFilter.HasAttachment _ ->
                     summary(email).filter(Summary::hasAttachment).isPresent();
                 case EmailFilter.HasWords(Words words) -> has(words, email);
                 case EmailFilter.HasHeader header -> has(words(header), email) && hasHeader(header, email);
             };
-        }
-
-        private boolean threadHas(EmailObject email, String flag, boolean all) {
-            List<EmailObject> thread = thread(email.thread());
-            return all
-                    ? thread.stream().allMatch(one -> one.flags().contains(flag))
-                    : thread.stream().anyMatch(one -> one.flags().contains(flag));
         }
 
         private boolean has(Words words, EmailObject email) {
