@@ -42,6 +42,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
@@ -438,6 +440,24 @@ final class ImapTranscriptTest {
         } else {
             assertThat(reply).as(place).isEqualTo(expected);
         }
+    }
+
+    @Test
+    void stopsRepeatingTheKeywordsOfAMailboxThatHasVeryMany() throws IOException {
+        StringBuilder commands =
+                new StringBuilder("a LOGIN anna secret\r\nb APPEND INBOX {1+}\r\nx\r\nc SELECT INBOX\r\n");
+        for (int round = 0; round < 10; round++) {
+            String prefix = "k" + round + "-";
+            commands.append(IntStream.range(0, 100)
+                    .mapToObj(number -> prefix + number)
+                    .collect(Collectors.joining(" ", "d STORE 1 FLAGS (", ")\r\n")));
+        }
+
+        String transcript = talk(commands + "e LOGOUT\r\n");
+
+        assertThat(transcript.lines().filter(line -> line.startsWith("* FLAGS ")))
+                .hasSize(4);
+        assertThat(transcript).contains("k9-99");
     }
 
     @Test

@@ -8,11 +8,9 @@ import dev.agora.core.wire.imap.command.ImapCommand;
 import dev.agora.core.wire.imap.encode.MailboxWriter;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.NavigableSet;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -45,17 +43,26 @@ final class ListCommand {
         if (!list.returns().metadata().isEmpty()) {
             metadata = client.mail.metadata(client.account());
         }
-        Set<String> subscribed = new HashSet<>(client.mail.subscriptions(client.account()));
+        List<String> subscribed =
+                list.selection().subscribed() || list.selection().recursiveMatch()
+                        ? client.mail.subscriptions(client.account())
+                        : List.of();
         List<MailboxPattern> patterns = list.patterns().stream()
                 .map(pattern -> new MailboxPattern(list.reference() + pattern))
                 .toList();
+        NavigableSet<String> unnamed = new TreeSet<>();
+        if (list.selection().recursiveMatch()) {
+            // RFC 9051 §6.3.9.6: a subscription that the patterns do not name is told at the mailboxes above it.
+            subscribed.stream().filter(name -> !isNamed(patterns, name)).forEach(unnamed::add);
+        }
         for (MailboxInfo info : all) {
             if (isNamed(patterns, info.name())) {
-                list(list, info, childSubscribed(list, info, subscribed, patterns));
+                list(list, info, hasBelow(unnamed, info.name()));
+                client.drainWhenLarge();
             }
         }
         if (list.selection().subscribed()) {
-            listMissing(subscribed, all, patterns);
+            listMissing(subscribed, patterns);
         }
         client.ok(list.tag(), "LIST");
     }
@@ -70,12 +77,11 @@ final class ListCommand {
         return false;
     }
 
-    /** Whether one below it is subscribed that the patterns do not name (RFC 9051 §6.3.9.6). */
-    private boolean childSubscribed(
-            ImapCommand.ListMailboxes list, MailboxInfo info, Set<String> subscribed, List<MailboxPattern> patterns) {
-        String below = info.name() + MailService.SEPARATOR;
-        return list.selection().recursiveMatch()
-                && subscribed.stream().anyMatch(name -> name.startsWith(below) && !isNamed(patterns, name));
+    /** Whether one of the names lies below {@code above}. */
+    static boolean hasBelow(NavigableSet<String> names, String above) {
+        String below = above + MailService.SEPARATOR;
+        String next = names.ceiling(below);
+        return next != null && next.startsWith(below);
     }
 
     private void list(ImapCommand.ListMailboxes list, MailboxInfo info, boolean childSubscribed) {
@@ -83,9 +89,7 @@ final class ListCommand {
                 || (list.selection().specialUse() && info.role().isEmpty())) {
             return;
         }
-        String below = info.name() + MailService.SEPARATOR;
-        String next = names.ceiling(below);
-        List<String> attributes = attributes(info, next != null && next.startsWith(below));
+        List<String> attributes = attributes(info, hasBelow(names, info.name()));
         if (info.isSubscribed()
                 && (list.returns().subscribed() || list.selection().subscribed())) {
             attributes.add("\\Subscribed");
@@ -103,11 +107,9 @@ final class ListCommand {
         }
     }
 
-    private void listMissing(Set<String> subscribed, List<MailboxInfo> all, List<MailboxPattern> patterns) {
-        Set<String> missing = new TreeSet<>(subscribed);
-        all.forEach(info -> missing.remove(info.name()));
-        for (String name : missing) {
-            if (isNamed(patterns, name)) {
+    private void listMissing(List<String> subscribed, List<MailboxPattern> patterns) {
+        for (String name : subscribed) {
+            if (!names.contains(name) && isNamed(patterns, name)) {
                 writer.list(List.of("\\NonExistent", "\\Subscribed"), name);
             }
         }

@@ -17,6 +17,8 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -39,6 +41,9 @@ final class Notifications {
 
     private Map<MailboxId, MailboxInfo> known;
     private Position metadata;
+
+    /** The mailboxes of {@link #known} by name. */
+    private NavigableMap<String, MailboxInfo> named = new TreeMap<>();
 
     Notifications(Client client, List<EventGroup> groups) {
         this.client = client;
@@ -90,6 +95,8 @@ final class Notifications {
         Overview now = client.mail.overview(client.account());
         Map<MailboxId, MailboxInfo> before = known;
         known = byId(now);
+        named = new TreeMap<>();
+        now.mailboxes().forEach(info -> named.put(info.name(), info));
         TreeSet<String> parents = new TreeSet<>();
         for (MailboxInfo old : before.values()) {
             if (!known.containsKey(old.id()) && wants(old, MailEvent.MAILBOX_NAME)) {
@@ -126,9 +133,8 @@ final class Notifications {
     }
 
     private List<String> attributes(MailboxInfo info) {
-        String below = info.name() + MailService.SEPARATOR;
-        List<String> attributes = ListCommand.attributes(
-                info, known.values().stream().anyMatch(other -> other.name().startsWith(below)));
+        List<String> attributes =
+                ListCommand.attributes(info, ListCommand.hasBelow(named.navigableKeySet(), info.name()));
         if (info.isSubscribed()) {
             attributes.add("\\Subscribed");
         }
@@ -146,14 +152,14 @@ final class Notifications {
 
     /** Whether only a mailbox above was renamed: of those below it nothing is told. */
     private boolean followsParent(MailboxInfo old, MailboxInfo info, Map<MailboxId, MailboxInfo> before) {
-        return known.values().stream()
-                .filter(above -> info.name().startsWith(above.name() + MailService.SEPARATOR))
-                .map(above -> Map.entry(
-                        above.name(), before.getOrDefault(above.id(), above).name()))
-                .anyMatch(above -> !above.getKey().equals(above.getValue())
-                        && old.name()
-                                .equals(above.getValue()
-                                        + info.name().substring(above.getKey().length())));
+        for (String name = parent(info.name()); !name.isEmpty(); name = parent(name)) {
+            MailboxInfo above = Objects.requireNonNull(named.get(name));
+            String oldName = before.getOrDefault(above.id(), above).name();
+            if (!oldName.equals(name) && old.name().equals(oldName + info.name().substring(name.length()))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void tellMessages(MailboxInfo old, MailboxInfo info) {

@@ -21,6 +21,9 @@ import java.util.TreeSet;
 final class Updates {
     private static final String SYSTEM_FLAGS = "\\Answered \\Flagged \\Deleted \\Seen \\Draft";
 
+    /** Each new keyword repeats the whole list, so thousands would cost their square. A client sees further ones only at their messages. */
+    private static final int MOST_KEYWORDS = 300;
+
     private final Client client;
     private final SelectedMailbox mailbox;
     private final FetchWriter fetches;
@@ -131,7 +134,7 @@ final class Updates {
     void learn(Collection<String> flags) {
         boolean isNew = false;
         for (String flag : flags) {
-            isNew |= !flag.startsWith("\\") && keywords.add(flag);
+            isNew |= !flag.startsWith("\\") && keywords.size() < MOST_KEYWORDS && keywords.add(flag);
         }
         if (isNew) {
             tellFlagsInUse();
