@@ -30,6 +30,9 @@ final class AuditTrail implements AdminTrail, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(AuditTrail.class);
     private static final String PREFIX = "Audit/";
     private static final int MOST_KEPT = 1000;
+    /** To look for the oldest records costs a read of all, and of those that RocksDB has not yet forgotten, so it is done once in so many changes. */
+    private static final int BETWEEN_LOOKS = 100;
+
     private static final int LONGEST_WORDS = 500;
     private static final Duration PAUSE = Duration.ofSeconds(5);
 
@@ -40,6 +43,9 @@ final class AuditTrail implements AdminTrail, AutoCloseable {
     private final Lane lane = new Lane("audit-trail");
     /** Confined to the lane. */
     private long lastMillis;
+
+    /** Records stored since the start; confined to the lane. */
+    private long stored;
 
     AuditTrail(Store store, OperationWriter writer, NodeId self, WallClock clock) {
         this.store = store;
@@ -90,6 +96,9 @@ final class AuditTrail implements AdminTrail, AutoCloseable {
     }
 
     private void forgetOldest() {
+        if (stored++ % BETWEEN_LOOKS != 0) {
+            return;
+        }
         List<String> keys =
                 store.read(reads -> reads.settings(PREFIX)).keySet().stream().toList();
         for (String oldest : keys.subList(0, Math.max(0, keys.size() - MOST_KEPT))) {
@@ -100,8 +109,10 @@ final class AuditTrail implements AdminTrail, AutoCloseable {
     /** {@code x:Audit/get}. */
     JsonNode get(JsonNode arguments) {
         ArrayNode list = JsonNodeFactory.instance.arrayNode();
-        for (byte[] bytes :
-                store.read(reads -> reads.settings(PREFIX)).sequencedValues().reversed()) {
+        List<byte[]> newest = store.read(reads -> reads.settings(PREFIX)).sequencedValues().reversed().stream()
+                .limit(MOST_KEPT)
+                .toList();
+        for (byte[] bytes : newest) {
             AuditRow row = RowCodec.open(AuditRow.parser(), bytes);
             ObjectNode entry = list.addObject()
                     .put("at", Instant.ofEpochMilli(row.getAtMillis()).toString())

@@ -28,7 +28,7 @@ final class AuditTrailTest {
     @BeforeEach
     void start(@TempDir Path folder) {
         node = new SingleNodeMail(folder);
-        trail = new AuditTrail(node.store, node.writer, new NodeId(7), () -> NOW);
+        trail = new AuditTrail(node.counted, node.writer, new NodeId(7), () -> NOW);
     }
 
     @AfterEach
@@ -84,14 +84,20 @@ final class AuditTrailTest {
 
     @Test
     void forgetsTheOldest() {
-        for (int change = 0; change < 1003; change++) {
+        for (int change = 0; change < 1103; change++) {
             ObjectNode one = NOTHING.deepCopy().put("address", "192.0.2." + change);
             trail.called("ada@example.org", "x:BlockedAddress/unblock", one, Optional.empty());
         }
 
-        await().untilAsserted(() -> assertThat(trail.get(NOTHING))
+        await().until(() -> node.store
+                .read(reads -> reads.setting("Audit/%013d-7".formatted(NOW.toEpochMilli() + 1102)))
+                .isPresent());
+        assertThat(node.counted.takeScans()).as("looks for old records").isLessThan(15);
+        int kept = node.store.read(reads -> reads.settings("Audit/").size());
+        assertThat(kept).isEqualTo(1002);
+        assertThat(trail.get(NOTHING))
                 .hasSize(1000)
                 .first()
-                .satisfies(row -> assertThat(row.path("deed").asText()).contains("192.0.2.1002")));
+                .satisfies(row -> assertThat(row.path("deed").asText()).contains("192.0.2.1102"));
     }
 }
