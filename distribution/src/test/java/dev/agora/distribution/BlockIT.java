@@ -134,7 +134,8 @@ class BlockIT {
     }
 
     private static JsonNode list(NodeProcess node) throws Exception {
-        return node.ask("x:BlockedAddress/get", JsonNodeFactory.instance.objectNode());
+        return node.ask("x:BlockedAddress/get", JsonNodeFactory.instance.objectNode())
+                .path("list");
     }
 
     private static ObjectNode address() {

@@ -53,6 +53,7 @@ class WebIT {
                 page.press("Block");
                 page.awaitText("198.51.100.0/28 is blocked on all nodes.");
 
+                turnsThePagesOfALongList(page, node);
                 showsTheCertificateOfEachNode(page);
                 filtersEvents(page, cluster);
                 findsByKeyboard(page);
@@ -93,6 +94,20 @@ class WebIT {
         assertThatThrownBy(() -> node.ask("x:Coordinator/test", misshapen)).hasMessageContaining("need a type");
         assertThatThrownBy(() -> node.ask("x:Account/delete", mailOnly.put("ifinstate", "0")))
                 .hasMessageContaining("did you mean 'ifInState'?");
+    }
+
+    /** One range is blocked already, and it sorts first. */
+    private static void turnsThePagesOfALongList(WebPage page, NodeProcess node) throws AdminException {
+        for (int last = 100; last < 200; last++) {
+            node.ask(
+                    "x:BlockedAddress/block",
+                    JsonNodeFactory.instance.objectNode().put("address", "203.0.113." + last));
+        }
+        page.awaitText("101 addresses are blocked");
+        page.press("Next 100");
+        page.await("tbody tr:only-child:has-text('203.0.113.199')");
+        page.fill("Find", "113.150");
+        page.await("tbody tr:only-child:has-text('203.0.113.150')");
     }
 
     /** Each node has made its own. */

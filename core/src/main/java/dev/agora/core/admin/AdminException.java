@@ -30,8 +30,8 @@ public final class AdminException extends Exception {
         return new AdminException("stateMismatch", reason);
     }
 
-    /** An argument is missing or unknown (RFC 8620 §3.6.2). */
-    static AdminException invalidArguments(String reason) {
+    /** An argument is missing, unknown or out of range (RFC 8620 §3.6.2). */
+    public static AdminException invalidArguments(String reason) {
         return new AdminException("invalidArguments", reason);
     }
 

@@ -100,7 +100,14 @@ public enum AdminMethod {
             "{\"node\":\"412\"}",
             "made the data of node {node} the cluster's"),
     /** The accounts. */
-    ACCOUNT_GET("x:Account/get", Access.READ, "All accounts, with what they take and may take.", "{}", ""),
+    ACCOUNT_GET(
+            "x:Account/get",
+            Access.READ,
+            "A page of the accounts whose address or alias has the text, with what they take and may take. With ids, at most 50, it gives those accounts instead.",
+            "{\"text\":\"@example.org\",\"limit\":100}",
+            "",
+            "from",
+            "ids"),
     /** A new account. */
     ACCOUNT_ADD(
             "x:Account/add",
@@ -209,7 +216,13 @@ public enum AdminMethod {
             "{\"address\":\"ada@example.org\",\"name\":\"phone\"}",
             "removed the app password {name} of {address}"),
     /** Blocks. */
-    BLOCKED_ADDRESS_GET("x:BlockedAddress/get", Access.READ, "The addresses that no node admits.", "{}", ""),
+    BLOCKED_ADDRESS_GET(
+            "x:BlockedAddress/get",
+            Access.READ,
+            "A page of the addresses that no node admits and whose range or reason has the text; total counts all blocks in force.",
+            "{\"text\":\"198.51.\",\"limit\":100}",
+            "",
+            "from"),
     /** A block. */
     BLOCKED_ADDRESS_BLOCK(
             "x:BlockedAddress/block",

@@ -33,6 +33,12 @@ public final class ApiPage {
 
     private static final String STATES = """
 
+            ## Long lists
+
+            `x:Account/get` and `x:BlockedAddress/get` answer with one page: `list`, and `next`. Repeat the call with that value as `from` until `next` is null. A page has at most
+            `limit` rows, 1000 unless you ask for fewer, and may have fewer although more follow. `text` is looked for anywhere in a name, in any case. Each page is read at its own
+            moment, so a row that is added or removed meanwhile may or may not be in the list.
+
             ## When somebody else changed it meanwhile
 
             `x:Coordinator/get` and each account of `x:Account/get` have a `state`. Give it as `ifInState` to a method that changes the same thing, as the forms of the web

@@ -10,7 +10,6 @@ import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.NewMessage;
 import dev.agora.core.store.command.OperationResult;
 import dev.agora.core.store.row.MailboxName;
-import dev.agora.core.store.row.MailboxTree;
 import dev.agora.core.store.row.StoredAccount;
 import dev.agora.core.store.row.StoredMailbox;
 import dev.agora.core.store.write.OperationWriter;
@@ -75,14 +74,8 @@ public final class ReplicatedDelivery implements DeliveryService {
     /** The mailbox of that name, else one whose name differs in case alone. */
     private Optional<MailboxId> mailbox(AccountId account, String name) {
         return store.read(reads -> reads.mailbox(account, MailboxName.canonical(name))
-                        .or(() -> {
-                            List<StoredMailbox> all = reads.mailboxes(account);
-                            MailboxTree tree = new MailboxTree(all);
-                            return all.stream()
-                                    .filter(mailbox -> MailboxName.isSameIgnoringCase(tree.nameOf(mailbox), name))
-                                    .findFirst();
-                        }))
-                .map(StoredMailbox::id);
+                .map(StoredMailbox::id)
+                .or(() -> reads.mailboxIgnoringCase(account, name)));
     }
 
     @Override

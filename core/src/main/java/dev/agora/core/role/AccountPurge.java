@@ -8,7 +8,6 @@ import dev.agora.core.model.Position;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.command.Command;
-import dev.agora.core.store.row.StoredAccount;
 import dev.agora.core.store.row.StoredObject;
 import java.io.IOException;
 import java.time.Duration;
@@ -62,15 +61,19 @@ public final class AccountPurge implements Task.Work {
         List<Portion> find(MailReads reads, AccountId account, Position after, Position upTo);
     }
 
+    /** An account and its last position. */
+    private record Reached(AccountId id, Position position) {}
+
     /** A removal, and how much it removes. */
     private record Portion(Command removal, int size) {}
 
     @Override
     public String run(Tenure tenure) throws IOException {
         Instant time = store.read(MailReads::time);
-        List<StoredAccount> accounts = store.read(MailReads::accounts);
+        List<Reached> accounts =
+                store.read(reads -> reads.ofEachAccount(account -> new Reached(account.id(), account.position())));
         Position reached = accounts.stream()
-                .map(StoredAccount::position)
+                .map(Reached::position)
                 .max(Position::compareTo)
                 .orElse(Position.NONE);
         PurgeDays before = store.read(reads -> reads.setting(progress))
@@ -79,7 +82,7 @@ public final class AccountPurge implements Task.Work {
         PurgeDays now = before.at(time, reached);
         Optional<Position> old = now.reachedBefore(time.minus(kept));
         long removed = 0;
-        for (StoredAccount account : old.isPresent() ? accounts : List.<StoredAccount>of()) {
+        for (Reached account : old.isPresent() ? accounts : List.<Reached>of()) {
             removed += purge(tenure, account.id(), now.purged(), old.get());
         }
         PurgeDays after = old.map(now::purgedUpTo).orElse(now);

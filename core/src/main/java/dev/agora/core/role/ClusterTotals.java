@@ -1,5 +1,6 @@
 package dev.agora.core.role;
 
+import dev.agora.core.model.AccountId;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.command.Command;
@@ -8,6 +9,7 @@ import dev.agora.core.store.row.StoredAccount;
 import dev.agora.core.wireformat.store.TotalsRow;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -30,10 +32,11 @@ public record ClusterTotals(long accounts, long messages, long octets, long near
 
     private static String run(Store store, Tenure tenure) throws IOException {
         ClusterTotals now = new ClusterTotals(0, 0, 0, 0);
-        for (StoredAccount account : store.read(MailReads::accounts)) {
+        for (Map.Entry<AccountId, StoredAccount.Storage> account :
+                store.read(reads -> reads.ofEachAccount(each -> Map.entry(each.id(), each.storage())))) {
             now = now.with(
-                    account,
-                    store.read(reads -> reads.mailboxes(account.id())).stream()
+                    account.getValue(),
+                    store.read(reads -> reads.mailboxes(account.getKey())).stream()
                             .mapToLong(mailbox -> mailbox.totals().messages())
                             .sum());
         }
@@ -43,8 +46,7 @@ public record ClusterTotals(long accounts, long messages, long octets, long near
         return now.accounts + " accounts with " + now.messages + " messages, " + now.octets + " octets";
     }
 
-    private ClusterTotals with(StoredAccount account, long more) {
-        StoredAccount.Storage storage = account.storage();
+    private ClusterTotals with(StoredAccount.Storage storage, long more) {
         boolean isNearlyFull = storage.quota() > 0 && storage.octets() >= NEARLY * storage.quota();
         return new ClusterTotals(
                 accounts + 1, messages + more, octets + storage.octets(), nearlyFull + (isNearlyFull ? 1 : 0));

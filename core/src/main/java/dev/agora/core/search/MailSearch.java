@@ -296,7 +296,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
 
     private @Nullable AccountId next() {
         if (!isBegun) {
-            store.read(MailReads::accounts).stream().map(StoredAccount::id).forEach(waiting::add);
+            waiting.addAll(store.read(reads -> reads.ofEachAccount(StoredAccount::id)));
             isBegun = true;
         }
         if (waiting.isEmpty()) {

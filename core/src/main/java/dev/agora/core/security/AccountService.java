@@ -2,6 +2,7 @@ package dev.agora.core.security;
 
 import dev.agora.core.mail.WriteResult;
 import dev.agora.core.model.AccountId;
+import dev.agora.core.model.Listing;
 import java.util.List;
 import java.util.Optional;
 
@@ -32,8 +33,11 @@ public interface AccountService {
     /** The account as if it had logged in, for an administrator who gives it a token. */
     Authenticator.LoginOutcome vouch(String address);
 
-    /** All accounts in ascending order of address; empty when this node cannot confirm with the others that it knows all. */
-    Optional<List<Account>> list();
+    /** A page of the accounts whose address or alias has a text; empty when this node cannot confirm with the others that it knows all. */
+    Optional<Listing<Account>> list(Listing.Request request);
+
+    /** The accounts with these ids that exist, as far as this node knows. */
+    List<Account> byIds(List<AccountId> ids);
 
     /**
      * One account.

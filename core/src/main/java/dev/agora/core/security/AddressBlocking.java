@@ -8,6 +8,7 @@ import dev.agora.core.event.ClusterEvent;
 import dev.agora.core.event.ClusterEvent.AddressBlocked;
 import dev.agora.core.event.ClusterEvent.AddressUnblocked;
 import dev.agora.core.event.ClusterEvent.AuthenticationFailures;
+import dev.agora.core.model.Listing;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Repeats;
@@ -146,9 +147,9 @@ public final class AddressBlocking implements BusListener, AutoCloseable {
         return Optional.of(say(new BlockChange(range.toString(), false, now, "", table.nextVersion(range))));
     }
 
-    /** The blocks in force. */
-    public List<BlockChange> list() {
-        return table.inForce();
+    /** A page of the blocks in force whose range or reason has a text. */
+    public Listing<BlockChange> list(Listing.Request request) {
+        return table.inForce(request);
     }
 
     /** The clients whose failures count now, the one with the most first. A block clears the count of its client. */

@@ -1,16 +1,17 @@
 package dev.agora.core.security;
 
+import dev.agora.core.model.Listing;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.store.row.BlockChange;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Predicate;
@@ -24,8 +25,8 @@ final class BlockTable {
 
     private static final int TRIM_FROM = 1024;
 
-    /** Most words; beyond, the oldest automatic blocks give way, and an administrator's last. */
-    static final int MOST_WORDS = 65_536;
+    /** Most automatic blocks; the oldest give way. What an administrator said is never dropped while it is in force. */
+    static final int MOST_AUTOMATIC = 65_536;
 
     private final WallClock clock;
     private final AddressRanges allowed;
@@ -42,24 +43,23 @@ final class BlockTable {
     }
 
     /** Takes a word; returns whether it was later than what was known. @throws IllegalArgumentException when its range cannot be read */
-    boolean take(BlockChange change) {
-        return takeAll(List.of(change));
+    synchronized boolean take(BlockChange change) {
+        AddressRange range = AddressRange.parse(change.range());
+        BlockChange before = words.get(range);
+        if (before != null && !change.isAfter(before)) {
+            return false;
+        }
+        prefixes.add(range.prefix());
+        words.put(range, change);
+        trim();
+        return true;
     }
 
-    /** Takes words; returns whether one of them was later than what was known. */
-    synchronized boolean takeAll(List<BlockChange> changes) {
+    /** Takes words; returns whether one of them was later than what was known. The lock is free between two, because the applying thread needs it too. */
+    boolean takeAll(List<BlockChange> changes) {
         boolean isNews = false;
         for (BlockChange change : changes) {
-            AddressRange range = AddressRange.parse(change.range());
-            BlockChange before = words.get(range);
-            if (before == null || change.isAfter(before)) {
-                prefixes.add(range.prefix());
-                words.put(range, change);
-                isNews = true;
-            }
-        }
-        if (isNews) {
-            trim();
+            isNews |= take(change);
         }
         return isNews;
     }
@@ -79,29 +79,35 @@ final class BlockTable {
         return Optional.ofNullable(words.get(range));
     }
 
-    /** All words, those on lifted and ended blocks included. */
-    synchronized List<BlockChange> words() {
-        return new ArrayList<>(words.values());
-    }
-
     /** Number of words. */
     synchronized int size() {
         return words.size();
     }
 
-    /** The blocks in force, in ascending order of their range's text. */
-    List<BlockChange> inForce() {
+    /** A page of the blocks in force whose range or reason has a text, in ascending order of their range's text. */
+    Listing<BlockChange> inForce(Listing.Request request) {
         Instant now = clock.instant();
-        return words().stream()
-                .filter(change -> change.isInForce(now))
-                .sorted(Comparator.comparing(BlockChange::range))
-                .toList();
+        TreeMap<String, BlockChange> first = new TreeMap<>();
+        for (BlockChange change : words.values()) {
+            boolean isWanted = change.isInForce(now)
+                    && change.range().compareTo(request.from()) >= 0
+                    && (request.matches(change.range()) || request.matches(change.reason()));
+            if (isWanted) {
+                first.put(change.range(), change);
+            }
+            if (first.size() > request.limit() + 1) {
+                first.pollLastEntry();
+            }
+        }
+        return new Listing<>(
+                first.values().stream().limit(request.limit()).toList(),
+                first.size() > request.limit() ? Optional.of(first.lastKey()) : Optional.empty());
     }
 
     /** Number of blocks in force. */
     long countInForce() {
         Instant now = clock.instant();
-        return words().stream().filter(change -> change.isInForce(now)).count();
+        return words.values().stream().filter(change -> change.isInForce(now)).count();
     }
 
     /** The widest of the {@code meant} blocks that keep an address out now; empty when it may come in. Costs one hash for each length of prefix. */
@@ -116,21 +122,20 @@ final class BlockTable {
         return Optional.empty();
     }
 
-    /** Forgets words whose block ended or was lifted a week ago, when the table has grown to twice what was left. */
+    /** Forgets words whose block ended or was lifted a week ago, and old automatic blocks, when the table has doubled or may have too many of those. */
     private void trim() {
-        if (words.size() >= trimAt) {
-            Instant oldest = clock.instant().minus(KEPT);
-            words.values().removeIf(change -> change.until().isBefore(oldest));
-            if (words.size() >= MOST_WORDS) {
-                words.values().stream()
-                        .sorted(Comparator.comparing((BlockChange change) -> !FailureKind.isReason(change.reason()))
-                                .thenComparingLong(BlockChange::version))
-                        .limit(MOST_WORDS / 4)
-                        .map(change -> AddressRange.parse(change.range()))
-                        .toList()
-                        .forEach(words::remove);
-            }
-            trimAt = Math.clamp(2L * words.size(), TRIM_FROM, MOST_WORDS);
+        if (words.size() < trimAt) {
+            return;
         }
+        Instant oldest = clock.instant().minus(KEPT);
+        words.values().removeIf(change -> change.until().isBefore(oldest));
+        List<Map.Entry<AddressRange, BlockChange>> automatic = words.entrySet().stream()
+                .filter(word -> FailureKind.isReason(word.getValue().reason()))
+                .sorted(Comparator.comparingLong(word -> word.getValue().version()))
+                .toList();
+        int others = words.size() - automatic.size();
+        int surplus = Math.max(0, automatic.size() - MOST_AUTOMATIC / 4 * 3);
+        automatic.subList(0, surplus).forEach(word -> words.remove(word.getKey()));
+        trimAt = Math.clamp(2L * words.size(), TRIM_FROM, others + MOST_AUTOMATIC);
     }
 }

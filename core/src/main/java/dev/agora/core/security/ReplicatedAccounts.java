@@ -8,6 +8,7 @@ import dev.agora.core.mail.objects.SharedAccount;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.Freshness;
+import dev.agora.core.model.Listing;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
 import dev.agora.core.model.Sha256;
@@ -161,12 +162,18 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
     }
 
     @Override
-    public Optional<List<Account>> list() {
+    public Optional<Listing<Account>> list(Listing.Request request) {
         return writer.catchUp()
-                ? Optional.of(store.read(reads -> reads.accounts().stream()
-                        .map(account -> listed(reads, account))
-                        .toList()))
+                ? Optional.of(store.read(reads -> reads.accountPage(request).map(account -> listed(reads, account))))
                 : Optional.empty();
+    }
+
+    @Override
+    public List<Account> byIds(List<AccountId> ids) {
+        return store.read(reads -> ids.stream()
+                .flatMap(id -> reads.account(id).stream())
+                .map(account -> listed(reads, account))
+                .toList());
     }
 
     private static Account listed(MailReads reads, StoredAccount account) {

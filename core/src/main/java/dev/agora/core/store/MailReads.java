@@ -4,6 +4,7 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.EmailId;
+import dev.agora.core.model.Listing;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
@@ -40,12 +41,14 @@ import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Typed reads of one snapshot of the state, valid as long as the underlying reader. Messages:
@@ -87,16 +90,24 @@ public final class MailReads {
         return !state.isEmpty(Table.ADDRESSES, new byte[0]);
     }
 
-    /** All accounts in ascending order of address. */
+    /** All accounts in ascending order of id. They may be many: a running node takes a part of each, or a page. */
     public List<StoredAccount> accounts() {
-        List<StoredAccount> accounts = new ArrayList<>();
-        state.scanPrefix(Table.ADDRESSES, new byte[0], (key, id) -> {
-            account(new AccountId(Keys.number(id)))
-                    .filter(account -> Arrays.equals(key, Keys.text(account.address())))
-                    .ifPresent(accounts::add);
-            return true;
-        });
-        return accounts;
+        return ofEachAccount(Function.identity());
+    }
+
+    /** A part of each account, in ascending order of id; the rest of its row is not kept. */
+    public <T> List<T> ofEachAccount(Function<StoredAccount, T> part) {
+        List<T> parts = new ArrayList<>();
+        state.scanPrefix(
+                Table.ACCOUNTS,
+                new byte[0],
+                (key, row) -> parts.add(part.apply(RowCodec.account(new AccountId(Keys.number(key)), row))));
+        return parts;
+    }
+
+    /** A page of the accounts whose address or alias has a text, in ascending order of that name. */
+    public Listing<StoredAccount> accountPage(Listing.Request request) {
+        return AccountPage.read(this, request);
     }
 
     /** The messages of an account. */
@@ -122,6 +133,24 @@ public final class MailReads {
             }
         }
         return found.flatMap(id -> mailbox(account, id));
+    }
+
+    /** The oldest mailbox whose full name differs from {@code name} in case at most. Reads only the names beside those on the way to it. */
+    public Optional<MailboxId> mailboxIgnoringCase(AccountId account, String name) {
+        List<Optional<MailboxId>> found = List.of(Optional.empty());
+        for (String level : MailboxName.levels(name)) {
+            List<Optional<MailboxId>> below = new ArrayList<>();
+            for (Optional<MailboxId> parent : found) {
+                state.scanPrefix(Table.MAILBOX_NAMES, Keys.name(account, parent, ""), (key, id) -> {
+                    if (MailboxName.isSameIgnoringCase(Keys.nameIn(key), level)) {
+                        below.add(Optional.of(new MailboxId(Keys.number(id))));
+                    }
+                    return true;
+                });
+            }
+            found = below;
+        }
+        return found.stream().flatMap(Optional::stream).min(Comparator.naturalOrder());
     }
 
     /** The mailbox with that name below another one, or at the top. */

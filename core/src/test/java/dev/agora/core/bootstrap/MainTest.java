@@ -4,12 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.admin.AdminHandler;
 import dev.agora.core.admin.AdminServer;
 import dev.agora.core.admin.AdminStream;
+import dev.agora.core.admin.Paging;
 import dev.agora.core.bootstrap.terminal.Environment;
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.config.AgoraConfig;
+import dev.agora.core.model.Listing;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -21,6 +24,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -165,12 +169,30 @@ class MainTest {
     void findsTheNodeByItsSettings() throws Exception {
         Path data = Files.createDirectories(directory.resolve("elsewhere"));
         Files.writeString(directory.resolve("node.toml"), "[data]\npath = \"" + data + "\"\n");
-        try (AdminServer server =
-                AdminServer.start(data, Map.of("x:Account/get", _ -> JsonNodeFactory.instance.arrayNode()))) {
+        try (AdminServer server = AdminServer.start(
+                data, Map.of("x:Account/get", _ -> Paging.answer(new Listing<>(List.of(), Optional.empty()))))) {
             assertThat(server.socket()).exists();
             assertThat(run("account", "list", "--config=node.toml")).isEqualTo(ExitCode.OK);
             assertThat(run("account", "list")).isEqualTo(ExitCode.FAILURE);
         }
+    }
+
+    @Test
+    void listsTheRowsOfAllPagesThatHaveAText() throws Exception {
+        AdminHandler pages = arguments -> {
+            Listing.Request asked = Paging.request(arguments);
+            ObjectNode row = JsonNodeFactory.instance.objectNode().put("address", asked.from() + asked.text());
+            return Paging.answer(
+                    new Listing<>(List.of(row), asked.from().isEmpty() ? Optional.of("bob") : Optional.empty()));
+        };
+        try (AdminServer _ = AdminServer.start(directory, Map.of("x:Account/get", pages))) {
+            assertThat(run("account", "list", "@example.org", "--data.path=" + directory))
+                    .isEqualTo(ExitCode.OK);
+        }
+
+        assertThat(out.toString(StandardCharsets.UTF_8))
+                .hasLineCount(3)
+                .containsSubsequence(" @example.org", " bob@example.org");
     }
 
     @Test

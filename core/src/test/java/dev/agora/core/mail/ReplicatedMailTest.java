@@ -9,6 +9,7 @@ import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.EmailId;
+import dev.agora.core.model.Listing;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.UidSet;
@@ -109,7 +110,12 @@ class ReplicatedMailTest {
         done(accounts.edit("ann@example.org").setEnabled(true));
 
         assertThat(accounts.verify("ann@example.org", "other")).isInstanceOf(LoginOutcome.Accepted.class);
-        assertThat(accounts.list().orElseThrow().getFirst().isDisabled()).isFalse();
+        assertThat(accounts.list(Listing.Request.FIRST)
+                        .orElseThrow()
+                        .rows()
+                        .getFirst()
+                        .isDisabled())
+                .isFalse();
     }
 
     @Test

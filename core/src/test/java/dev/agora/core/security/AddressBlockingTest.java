@@ -63,14 +63,14 @@ class AddressBlockingTest {
         for (int failure = 0; failure < 9; failure++) {
             two.blocking.loginFailed(CLIENT, "bert");
         }
-        assertThat(one.blocking.list()).isEmpty();
+        assertThat(one.blocked()).isEmpty();
 
         one.blocking.loggedIn(CLIENT, "anna");
         two.blocking.loginFailed(CLIENT, "carl");
 
         Awaitility.await()
                 .atMost(LIMIT)
-                .untilAsserted(() -> assertThat(one.blocking.list())
+                .untilAsserted(() -> assertThat(one.blocked())
                         .as("who logs in himself may not guess the passwords of others")
                         .hasSize(1));
     }
@@ -114,8 +114,8 @@ class AddressBlockingTest {
             }
         }
 
-        Awaitility.await().atMost(LIMIT).until(() -> one.blocking.list().size() == networks);
-        assertThat(two.blocking.list()).hasSizeBetween(60, 70);
+        Awaitility.await().atMost(LIMIT).until(() -> one.blocked().size() == networks);
+        assertThat(two.blocked()).hasSizeBetween(60, 70);
     }
 
     @Test
@@ -131,7 +131,7 @@ class AddressBlockingTest {
         one.close();
         one = new SecurityNode(1, folder, POLICY, network);
         assertThat(one.blocking.mayConnect(CLIENT)).isFalse();
-        assertThat(one.blocking.list()).containsExactly(answer.change());
+        assertThat(one.blocked()).containsExactly(answer.change());
     }
 
     @Test
@@ -156,7 +156,7 @@ class AddressBlockingTest {
         assertThat(two.blocking.mayConnect(CLIENT)).isTrue();
         two.apply(wordOfThePast(RANGE, false, 2));
         two.apply(wordOfThePast(OTHER_RANGE, true, 3));
-        Awaitility.await().atMost(LIMIT).until(() -> two.blocking.list().size() == 1);
+        Awaitility.await().atMost(LIMIT).until(() -> two.blocked().size() == 1);
         assertThat(two.blocking.mayConnect(CLIENT)).isTrue();
     }
 
@@ -203,7 +203,7 @@ class AddressBlockingTest {
             assertThat(one.blocking.mayConnect(CLIENT)).isFalse();
             assertThat(two.blocking.mayConnect(CLIENT)).isFalse();
         });
-        assertThat(one.blocking.list().getFirst().reason()).contains("10 failed logins");
+        assertThat(one.blocked().getFirst().reason()).contains("10 failed logins");
     }
 
     @Test
@@ -220,7 +220,7 @@ class AddressBlockingTest {
             assertThat(one.blocking.mayConnect(CLIENT)).isFalse();
             assertThat(two.blocking.mayConnect(CLIENT)).isFalse();
         });
-        assertThat(one.blocking.list().getFirst().reason()).isEqualTo("6 protocol errors");
+        assertThat(one.blocked().getFirst().reason()).isEqualTo("6 protocol errors");
     }
 
     @Test
@@ -276,7 +276,7 @@ class AddressBlockingTest {
                 .atMost(LIMIT)
                 .untilAsserted(
                         () -> assertThat(one.blocking.mayConnect(sentinel)).isFalse());
-        assertThat(one.blocking.list()).hasSize(1);
+        assertThat(one.blocked()).hasSize(1);
     }
 
     @Test
@@ -322,8 +322,8 @@ class AddressBlockingTest {
             two.blocking.protocolBroken(scanner);
             return !two.blocking.mayConnect(scanner);
         });
-        assertThat(two.blocking.list()).anyMatch(block -> block.reason().contains("failed logins"));
-        assertThat(two.blocking.list()).anyMatch(block -> block.reason().contains("protocol errors"));
+        assertThat(two.blocked()).anyMatch(block -> block.reason().contains("failed logins"));
+        assertThat(two.blocked()).anyMatch(block -> block.reason().contains("protocol errors"));
     }
 
     @Test
@@ -350,7 +350,7 @@ class AddressBlockingTest {
         }
         four.blocking.loginFailed(guesser, "anna");
         Awaitility.await().atMost(LIMIT).until(() -> !four.blocking.mayConnect(guesser));
-        assertThat(four.blocking.list()).singleElement().satisfies(block -> {
+        assertThat(four.blocked()).singleElement().satisfies(block -> {
             assertThat(block.range()).isEqualTo("192.0.2.8/32");
             assertThat(block.reason()).isEqualTo("10 failed logins");
         });
@@ -371,7 +371,7 @@ class AddressBlockingTest {
         Awaitility.await()
                 .atMost(LIMIT)
                 .until(() -> !one.blocking.mayConnect(CLIENT) && !two.blocking.mayConnect(CLIENT));
-        assertThat(one.blocking.list().getFirst().reason()).isEqualTo("10 failed logins");
+        assertThat(one.blocked().getFirst().reason()).isEqualTo("10 failed logins");
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.agora.core.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agora.core.model.Listing;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.store.row.BlockChange;
 import java.net.InetAddress;
@@ -9,6 +10,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
@@ -27,15 +29,42 @@ class BlockTableTest {
     @Test
     void dropsTheOldestAutomaticBlocksFirstWhenItIsFull() {
         table.take(block(1));
-        for (int client = 0; client < BlockTable.MOST_WORDS + 10; client++) {
+        for (int client = 0; client < BlockTable.MOST_AUTOMATIC + 10; client++) {
             String range = "10." + (client >> 16) + "." + (client >> 8 & 0xFF) + "." + (client & 0xFF) + "/32";
             table.take(new BlockChange(range, true, END, "35 protocol errors", client + 2));
         }
 
-        assertThat(table.size()).isLessThanOrEqualTo(BlockTable.MOST_WORDS);
+        assertThat(table.size()).isLessThanOrEqualTo(BlockTable.MOST_AUTOMATIC);
         assertThat(isBlocked(table)).as("an administrator's block").isTrue();
         assertThat(table.word(AddressRange.parse("10.0.0.0/32"))).isEmpty();
         assertThat(table.word(AddressRange.parse("10.1.0.9/32"))).isPresent();
+    }
+
+    @Test
+    void keepsAnyNumberOfAnAdministratorsBlocks() {
+        for (int client = 0; client < 100_000; client++) {
+            String range = "10." + (client >> 16) + "." + (client >> 8 & 0xFF) + "." + (client & 0xFF) + "/32";
+            table.take(new BlockChange(range, true, END, "on a list", client + 1));
+        }
+
+        assertThat(table.countInForce()).isEqualTo(100_000);
+        assertThat(table.blocking(InetAddress.ofLiteral("10.0.0.0"), _ -> true)).isPresent();
+    }
+
+    @Test
+    void listsTheBlocksWithATextInPages() {
+        for (int client = 9; client > 0; client--) {
+            table.take(new BlockChange("10.0.0." + client + "/32", client != 3, END, client % 2 == 1 ? "Spam" : "", 1));
+        }
+        Listing.Request spam = new Listing.Request("spam", "", 2);
+
+        Listing<String> first = table.inForce(spam).map(BlockChange::range);
+        Listing<String> last =
+                table.inForce(spam.at(first.next().orElseThrow())).map(BlockChange::range);
+
+        assertThat(first.rows()).containsExactly("10.0.0.1/32", "10.0.0.5/32");
+        assertThat(last).isEqualTo(new Listing<>(List.of("10.0.0.7/32", "10.0.0.9/32"), Optional.empty()));
+        assertThat(table.inForce(new Listing.Request("0.4/", "", 2)).rows()).hasSize(1);
     }
 
     @Test
@@ -47,7 +76,7 @@ class BlockTableTest {
         assertThat(table.take(block(1))).isFalse();
 
         assertThat(isBlocked(table)).isFalse();
-        assertThat(table.inForce()).isEmpty();
+        assertThat(table.inForce(Listing.Request.FIRST).rows()).isEmpty();
     }
 
     @Test
@@ -65,7 +94,7 @@ class BlockTableTest {
             BlockTable other = table("");
             words.forEach(other::take);
 
-            assertThat(other.inForce())
+            assertThat(other.inForce(Listing.Request.FIRST).rows())
                     .containsExactly(new BlockChange(RANGE, true, START.plusSeconds(7200), "longer", 6));
         }
     }

@@ -15,6 +15,7 @@ import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.DataId;
 import dev.agora.core.model.HostPort;
+import dev.agora.core.model.Listing;
 import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.Position;
@@ -229,5 +230,10 @@ final class SecurityNode implements AutoCloseable, NodeRpc, Membership, Replicat
                 blocking.logged(change);
             }
         }
+    }
+
+    /** The first page of the blocks in force. */
+    List<BlockChange> blocked() {
+        return blocking.list(Listing.Request.FIRST).rows();
     }
 }

@@ -320,13 +320,19 @@ final class AccountCommand extends CommandGroup {
     /** {@code account list}. */
     @Command(name = "list", description = "Lists the accounts.")
     static final class ListAll extends NodeCommand implements Runnable {
+        @Parameters(
+                arity = "0..1",
+                paramLabel = "TEXT",
+                description = "Only those whose address or alias has this text.")
+        private String text = "";
+
         ListAll(Environment environment) {
             super(environment);
         }
 
         @Override
         public void run() {
-            node.call("x:Account/get", NodeOptions.noArguments(), ListAll::words);
+            node.list("x:Account/get", text, ListAll::words);
         }
 
         private static String words(JsonNode result) {

@@ -105,13 +105,19 @@ final class AddressCommand extends CommandGroup {
     /** {@code address list}. */
     @Command(name = "list", description = "Lists the blocks in force.")
     static final class ListAll extends NodeCommand implements Runnable {
+        @Parameters(
+                arity = "0..1",
+                paramLabel = "TEXT",
+                description = "Only those whose range or reason has this text.")
+        private String text = "";
+
         ListAll(Environment environment) {
             super(environment);
         }
 
         @Override
         public void run() {
-            node.call("x:BlockedAddress/get", NodeOptions.noArguments(), ListAll::words);
+            node.list("x:BlockedAddress/get", text, ListAll::words);
         }
 
         private static String words(JsonNode result) {

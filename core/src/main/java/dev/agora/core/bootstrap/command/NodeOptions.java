@@ -1,6 +1,7 @@
 package dev.agora.core.bootstrap.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.admin.AdminClient;
@@ -60,6 +61,22 @@ final class NodeOptions {
         } catch (AdminException refused) {
             throw new CommandFailure(refused.reason());
         }
+    }
+
+    /** Asks for each page of a list, and prints the rows that have {@code text} as one array, in JSON or in words. */
+    void list(String command, String text, Function<JsonNode, String> words) {
+        ArrayNode rows = JsonNodeFactory.instance.arrayNode();
+        ObjectNode arguments = noArguments().put("text", text);
+        try {
+            do {
+                JsonNode page = ask(command, arguments);
+                page.path("list").forEach(rows::add);
+                arguments.put("from", page.path("next").textValue());
+            } while (arguments.hasNonNull("from"));
+        } catch (AdminException refused) {
+            throw new CommandFailure(refused.reason());
+        }
+        print(environment, json ? rows.toPrettyString() + "\n" : words.apply(rows));
     }
 
     /** The node's result; prints nothing. @throws AdminException with the node's reason, or when no node answers */

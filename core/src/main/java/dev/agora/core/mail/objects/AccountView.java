@@ -25,6 +25,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** An account's objects as of one moment; valid only within {@link MailObjects#read}. Messages that have {@code \Deleted} everywhere are not there. */
@@ -97,6 +98,22 @@ public final class AccountView {
     /** One mailbox. */
     public Optional<MailboxObject> mailbox(MailboxId id) {
         return reads.mailbox(account.id(), id).map(AccountView::mailbox);
+    }
+
+    /** The mailbox with that name below another one, or at the top. */
+    public Optional<MailboxId> child(Optional<MailboxId> parent, String level) {
+        return reads.child(account.id(), parent, level);
+    }
+
+    /** A mailbox and those above it, the highest last; empty when there is no such mailbox. */
+    public List<MailboxId> path(MailboxId id) {
+        return Stream.iterate(
+                        mailbox(id),
+                        Optional::isPresent,
+                        lower -> lower.flatMap(MailboxObject::parent).flatMap(this::mailbox))
+                .flatMap(Optional::stream)
+                .map(MailboxObject::id)
+                .toList();
     }
 
     private static MailboxObject mailbox(StoredMailbox mailbox) {

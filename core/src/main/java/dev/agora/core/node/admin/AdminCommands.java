@@ -1,9 +1,7 @@
 package dev.agora.core.node.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.AdminHandler;
 import dev.agora.core.admin.AdminServer;
@@ -16,7 +14,6 @@ import dev.agora.core.security.AdminRole;
 import dev.agora.core.security.Authenticator.LoginOutcome;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -59,7 +56,7 @@ public final class AdminCommands {
     private Map<String, AdminHandler> handlers() {
         return Map.of(
                 "x:Account/get",
-                arguments -> list(),
+                new AccountList(accounts)::get,
                 "x:Cluster/leave",
                 departure::leave,
                 "x:Cluster/remove",
@@ -110,10 +107,8 @@ public final class AdminCommands {
                                 + " it started; set admin.port to a free one, or ask another node"));
         String named = arguments.path("address").asText("");
         String address = named.isEmpty()
-                ? all().stream()
-                        .filter(account -> account.role() == AdminRole.ADMIN && !account.isDisabled())
-                        .map(AccountService.Account::address)
-                        .findFirst()
+                ? new AccountList(accounts)
+                        .firstAdministrator()
                         .orElseThrow(() -> new AdminException("no account is an administrator yet:"
                                 + " make one with 'agora account role ADDRESS admin'"))
                 : named;
@@ -134,28 +129,5 @@ public final class AdminCommands {
                         + " that may log in; 'agora account list' shows all, and which are disabled");
             case LoginOutcome.Unavailable(String reason) -> throw new AdminException(reason);
         };
-    }
-
-    private List<AccountService.Account> all() throws AdminException {
-        return accounts.list()
-                .orElseThrow(
-                        () -> new AdminException("this node cannot confirm with the others that it knows all accounts;"
-                                + " 'agora cluster status' says why"));
-    }
-
-    private JsonNode list() throws AdminException {
-        ArrayNode list = JSON.arrayNode();
-        all().forEach(account -> {
-            ObjectNode row = list.addObject()
-                    .put("id", account.id().value())
-                    .put("address", account.address())
-                    .put("disabled", account.isDisabled())
-                    .put("octets", account.octets())
-                    .put("quota", account.quota())
-                    .put("role", account.role().word())
-                    .put("state", account.state());
-            account.aliases().forEach(row.putArray("aliases")::add);
-        });
-        return list;
     }
 }

@@ -16,13 +16,13 @@ import dev.agora.core.node.keys.StoreSecret;
 import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.WallClock;
-import dev.agora.core.store.MailReads;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.blob.BlobFiles;
 import dev.agora.core.store.command.Applied;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.rocks.RocksStore;
 import dev.agora.core.store.row.LargeBlob;
+import dev.agora.core.store.row.StoredAccount;
 import dev.agora.core.store.write.OperationWriter;
 import java.io.IOException;
 import java.io.InputStream;
@@ -98,7 +98,11 @@ final class Backups {
             link(true);
             ObjectNode label =
                     JSON.objectNode().put("cluster", cluster.toString()).put("entry", entry);
-            label.put("accounts", parts.store.read(MailReads::accounts).size());
+            label.put(
+                    "accounts",
+                    parts.store
+                            .read(reads -> reads.ofEachAccount(StoredAccount::id))
+                            .size());
             if (parts.hasClusterKey) {
                 byte[] check = sealer().seal(cluster.toString().getBytes(StandardCharsets.US_ASCII), PURPOSE);
                 label.put("key", HexFormat.of().formatHex(check));

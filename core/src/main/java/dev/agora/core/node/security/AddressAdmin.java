@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.AdminHandler;
+import dev.agora.core.admin.Paging;
 import dev.agora.core.security.AddressBlocking;
 import dev.agora.core.security.AddressRange;
 import dev.agora.core.security.BlockAnswer;
@@ -36,7 +37,7 @@ public record AddressAdmin(AddressBlocking blocking, MemberAddresses members) {
                 "x:BlockedAddress/unblock",
                 this::unblock,
                 "x:BlockedAddress/get",
-                _ -> list(),
+                this::list,
                 "x:Failure/get",
                 _ -> failures());
     }
@@ -83,10 +84,10 @@ public record AddressAdmin(AddressBlocking blocking, MemberAddresses members) {
         return row(answer.get().change(), answer.get().isStored());
     }
 
-    private JsonNode list() {
-        ArrayNode list = JSON.arrayNode();
-        blocking.list().forEach(change -> list.add(row(change, blocking.isStored(change))));
-        return list;
+    private JsonNode list(JsonNode arguments) throws AdminException {
+        return Paging.answer(
+                        blocking.list(Paging.request(arguments)).map(change -> row(change, blocking.isStored(change))))
+                .put("total", blocking.count());
     }
 
     private JsonNode failures() {

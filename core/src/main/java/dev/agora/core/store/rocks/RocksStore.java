@@ -37,6 +37,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -355,8 +356,8 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
         log.info("store replaced by a copy from another node, now at entry {}", applied.index());
         blobs.replaced();
         listener.replaced();
-        List<StoredAccount> accounts = read(MailReads::accounts);
-        accounts.forEach(account -> moved(account.id(), EnumSet.allOf(ChangeType.class), account.position()));
+        read(reads -> reads.ofEachAccount(account -> Map.entry(account.id(), account.position())))
+                .forEach(at -> moved(at.getKey(), EnumSet.allOf(ChangeType.class), at.getValue()));
     }
 
     /** Ends it when the last read has ended; idempotent. */

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.admin.AdminException;
 import dev.agora.core.mail.SingleNodeMail;
+import dev.agora.core.model.Listing;
 import dev.agora.core.security.AccountEditor;
 import dev.agora.core.security.AccountService;
 import dev.agora.core.security.AdminRole;
@@ -98,7 +99,7 @@ class AccountAdminTest {
         for (Runnable change : changes) {
             ObjectNode read = read();
             change.run();
-            var changed = node.accounts.list();
+            var changed = node.accounts.list(Listing.Request.FIRST);
 
             for (String method :
                     List.of("setPassword", "disable", "enable", "setQuota", "setAlias", "setRole", "delete")) {
@@ -106,7 +107,7 @@ class AccountAdminTest {
                         .hasFieldOrPropertyWithValue("type", "stateMismatch")
                         .hasMessageContainingAll(ADA, "repeat your change");
             }
-            assertThat(node.accounts.list()).isEqualTo(changed);
+            assertThat(node.accounts.list(Listing.Request.FIRST)).isEqualTo(changed);
         }
     }
 
@@ -132,7 +133,7 @@ class AccountAdminTest {
     }
 
     private AccountService.Account ada() {
-        return node.accounts.list().orElseThrow().getFirst();
+        return node.accounts.list(Listing.Request.FIRST).orElseThrow().rows().getFirst();
     }
 
     /** Arguments that fit each method, with the present state. */

@@ -15,6 +15,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Reads the properties that a client sets on a mailbox and checks them against the other mailboxes, so that errors name
@@ -29,13 +30,13 @@ final class MailboxDraft {
     private static final String NAME = "name";
 
     private final SetCall call;
-    private final List<MailboxObject> all;
+
     private final Optional<MailboxObject> present;
 
     /** @param present the mailbox that changes; empty for a new one */
     MailboxDraft(SetCall call, Optional<MailboxObject> present) {
         this.call = call;
-        this.all = call.context().read(call.account(), AccountView::mailboxes);
+
         this.present = present;
     }
 
@@ -71,38 +72,38 @@ final class MailboxDraft {
                         id -> id == 0 ? Optional.<MailboxId>empty() : Optional.of(new MailboxId(id)))
                 .orElseGet(() -> present.flatMap(MailboxObject::parent));
         String level = name.or(() -> present.map(MailboxObject::name)).orElse("");
-        all.stream()
-                .filter(other -> other.parent().equals(above) && other.name().equals(level) && !isPresent(other))
-                .findFirst()
+        view(view -> view.child(above, level))
+                .filter(other -> !isPresent(other))
                 .ifPresent(other -> {
                     throw new MethodError("alreadyExists", "there is a mailbox '" + level + "' at that place already")
-                            .with("existingId", new TextNode(Ids.of(other.id())));
+                            .with("existingId", new TextNode(Ids.of(other)));
                 });
     }
 
-    private boolean isPresent(MailboxObject other) {
-        return present.filter(own -> own.id().equals(other.id())).isPresent();
+    private boolean isPresent(MailboxId other) {
+        return present.filter(own -> own.id().equals(other)).isPresent();
     }
 
     private long parent(JsonNode value) {
         if (value.isNull()) {
             return 0;
         }
-        Optional<MailboxObject> parent = find(call.context().id(value.asText()));
-        Optional<MailboxObject> above = parent;
-        while (above.isPresent()) {
-            if (isPresent(above.get())) {
-                throw MethodError.invalidProperties("a mailbox cannot move below itself", PARENT);
-            }
-            above = above.get().parent().flatMap(id -> find(Ids.of(id)));
+        List<MailboxId> path = Ids.MAILBOX.number(call.context().id(value.asText())).stream()
+                .mapToObj(MailboxId::new)
+                .findFirst()
+                .map(id -> view(view -> view.path(id)))
+                .orElse(List.of());
+        if (path.isEmpty()) {
+            throw MethodError.invalidProperties("there is no mailbox " + value, PARENT);
         }
-        return parent.orElseThrow(() -> MethodError.invalidProperties("there is no mailbox " + value, PARENT))
-                .id()
-                .value();
+        if (path.stream().anyMatch(this::isPresent)) {
+            throw MethodError.invalidProperties("a mailbox cannot move below itself", PARENT);
+        }
+        return path.getFirst().value();
     }
 
-    private Optional<MailboxObject> find(String id) {
-        return all.stream().filter(mailbox -> Ids.of(mailbox.id()).equals(id)).findFirst();
+    private <T> T view(Function<AccountView, T> read) {
+        return call.context().read(call.account(), read);
     }
 
     private static String name(JsonNode value) {
@@ -120,7 +121,9 @@ final class MailboxDraft {
         if (!role.isEmpty() && !ROLES.contains(role)) {
             throw MethodError.invalidProperties("there is no role " + value, "role");
         }
-        if (!role.isEmpty() && all.stream().anyMatch(other -> other.role().equals(role) && !isPresent(other))) {
+        if (!role.isEmpty()
+                && view(AccountView::mailboxes).stream()
+                        .anyMatch(other -> other.role().equals(role) && !isPresent(other.id()))) {
             throw MethodError.invalidProperties("another mailbox has the role " + role, "role");
         }
         return role;

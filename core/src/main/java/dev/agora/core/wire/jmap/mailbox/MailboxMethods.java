@@ -20,14 +20,13 @@ import dev.agora.core.wire.jmap.call.ReadMethod;
 import dev.agora.core.wire.jmap.call.Results;
 import dev.agora.core.wire.jmap.call.SetCall;
 import dev.agora.core.wire.jmap.call.SetMethod;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** {@code Mailbox/get}, {@code changes} and {@code set}, and the JSON form of a mailbox. */
 public final class MailboxMethods {
@@ -74,11 +73,19 @@ public final class MailboxMethods {
                 account,
                 view -> new GetMethod.Objects(
                         ChangesMethod.State.of(view, ChangeType.MAILBOX),
-                        view.mailboxes().stream()
-                                .filter(mailbox -> ids.filter(wanted -> !wanted.contains(Ids.of(mailbox.id())))
-                                        .isEmpty())
+                        ids.map(wanted -> named(view, wanted)).orElseGet(view::mailboxes).stream()
                                 .map(mailbox -> json(mailbox, isReadOnly))
                                 .toList()));
+    }
+
+    /** The mailboxes with these ids, in ascending order of id. */
+    private static List<MailboxObject> named(AccountView view, Collection<String> ids) {
+        return ids.stream()
+                .flatMapToLong(id -> Ids.MAILBOX.number(id).stream())
+                .sorted()
+                .mapToObj(MailboxId::new)
+                .flatMap(id -> view.mailbox(id).stream())
+                .toList();
     }
 
     private static ObjectNode json(MailboxObject mailbox, boolean isReadOnly) {
@@ -129,18 +136,22 @@ public final class MailboxMethods {
         });
         boolean removesEmails = call.arguments().flag("onDestroyRemoveEmails");
         call.destroyEach(
-                lowestFirst(call.context().read(call.account(), AccountView::mailboxes)),
+                call.context()
+                        .read(
+                                call.account(),
+                                view -> lowestFirst(view, call.destroys().values())),
                 id -> Results.require(call.context()
                         .mail()
                         .dropMailbox(call.account(), mailbox(id), removesEmails, call.condition())));
     }
 
     /** A client may name a mailbox before those below it. */
-    private static Comparator<String> lowestFirst(List<MailboxObject> all) {
-        Map<String, String> above = new HashMap<>();
-        all.forEach(mailbox -> mailbox.parent().ifPresent(parent -> above.put(Ids.of(mailbox.id()), Ids.of(parent))));
-        return Comparator.comparingLong(
-                id -> -Stream.iterate(id, Objects::nonNull, above::get).count());
+    private static Comparator<String> lowestFirst(AccountView view, Collection<String> ids) {
+        Map<String, Integer> levels = new HashMap<>();
+        named(view, ids)
+                .forEach(mailbox ->
+                        levels.put(Ids.of(mailbox.id()), view.path(mailbox.id()).size()));
+        return Comparator.comparingInt(id -> -levels.getOrDefault(id, 1));
     }
 
     /** All properties that the client did not set itself. */

@@ -1,12 +1,14 @@
 // Who has mail here, and what each may do.
 import { html, nothing } from './lit-html.js';
 import { callAll } from './api.js';
+import { Pager } from './pager.js';
 import { capital, moment, plural, size } from './words.js';
 
 const GB = 1_000_000_000;
+const pager = new Pager();
 
 let open; // The address whose row is open.
-let wanted = '';
+let isSought = false; // Whether a link named the open account, which may stand on a later page.
 let shown; // The app password or token that was just made; forgotten when its row closes.
 let basis; // The open account as it was when typing began: the forms keep showing it, and send its state.
 
@@ -78,20 +80,25 @@ export default {
   every: 5000,
   async load() {
     const address = open;
-    const [accounts, passwords] = await callAll(['x:Account/get'], ...(address ? [['x:AppPassword/get', { address }]] : []));
-    return [accounts, new Map([[address, passwords]])];
+    const asked = pager.args;
+    const [accounts, passwords] = await callAll(['x:Account/get', asked], ...(address ? [['x:AppPassword/get', { address }]] : []));
+    const isLater = isSought && accounts.next && !accounts.list.some(account => account.address === address);
+    isSought = false;
+    if (!isLater) return [Object.assign(accounts, { asked }), new Map([[address, passwords]])];
+    pager.begin(address);
+    return this.load();
   },
   seek(thing) {
     open = new URLSearchParams(`address=${thing}`).get('address'); // Decodes, and takes a malformed escape as it is.
-    wanted = '';
+    isSought = true;
+    pager.begin();
   },
   leave() {
     shown = undefined;
     basis = undefined;
   },
-  view([{ list }, passwords], context) {
+  view([accounts, passwords], context) {
     const { act, draw, refresh, mayChange } = context;
-    const found = list.filter(account => [account.address, ...account.aliases].some(address => address.includes(wanted.toLowerCase())));
     const add = event => {
       event.preventDefault();
       const { address, password } = event.target.elements;
@@ -104,26 +111,23 @@ export default {
       draw();
       refresh();
     };
-    const filter = event => {
-      wanted = event.target.value;
-      draw();
-    };
-    return html`<h1>${capital(plural(list.length, 'account'))}</h1>
+    return html`<h1>${pager.isWhole(accounts) ? capital(plural(accounts.list.length, 'account')) : 'Accounts'}</h1>
       <p class="lead">They log in by IMAP and JMAP on any node.</p>
       ${mayChange ? html`<form class="line" @submit=${add}>
         <label>Address<input name="address" type="email" required placeholder="ada@example.org"></label>
         <label>Password<input name="password" type="password" autocomplete="new-password" required minlength="8"></label>
         <button class="go">Add</button>
       </form>` : nothing}
-      <div class="row bar"><input type="search" placeholder="Find an address" aria-label="Find" .value=${wanted} @input=${filter}></div>
+      ${pager.search('Find an address', refresh)}
       <div class="wide"><table>
         <thead><tr><th>Address</th><th>May</th><th class="num">Mail</th><th class="num">Quota</th><th>Also</th><th></th></tr></thead>
-        <tbody>${found.map(account => html`<tr>
+        <tbody>${accounts.list.map(account => html`<tr>
           <td>${account.address}</td><td>${account.disabled ? html`<b class="warn">not log in</b>` : { none: 'read mail', viewer: 'see this interface', admin: 'administer' }[account.role]}</td>
           <td class="num">${size(account.octets)}</td><td class="num">${account.quota === 0 ? 'none' : size(account.quota)}</td><td>${account.aliases.join(', ')}</td>
           <td class="do"><button id="thing-${encodeURIComponent(account.address)}" aria-expanded=${open === account.address} @click=${() => toggle(account.address)}>${mayChange ? 'Change' : 'App passwords'}</button></td></tr>
           ${open === account.address ? html`<tr class="open"><td colspan="6"><div class="tools" @input=${() => { basis ??= account; }}>
             ${mayChange ? editor(basis ?? account, passwords.get(open), context) : keys(open, passwords.get(open), context)}</div></td></tr>` : nothing}`)}</tbody>
-      </table></div>`;
+      </table></div>
+      ${pager.foot(accounts, refresh)}`;
   },
 };

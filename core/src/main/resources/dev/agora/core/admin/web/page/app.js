@@ -20,7 +20,7 @@ let page = overview;
 let data; // What the open page was last told; none before its first answer.
 let problem = ''; // Why nobody is signed in, or the page is not up to date.
 let outcome; // What the last act came to: text, and whether it was refused.
-let round = 0; // Grows with each page that is opened: answers for another one are dropped.
+let round = 0; // Grows with each page that is opened and each time it asks: answers to earlier questions are dropped.
 let timer;
 let sought; // What gets the focus once the page has its data: the thing that the hash names, or the heading.
 
@@ -53,6 +53,7 @@ function fail(error) {
 
 async function refresh() {
   clearTimeout(timer);
+  round += 1;
   const own = round;
   try {
     const answers = await page.load();

@@ -1,11 +1,13 @@
 // Addresses that no node admits.
 import { html, nothing } from './lit-html.js';
 import { callAll } from './api.js';
+import { Pager } from './pager.js';
 import { capital, moment, number, plural, span } from './words.js';
 
 const HOUR = 3_600_000;
 const TIMES = [['an hour', HOUR], ['a day', 24 * HOUR], ['30 days', 720 * HOUR], ['until lifted', 0]];
 const ALLOWED = [['security.allowed-ips', 'Never blocked'], ['security.trusted-ips', 'Never blocked automatically']];
+const pager = new Pager();
 
 /** A count beside the limit at which it blocks; a limit of 0 never blocks. */
 const tally = (value, limit) => (value === 0 ? '–'
@@ -24,9 +26,13 @@ function failures({ list, total, windowMillis, loginLimit, protocolErrorLimit })
 export default {
   name: 'Blocked addresses',
   every: 3000,
-  load: () => callAll(['x:BlockedAddress/get'], ['x:Setting/get'], ['x:Failure/get']),
-  view([{ list }, settings, failed], { act, mayChange }) {
-    const blocked = list.filter(row => row.blocked);
+  async load() {
+    const asked = pager.args;
+    const [blocks, ...others] = await callAll(['x:BlockedAddress/get', asked], ['x:Setting/get'], ['x:Failure/get']);
+    return [Object.assign(blocks, { asked }), ...others];
+  },
+  view([blocks, settings, failed], { act, refresh, mayChange }) {
+    const { list, total } = blocks;
     const block = event => {
       event.preventDefault();
       const { address, reason, time } = event.target.elements;
@@ -35,7 +41,7 @@ export default {
         [`${result.address} is blocked on all nodes.`, ...result.warnings.map(warning => `${capital(warning)}.`)].join(' '), event.target);
     };
     const lift = address => act('x:BlockedAddress/unblock', { address }, () => `${address} is admitted again.`);
-    return html`<h1>${blocked.length === 0 ? 'No address is blocked' : `${capital(plural(blocked.length, 'address is', 'addresses are'))} blocked`}</h1>
+    return html`<h1>${total === 0 ? 'No address is blocked' : `${capital(plural(total, 'address is', 'addresses are'))} blocked`}</h1>
       <p class="lead">Every node refuses them at once, whichever node they troubled. Who guesses passwords is blocked by itself.</p>
       ${mayChange ? html`<form class="line" @submit=${block}>
         <label>Address or range<input name="address" required placeholder="198.51.100.0/28" spellcheck="false"></label>
@@ -43,11 +49,13 @@ export default {
         <label>For<select name="time">${TIMES.map(([name, millis]) => html`<option value=${millis}>${name}</option>`)}</select></label>
         <button class="go">Block</button>
       </form>` : nothing}
-      ${blocked.length === 0 ? nothing : html`<div class="wide"><table>
+      ${total === 0 ? nothing : pager.search('Find an address or a reason', refresh)}
+      ${list.length === 0 ? nothing : html`<div class="wide"><table>
         <thead><tr><th>Address</th><th>Until</th><th>Why</th><th></th></tr></thead>
-        <tbody>${blocked.map(row => html`<tr><td><code>${row.address}</code></td><td>${row.until === null ? 'lifted' : moment(row.until)}</td><td>${row.reason}</td>
+        <tbody>${list.map(row => html`<tr><td><code>${row.address}</code></td><td>${row.until === null ? 'lifted' : moment(row.until)}</td><td>${row.reason}</td>
           <td class="do">${mayChange ? html`<button @click=${() => lift(row.address)}>Admit</button>` : nothing}</td></tr>`)}</tbody>
       </table></div>`}
+      ${pager.foot(blocks, refresh)}
       ${failures(failed)}
       <h2>Allow list of this node</h2>
       ${ALLOWED.map(([key, meaning]) => html`<p>${meaning} (<code>${key}</code>): ${settings.list.find(row => row.key === key).value || 'none'}</p>`)}`;

@@ -6,7 +6,9 @@ import { moment, nodeNames, number } from './words.js';
 const KEPT = 500;
 const SHOWN = 200;
 const DRAW_MILLIS = 100;
-const ASK_MILLIS = 5000;
+const ASK_MILLIS = 1000;
+const ASKED_AT_ONCE = 50;
+const MOST_ADDRESSES = 10_000;
 const RATE_MILLIS = 10_000;
 const ACCOUNT = /^account (\d+)/;
 
@@ -15,17 +17,20 @@ let events = [];
 let isPaused = false;
 let drawing; // The timer of the next drawing: a busy cluster has more events than a browser has frames.
 let samples = []; // The statuses of the last seconds, the oldest first.
-let addresses = new Map(); // By the id of the account, as events name it.
+const addresses = new Map(); // By the id of the account, as events name it.
 let asked = 0;
 const kinds = new Set();
 const wanted = { kind: '', node: '', words: '' };
 
-/** Asks for the addresses, beside the page: the answer needs a majority, and the events do not. */
+/** Asks, beside the page, for the addresses of the newest events that have only an id. */
 async function learnAddresses(draw) {
-  if (Date.now() - asked < ASK_MILLIS) return;
+  const ids = [...new Set(events.flatMap(event => ACCOUNT.exec(text(event))?.[1] ?? []))].slice(0, ASKED_AT_ONCE).map(Number);
+  if (ids.length === 0 || Date.now() - asked < ASK_MILLIS) return;
   asked = Date.now();
   try {
-    addresses = new Map((await call('x:Account/get')).list.map(({ id, address }) => [String(id), address]));
+    const { list } = await call('x:Account/get', { ids });
+    if (addresses.size > MOST_ADDRESSES) addresses.clear();
+    list.forEach(({ id, address }) => addresses.set(String(id), address));
     draw();
   } catch (refused) {
     console.info(`Accounts are shown by their ids: ${refused.message}`);
@@ -79,7 +84,7 @@ export default {
   },
   view([status], { draw }) {
     follow(draw);
-    if (events.some(event => ACCOUNT.test(text(event)))) learnAddresses(draw);
+    learnAddresses(draw);
     if (samples.at(-1) !== status) samples = [...samples.filter(({ time }) => new Date(status.time) - new Date(time) <= RATE_MILLIS), status];
     const names = nodeNames(status.members);
     const found = events.filter(fits).slice(0, SHOWN);

@@ -4,14 +4,31 @@ import { call } from './api.js';
 import { capital, nodeNames, plural } from './words.js';
 
 const SHOWN = 10;
+const ASKED = 100;
+const TYPING_MILLIS = 200;
 
 let nodes = [];
 let accounts = [];
+let hasMore = false; // Whether more accounts fit than were asked for.
+let typing;
 let problem = ''; // Why nodes or accounts may be missing.
 let wanted = '';
 let chosen = 0;
 
 const dialog = () => document.querySelector('dialog');
+
+const learn = (method, args, take, draw) => call(method, args).then(take, refused => { problem = refused.message; }).then(draw);
+
+/** Asks for the accounts that fit what is typed; the answer to earlier words is dropped. */
+function learnAccounts(draw) {
+  const text = wanted.trim();
+  learn('x:Account/get', { text, limit: ASKED }, ({ list, next }) => {
+    if (text !== wanted.trim()) return;
+    hasMore = next !== null;
+    accounts = list.flatMap(({ address, aliases }) => [address, ...aliases].map(name =>
+      ({ name, kind: name === address ? 'account' : 'alias', hash: `#/accounts/${encodeURIComponent(address)}` })));
+  }, draw);
+}
 
 /** Opens the dialog. Pages are there at once; nodes and accounts come each when it is answered. */
 export function find(draw) {
@@ -21,14 +38,10 @@ export function find(draw) {
   chosen = 0;
   draw();
   dialog().showModal();
-  const learn = (method, take) => call(method).then(take, refused => { problem = refused.message; }).then(draw);
-  learn('x:Cluster/get', ({ members }) => {
+  learn('x:Cluster/get', {}, ({ members }) => {
     nodes = [...nodeNames(members)].map(([id, name]) => ({ name, kind: `node ${id}`, hash: `#/overview/${id}` }));
-  });
-  learn('x:Account/get', ({ list }) => {
-    accounts = list.flatMap(({ address, aliases }) => [address, ...aliases].map(name =>
-      ({ name, kind: name === address ? 'account' : 'alias', hash: `#/accounts/${encodeURIComponent(address)}` })));
-  });
+  }, draw);
+  learnAccounts(draw);
 }
 
 /** The dialog; `go` opens the place of a hash. */
@@ -47,6 +60,8 @@ export function finder(pages, go, draw) {
   const type = event => {
     wanted = event.target.value;
     chosen = 0;
+    clearTimeout(typing);
+    typing = setTimeout(learnAccounts, TYPING_MILLIS, draw);
     draw();
   };
   const press = event => {
@@ -58,7 +73,7 @@ export function finder(pages, go, draw) {
     draw();
     document.getElementById(`found-${chosen}`).scrollIntoView({ block: 'nearest' });
   };
-  const said = all.length === 0 ? 'Nothing fits.' : all.length > found.length ? `${found.length} of ${all.length}: type more.` : `${capital(plural(all.length, 'result'))}.`;
+  const said = all.length === 0 ? 'Nothing fits.' : all.length > found.length ? `${found.length} of ${hasMore ? 'many' : all.length}: type more.` : `${capital(plural(all.length, 'result'))}.`;
   return html`<dialog aria-label="Find" @click=${({ target }) => { if (target === dialog()) target.close(); }}><div>
     <input role="combobox" aria-label="Page, node or account" placeholder="Page, node or account" autocomplete="off" spellcheck="false" aria-autocomplete="list"
       aria-controls="found" aria-expanded=${found.length > 0} aria-activedescendant=${active < 0 ? nothing : `found-${active}`} .value=${wanted} @input=${type} @keydown=${press}>

@@ -1,0 +1,75 @@
+package dev.agora.core.node.admin;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.admin.AdminException;
+import dev.agora.core.admin.Paging;
+import dev.agora.core.model.AccountId;
+import dev.agora.core.model.Listing;
+import dev.agora.core.security.AccountService;
+import dev.agora.core.security.AccountService.Account;
+import dev.agora.core.security.AdminRole;
+import java.util.List;
+import java.util.Optional;
+
+/** {@code x:Account/get}, and the search for an administrator. Safe for all threads; may wait for the other nodes. */
+record AccountList(AccountService accounts) {
+    /** Fewer than a page has: an account may have a thousand aliases, and this answer cannot end early. */
+    private static final int MOST_IDS = 50;
+
+    JsonNode get(JsonNode arguments) throws AdminException {
+        Listing<Account> page = arguments.hasNonNull("ids")
+                ? new Listing<>(accounts.byIds(ids(arguments)), Optional.empty())
+                : page(Paging.request(arguments));
+        return Paging.answer(page.map(AccountList::json));
+    }
+
+    /** The address of the first administrator who may log in. */
+    Optional<String> firstAdministrator() throws AdminException {
+        Optional<String> from = Optional.of("");
+        while (from.isPresent()) {
+            Listing<Account> page = page(Listing.Request.FIRST.at(from.get()));
+            for (Account account : page.rows()) {
+                if (account.role() == AdminRole.ADMIN && !account.isDisabled()) {
+                    return Optional.of(account.address());
+                }
+            }
+            from = page.next();
+        }
+        return Optional.empty();
+    }
+
+    private Listing<Account> page(Listing.Request request) throws AdminException {
+        return accounts.list(request)
+                .orElseThrow(
+                        () -> new AdminException("this node cannot confirm with the others that it knows all accounts;"
+                                + " 'agora cluster status' says why"));
+    }
+
+    private static List<AccountId> ids(JsonNode arguments) throws AdminException {
+        JsonNode ids = arguments.path("ids");
+        boolean areIds = ids.isArray()
+                && ids.size() <= MOST_IDS
+                && ids.valueStream().allMatch(id -> id.isIntegralNumber() && id.canConvertToLong() && id.asLong() > 0);
+        if (!areIds || arguments.size() > 1) {
+            throw AdminException.invalidArguments(
+                    "ids must be a list of at most " + MOST_IDS + " ids of accounts, and the only argument");
+        }
+        return ids.valueStream().map(id -> new AccountId(id.asLong())).toList();
+    }
+
+    private static ObjectNode json(Account account) {
+        ObjectNode row = JsonNodeFactory.instance
+                .objectNode()
+                .put("id", account.id().value())
+                .put("address", account.address())
+                .put("disabled", account.isDisabled())
+                .put("octets", account.octets())
+                .put("quota", account.quota())
+                .put("role", account.role().word())
+                .put("state", account.state());
+        account.aliases().forEach(row.putArray("aliases")::add);
+        return row;
+    }
+}
