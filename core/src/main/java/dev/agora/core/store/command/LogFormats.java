@@ -35,9 +35,15 @@ public record LogFormats(int highest, Map<Class<? extends Command>, Integer> sin
     /** From this format on, command time follows clocks that were set back by more than a day, and new accounts count on from deleted ones. */
     public static final int LONG_LIFE = 10;
 
+    /**
+     * From this format on, a mailbox does not move where the name of one below it would be too long or too deep. Old fingerprints of deliveries go as fast as new
+     * ones come. The removal of a deleted account notes how far it is.
+     */
+    public static final int HELD_BOUNDS = 10;
+
     /** The formats of this version. */
     public static final LogFormats CURRENT = new LogFormats(
-            LONG_LIFE,
+            HELD_BOUNDS,
             Map.ofEntries(
                     Map.entry(Command.ChangeEmails.class, 3),
                     Map.entry(Command.ChangeMailbox.class, 3),
