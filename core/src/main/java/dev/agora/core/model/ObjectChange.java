@@ -12,6 +12,9 @@ public record ObjectChange(long id, Optional<byte[]> value) {
     /** The id of the one object of a kind; it is created when it is first set. */
     public static final long ONLY = 1;
 
+    /** Most octets of a value. */
+    public static final int MOST_OCTETS = 64 * 1024;
+
     /** Checks the range. */
     public ObjectChange {
         if (id < 0) {

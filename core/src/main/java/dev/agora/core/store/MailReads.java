@@ -146,13 +146,13 @@ public final class MailReads {
         return String.join(String.valueOf(MailboxName.SEPARATOR), levels);
     }
 
-    /** All mailboxes of an account in ascending order of id. */
+    /** All mailboxes of an account in ascending order of id, without their keywords: do not write them back. */
     public List<StoredMailbox> mailboxes(AccountId account) {
         List<StoredMailbox> mailboxes = new ArrayList<>();
         state.scanPrefix(
                 Table.MAILBOXES,
                 Keys.account(account),
-                (key, row) -> mailboxes.add(RowCodec.mailbox(Keys.mailboxOf(key), row)));
+                (key, row) -> mailboxes.add(RowCodec.listedMailbox(Keys.mailboxOf(key), row)));
         mailboxes.removeIf(StoredMailbox::isDropped);
         return mailboxes;
     }
@@ -233,6 +233,12 @@ public final class MailReads {
     public boolean hasDue(long millis) {
         byte[] end = Keys.number(Math.max(0, millis));
         return !state.isEmpty(Table.DUE, new byte[0], end) || !state.isEmpty(Table.UPLOADS, new byte[0], end);
+    }
+
+    /** Octets that an account uploaded lately, whether or not messages name them by now. */
+    public long uploaded(AccountId account) {
+        byte[] octets = state.get(Table.META, Keys.uploaded(account));
+        return octets == null ? 0 : Keys.number(octets);
     }
 
     /** Whether an account uploaded a blob lately, or a message of it names the blob. */

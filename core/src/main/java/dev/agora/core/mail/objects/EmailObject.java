@@ -4,6 +4,7 @@ import dev.agora.core.mail.MessageRow;
 import dev.agora.core.model.EmailId;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.ThreadId;
+import dev.agora.core.store.row.StoredEmail;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.SortedSet;
@@ -26,6 +27,9 @@ public record EmailObject(
         Instant received,
         SortedSet<String> flags,
         SortedSet<MailboxId> mailboxes) {
+    /** Most mailboxes that a client can put one message into. */
+    public static final int MOST_MAILBOXES = StoredEmail.MOST_MAILBOXES;
+
     /** Copies the mailboxes. */
     public EmailObject {
         mailboxes = Collections.unmodifiableSortedSet(new TreeSet<>(mailboxes));

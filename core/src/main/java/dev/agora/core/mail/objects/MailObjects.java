@@ -36,6 +36,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * The mail of all accounts as objects with ids. Reads are answered by this node's replica as it is, so a caller that must not read old mail asks
@@ -102,6 +103,12 @@ public final class MailObjects {
 
     /** Keeps bytes that a client gave, for an hour at least, and until a message names them. The spool stays the caller's. */
     public WriteResult<BlobId> upload(AccountId account, Spool content) {
+        // The log decides, but a large upload that it refuses has reached the disks of the voters by then.
+        Optional<String> problem = store.read(reads -> reads.account(account)
+                .flatMap(found -> found.storage().problemOfUpload(reads.uploaded(account), content.octets())));
+        if (problem.isPresent()) {
+            return new WriteResult.Refused<>(WriteResult.Reason.OVER_QUOTA, problem.get());
+        }
         return whereIsRoom(() -> switch (bodies.keep(content)) {
             case Bodies.Kept.Failed(String text) -> new WriteResult.Unavailable<>(text);
             case Bodies.Kept.As(var body, var _) ->
@@ -172,7 +179,19 @@ public final class MailObjects {
     /** Changes messages, each for itself; at most {@link Command.ChangeEmails#MOST_CHANGES}. */
     public WriteResult<List<Outcome>> changeEmails(
             AccountId account, List<EmailChange> changes, Optional<Position> ifInState) {
-        return outcomes(account, ChangeType.EMAIL, ifInState, new Command.ChangeEmails(account, changes));
+        WriteResult<List<Outcome>> result =
+                outcomes(account, ChangeType.EMAIL, ifInState, new Command.ChangeEmails(account, changes));
+        while (result instanceof WriteResult.Done<List<Outcome>>(List<Outcome> done, var _)
+                && done.size() < changes.size()) {
+            Command rest = new Command.ChangeEmails(account, changes.subList(done.size(), changes.size()));
+            result = outcomes(writer.write(rest))
+                            instanceof WriteResult.Done<List<Outcome>>(List<Outcome> more, Position position)
+                    ? new WriteResult.Done<>(
+                            Stream.concat(done.stream(), more.stream()).toList(), position)
+                    : new WriteResult.Unknown<>("the first " + done.size()
+                            + " messages were changed, and the others may not be: fetch the changes");
+        }
+        return result;
     }
 
     /** Creates a mailbox, or changes one. */

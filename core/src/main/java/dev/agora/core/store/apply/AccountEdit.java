@@ -4,6 +4,7 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.EmailId;
 import dev.agora.core.model.Position;
 import dev.agora.core.store.MailReads;
+import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.command.OperationResult.Reason;
 import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.RowCodec;
@@ -19,6 +20,7 @@ final class AccountEdit {
     private final MailboxRows mailboxes;
     private final ThreadRows threads;
     private final EmailRows emails;
+    private final Load load = new Load();
     private final StoredAccount before;
     private StoredAccount account;
 
@@ -29,7 +31,7 @@ final class AccountEdit {
         this.account = account;
         this.log = new ChangeLog(writes, account, place);
         this.mailboxes = new MailboxRows(writes, account.id());
-        this.threads = new ThreadRows(writes, account.id(), mailboxes);
+        this.threads = new ThreadRows(writes, account.id(), mailboxes, load);
         this.emails = new EmailRows(this, writes, place);
     }
 
@@ -63,6 +65,20 @@ final class AccountEdit {
 
     EmailRows emails() {
         return emails;
+    }
+
+    Load load() {
+        return load;
+    }
+
+    /** Whether the log has reached {@link LogFormats#BOUNDED_WORK}. */
+    boolean isBounded() {
+        return reads().logFormat() >= LogFormats.BOUNDED_WORK;
+    }
+
+    /** Whether this operation has done enough, and must leave further messages to another one. */
+    boolean isFull() {
+        return load.isFull() && isBounded();
     }
 
     WriteSet writes() {

@@ -47,6 +47,9 @@ final class Arrivals {
         edit.requireRoom(octets);
         MailboxId first = command.mailboxes().getFirst();
         for (Command.Append.Arrival arrival : command.messages()) {
+            if (arrival.fingerprint().length == 0) {
+                requireLight(edit, command);
+            }
             StoredEmail.Content content = new StoredEmail.Content(
                     arrival.message().body().blob(),
                     arrival.header(),
@@ -57,6 +60,21 @@ final class Arrivals {
         }
         StoredMailbox mailbox = edit.mailboxes().require(first);
         return new Appended(mailbox.uids().validity(), uids.build());
+    }
+
+    /** Bounds what a client appends. An import is not bounded: it must bring back all that was there. */
+    private static void requireLight(AccountEdit edit, Command.Append command) {
+        requireFew(edit, command.mailboxes().size());
+        if (edit.isFull()) {
+            throw new Refusal(Reason.TOO_LARGE, "these messages are too much work together: append fewer at once");
+        }
+    }
+
+    /** Refuses to put a message into so many mailboxes, if they are too many. */
+    static void requireFew(AccountEdit edit, int mailboxes) {
+        if (mailboxes > StoredEmail.MOST_MAILBOXES && edit.isBounded()) {
+            throw new Refusal(Reason.TOO_LARGE, "a message is in at most " + StoredEmail.MOST_MAILBOXES + " mailboxes");
+        }
     }
 
     private static void remove(AccountEdit edit, Command.Append.Replaced replaced) {

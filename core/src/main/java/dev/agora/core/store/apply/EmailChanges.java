@@ -11,6 +11,7 @@ import dev.agora.core.store.command.OperationResult.Reason;
 import dev.agora.core.store.row.Flags;
 import dev.agora.core.store.row.StoredEmail;
 import dev.agora.core.store.row.StoredEmail.Membership;
+import dev.agora.core.store.row.StoredMailbox;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,9 @@ final class EmailChanges {
         }
         List<ObjectOutcome> outcomes = new ArrayList<>();
         for (EmailChange change : command.changes()) {
+            if (edit.isFull()) {
+                break;
+            }
             Optional<OperationResult.Refused> refusal = Optional.empty();
             try {
                 change(edit, change);
@@ -48,6 +52,7 @@ final class EmailChanges {
                 .email(change.email())
                 .filter(StoredEmail::isVisible)
                 .orElseThrow(() -> new Refusal(Reason.NOT_FOUND, "there is no such message any more"));
+        edit.load().add(email.keywords().size() + email.mailboxes().size());
         StoredEmail after = switch (change) {
             case EmailChange.Destroy _ -> in(email, new TreeMap<>());
             case EmailChange.Update update ->
@@ -92,13 +97,16 @@ final class EmailChanges {
         if (after.isEmpty()) {
             throw new Refusal(Reason.INVALID, "a message is in at least one mailbox");
         }
+        int count = after.size() + places.size() - before.size();
+        if (count > places.size()) {
+            Arrivals.requireFew(edit, count);
+        }
         for (MailboxId mailbox : after) {
-            if (edit.mailboxes()
+            StoredMailbox found = edit.mailboxes()
                     .find(mailbox)
-                    .filter(found -> !found.isDropped())
-                    .isEmpty()) {
-                throw new Refusal(Reason.INVALID, "there is no mailbox " + mailbox);
-            }
+                    .filter(row -> !row.isDropped())
+                    .orElseThrow(() -> new Refusal(Reason.INVALID, "there is no mailbox " + mailbox));
+            edit.load().add(found); // It stays in memory, also when the change is refused.
         }
         for (MailboxId mailbox : after) {
             Membership place = places.get(mailbox);

@@ -31,6 +31,7 @@ final class EmailRows {
     private final ChangeLog log;
     private final MailboxRows mailboxes;
     private final ThreadRows threads;
+    private final Load load;
 
     EmailRows(AccountEdit edit, WriteSet writes, Place place) {
         this.writes = writes;
@@ -39,6 +40,7 @@ final class EmailRows {
         this.log = edit.log();
         this.mailboxes = edit.mailboxes();
         this.threads = edit.threads();
+        this.load = edit.load();
     }
 
     /** Puts a message in the place of what it was before, null for a new one. Returns it with its positions. */
@@ -50,6 +52,10 @@ final class EmailRows {
             concerned = new TreeSet<>(concerned);
             concerned.addAll(old.mailboxes().keySet());
         }
+        load.add(concerned.size()
+                + Math.max(
+                        email.keywords().size(),
+                        old == null ? 0 : old.keywords().size()));
         for (MailboxId mailbox : concerned) {
             place(mailbox, old, email);
         }
@@ -114,11 +120,13 @@ final class EmailRows {
         }
         list(Optional.of(mailbox), email, was != null && !was.isDeleted(), is != null && !is.isDeleted());
         StoredMailbox.Changes changes = found.get().changes();
-        mailboxes.put(found.get()
+        StoredMailbox after = found.get()
                 .withTotals(totals)
                 .withKeywords(email.keywords())
                 .withChanges(new StoredMailbox.Changes(
-                        changes.created(), changes.last(), email.changes().last(), changes.own())));
+                        changes.created(), changes.last(), email.changes().last(), changes.own()));
+        mailboxes.put(after);
+        load.add(after);
     }
 
     private void leave(MailboxId mailbox, StoredEmail email, Membership was) {

@@ -25,7 +25,8 @@ public final class EpochGap {
         MailReads reads = new MailReads(writes);
         long gap = LEAST + Math.max(0, Duration.between(reads.time(), now).toSeconds());
         for (StoredAccount account : reads.accounts()) {
-            for (StoredMailbox mailbox : reads.mailboxes(account.id())) {
+            for (StoredMailbox listed : reads.mailboxes(account.id())) {
+                StoredMailbox mailbox = reads.mailbox(account.id(), listed.id()).orElseThrow();
                 StoredMailbox.Uids uids = mailbox.uids();
                 long next = uids.next() + Math.min(gap, Math.max(0, Uid.MAX - uids.next()) / 2);
                 StoredMailbox moved =

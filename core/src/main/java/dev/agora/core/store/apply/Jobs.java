@@ -171,16 +171,20 @@ final class Jobs {
         if (job.copies().isEmpty()) {
             return job.refusal();
         }
-        UidSet some = job.copies().first(MessageChanges.MOST_CHANGED);
+        UidSet.Builder removed = new UidSet.Builder();
         MessageReads reads = new MessageReads(edit.writes(), edit.id());
-        for (Uid uid : some.toList()) {
+        for (Uid uid : job.copies().first(MessageChanges.MOST_CHANGED).toList()) {
+            if (edit.isFull()) {
+                break;
+            }
+            removed.add(uid.value());
             // Another client may have expunged or moved a copy meanwhile.
             reads.present(job.mailbox(), uid).ifPresent(copy -> MessageChanges.remove(edit, copy, job.mailbox()));
         }
         begin(
                 edit.writes(),
                 id,
-                new Job.UndoCopy(job.account(), job.mailbox(), job.copies().without(some), job.refusal()));
+                new Job.UndoCopy(job.account(), job.mailbox(), job.copies().without(removed.build()), job.refusal()));
         return new OperationResult.Running();
     }
 
@@ -192,7 +196,7 @@ final class Jobs {
                 .first(MessageChanges.MOST_CHANGED)
                 .iterator();
         if (present.hasNext()) {
-            while (present.hasNext()) {
+            while (present.hasNext() && !edit.isFull()) {
                 StoredEmail email =
                         reads.email(mailbox, new Uid(present.nextLong())).orElseThrow();
                 MessageChanges.remove(edit, email, mailbox);

@@ -18,7 +18,10 @@ import dev.agora.core.store.row.StoredMailbox;
 import dev.agora.core.store.row.Table;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Changes of mailboxes. */
 final class MailboxCommands {
@@ -104,7 +107,7 @@ final class MailboxCommands {
                     isTold ? Reason.HAS_CHILDREN : Reason.FORBIDDEN,
                     "mailbox '" + name + "' has mailboxes below it: delete those first");
         }
-        if (mailbox.isSubscribed()) {
+        if (mailbox.isSubscribed() && (!edit.isBounded() || hasRoomForSubscription(edit))) {
             // RFC 9051 §6.3.7: a subscription outlives its mailbox.
             edit.writes().put(Table.SUBSCRIPTIONS, Keys.subscription(edit.id(), name), new byte[0]);
         }
@@ -138,6 +141,9 @@ final class MailboxCommands {
 
     /** Gives a mailbox another name that is free, or another place; those below it follow. */
     static void move(AccountEdit edit, StoredMailbox mailbox, Optional<MailboxId> above, String level) {
+        if (edit.isBounded()) {
+            requireNamesBelow(edit, mailbox, edit.reads().nameOf(edit.id(), mailbox.withName(above, level)));
+        }
         edit.writes().delete(Table.MAILBOX_NAMES, Keys.name(edit.id(), mailbox.parent(), mailbox.name()));
         edit.writes()
                 .put(
@@ -146,6 +152,23 @@ final class MailboxCommands {
                         Keys.number(mailbox.id().value()));
         edit.mailboxes().find(mailbox.id());
         edit.mailboxes().put(mailbox.withName(above, level));
+    }
+
+    /** Refuses a new name with which a mailbox below would have too long a name, or too many levels. */
+    private static void requireNamesBelow(AccountEdit edit, StoredMailbox moved, String name) {
+        if (!edit.reads().hasChildren(edit.id(), moved.id())) {
+            return;
+        }
+        Map<Optional<MailboxId>, List<StoredMailbox>> children =
+                edit.reads().mailboxes(edit.id()).stream().collect(Collectors.groupingBy(StoredMailbox::parent));
+        requireNamesBelow(children, moved.id(), name);
+    }
+
+    private static void requireNamesBelow(
+            Map<Optional<MailboxId>, List<StoredMailbox>> children, MailboxId parent, String name) {
+        for (StoredMailbox child : children.getOrDefault(Optional.of(parent), List.of())) {
+            requireNamesBelow(children, child.id(), allowed(name + MailboxName.SEPARATOR + child.name()));
+        }
     }
 
     static OperationResult subscribe(AccountEdit edit, Command.Subscribe command) {
@@ -159,13 +182,17 @@ final class MailboxCommands {
         byte[] key = Keys.subscription(edit.id(), name);
         if (!command.subscribed()) {
             edit.writes().delete(Table.SUBSCRIPTIONS, key);
-        } else if (edit.reads().danglingSubscriptions(edit.id()).size() < MAX_MAILBOXES) {
+        } else if (hasRoomForSubscription(edit)) {
             edit.writes().put(Table.SUBSCRIPTIONS, key, new byte[0]);
         } else {
             throw new Refusal(
                     Reason.OVER_QUOTA, "an account has at most " + MAX_MAILBOXES + " subscriptions without a mailbox");
         }
         return new OperationResult.Done();
+    }
+
+    private static boolean hasRoomForSubscription(AccountEdit edit) {
+        return edit.reads().danglingSubscriptions(edit.id()).size() < MAX_MAILBOXES;
     }
 
     private static StoredMailbox require(AccountEdit edit, String name) {

@@ -27,10 +27,12 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 
-/** One step of a change of messages: at most {@value #MOST_CHANGED} of them, so that no other operation waits for longer. Confined to the applying thread. */
+/** One step of a change of messages: at most {@value #MOST_CHANGED} of them, and fewer when they are a full {@link Load}, so that no other operation waits for longer. Confined to the applying thread. */
 final class MessageChanges {
     static final int MOST_CHANGED = 500;
     private static final int MOST_LOOKED_AT = 50_000;
+    /** Messages that are read together, with their threads. */
+    private static final int PORTION = 50;
 
     private final AccountEdit edit;
     private final Command.ChangeMessages command;
@@ -94,9 +96,20 @@ final class MessageChanges {
                         > Uid.MAX) {
             throw new Refusal(Reason.FORBIDDEN, "the mailbox has not enough UIDs left: rename it");
         }
-        List<StoredEmail> emails = read(choose());
-        edit.threads().load(emails);
-        emails.forEach(this::change);
+        UidSet left = choose();
+        while (!left.isEmpty()) {
+            UidSet portion = left.first(PORTION);
+            List<StoredEmail> emails = read(portion);
+            edit.threads().load(emails);
+            for (StoredEmail email : emails) {
+                change(email);
+                if (edit.isFull()) {
+                    reached = email.in(command.mailbox()).orElseThrow().uid().value();
+                    return;
+                }
+            }
+            left = left.without(portion);
+        }
     }
 
     /** The next UIDs whose messages this step changes; moves on behind those that are passed over. */
@@ -162,6 +175,7 @@ final class MessageChanges {
             return;
         }
         SortedSet<String> before = email.flags(command.mailbox());
+        edit.load().add(before.size());
         SortedSet<String> after = combined.computeIfAbsent(before, flags -> combine(flags, change));
         if (!after.equals(before)) {
             StoredEmail wanted = email.withKeywords(Flags.without(after, Flags.DELETED));
@@ -186,7 +200,8 @@ final class MessageChanges {
 
     private void copy(Uid uid, StoredEmail email, MailboxId target) {
         copied.add(uid.value());
-        if (email.in(target).isPresent()) {
+        boolean isInTooMany = email.mailboxes().size() >= StoredEmail.MOST_MAILBOXES && edit.isBounded();
+        if (email.in(target).isPresent() || isInTooMany) {
             made.add(twin(email, target).value());
         } else {
             Uid fresh = edit.mailboxes().nextUid(target);
@@ -213,7 +228,7 @@ final class MessageChanges {
         return new Membership(uid, isDeleted, Position.NONE, edit.place().time());
     }
 
-    /** A message of its own with the same bytes, for a mailbox that holds the message already. */
+    /** A message of its own with the same bytes, for a mailbox that holds the message already, or would be one too many. */
     private Uid twin(StoredEmail email, MailboxId target) {
         if (checksQuota) {
             edit.requireRoom(email.content().octets());

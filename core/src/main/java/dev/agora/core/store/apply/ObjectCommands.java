@@ -20,8 +20,11 @@ import java.util.Optional;
 
 /** Creates, sets and removes small objects of accounts. Confined to the applying thread. */
 final class ObjectCommands {
-    private static final int MOST_OCTETS = 64 * 1024;
     private static final int MOST_OBJECTS = 10_000;
+    /** Each change of the account is posted to each of them. */
+    private static final int MOST_PUSH_SUBSCRIPTIONS = 100;
+    /** Of all identities of an account, and of all its push subscriptions: they are read together, and no quota counts them. */
+    private static final int MOST_OCTETS_OF_KIND = 512 * 1024;
 
     private ObjectCommands() {}
 
@@ -41,14 +44,26 @@ final class ObjectCommands {
     }
 
     private static long set(AccountEdit edit, ObjectKind kind, ObjectChange change) {
-        if (change.value().filter(value -> value.length > MOST_OCTETS).isPresent()) {
-            throw new Refusal(Reason.TOO_LARGE, "an object has at most " + MOST_OCTETS + " octets");
+        if (change.value()
+                .filter(value -> value.length > ObjectChange.MOST_OCTETS)
+                .isPresent()) {
+            throw new Refusal(Reason.TOO_LARGE, "an object has at most " + ObjectChange.MOST_OCTETS + " octets");
         }
         MailReads reads = edit.reads();
         Optional<StoredObject> before = reads.object(edit.id(), kind, change.id());
         boolean isNew = before.isEmpty() && change.value().isPresent();
         if (before.isEmpty() && (!isNew || change.id() > ObjectChange.ONLY)) {
             throw new Refusal(Reason.NOT_FOUND, "there is no such object");
+        }
+        if (change.value().isPresent()
+                && (kind == ObjectKind.IDENTITY || kind == ObjectKind.PUSH_SUBSCRIPTION)
+                && edit.isBounded()) {
+            requireRoom(
+                    edit,
+                    kind,
+                    isNew,
+                    change.value().get().length
+                            - before.map(old -> old.value().length).orElse(0));
         }
         count(edit, kind, (isNew ? 1 : 0) - (change.value().isEmpty() ? 1 : 0));
         Position at = edit.log().next();
@@ -68,6 +83,20 @@ final class ObjectCommands {
                                 last,
                                 new StoredChange(id, at, created, change.value().isEmpty())));
         return id;
+    }
+
+    private static void requireRoom(AccountEdit edit, ObjectKind kind, boolean isNew, int moreOctets) {
+        List<StoredObject> all = edit.reads().objects(edit.id(), kind);
+        if (isNew && kind == ObjectKind.PUSH_SUBSCRIPTION && all.size() >= MOST_PUSH_SUBSCRIPTIONS) {
+            throw new Refusal(
+                    Reason.OVER_QUOTA, "an account has at most " + MOST_PUSH_SUBSCRIPTIONS + " push subscriptions");
+        }
+        long octets = all.stream().mapToLong(object -> object.value().length).sum();
+        if (moreOctets > 0 && octets + moreOctets > MOST_OCTETS_OF_KIND) {
+            throw new Refusal(
+                    Reason.OVER_QUOTA,
+                    "all of them together have at most " + MOST_OCTETS_OF_KIND + " octets: remove some");
+        }
     }
 
     /** Refuses the whole command. It is checked here because two nodes may add an app password at the same time. */

@@ -27,16 +27,18 @@ final class ThreadRows {
     private final WriteSet writes;
     private final AccountId account;
     private final MailboxRows mailboxes;
+    private final Load load;
     private final SortedMap<ThreadId, StoredThread> before = new TreeMap<>();
     private final SortedMap<ThreadId, StoredThread> now = new TreeMap<>();
 
     /** Threads to which a message came, or that one left. */
     private final Set<ThreadId> regrouped = new HashSet<>();
 
-    ThreadRows(WriteSet writes, AccountId account, MailboxRows mailboxes) {
+    ThreadRows(WriteSet writes, AccountId account, MailboxRows mailboxes, Load load) {
         this.writes = writes;
         this.account = account;
         this.mailboxes = mailboxes;
+        this.load = load;
     }
 
     /** The thread of a new message: that of the first key that is known, else one of its own. A thread never changes its id, so two are never joined. */
@@ -64,16 +66,23 @@ final class ThreadRows {
         if (old == null) {
             writes.put(Table.THREAD_PARTS, Keys.threadEmail(account, email.thread(), email.id()), new byte[0]);
         }
+        StoredThread thread = thread(email.thread());
+        load.add(thread);
+        SortedMap<MailboxId, Share> shares = new TreeMap<>();
         for (MailboxId mailbox : concerned) {
             Share less = old == null ? Share.NOTHING : share(old, mailbox);
             Share more = share(email, mailbox);
             if (!less.equals(more)) {
-                change(email.thread(), mailbox, more.emails() - less.emails(), more.unread() - less.unread());
+                shares.put(
+                        mailbox, change(thread, mailbox, more.emails() - less.emails(), more.unread() - less.unread()));
             }
+        }
+        if (!shares.isEmpty()) {
+            thread = thread.with(shares);
+            now.put(thread.id(), thread);
         }
         int difference = (email.isVisible() ? 1 : 0) - (old != null && old.isVisible() ? 1 : 0);
         if (difference != 0) {
-            StoredThread thread = thread(email.thread());
             now.put(thread.id(), thread.withEmails(thread.emails() + difference));
             regrouped.add(thread.id());
         }
@@ -84,11 +93,10 @@ final class ThreadRows {
         return place == null || place.isDeleted() ? Share.NOTHING : new Share(1, email.isUnread() ? 1 : 0);
     }
 
-    private void change(ThreadId id, MailboxId mailbox, int emails, int unread) {
-        StoredThread thread = thread(id);
+    /** Updates the totals of a mailbox, and returns its new share of the thread. */
+    private Share change(StoredThread thread, MailboxId mailbox, int emails, int unread) {
         Share old = thread.mailboxes().getOrDefault(mailbox, Share.NOTHING);
         Share share = old.with(emails, unread);
-        now.put(id, thread.with(mailbox, share));
         int threads = Integer.signum(share.emails()) - Integer.signum(old.emails());
         int unreadThreads = Integer.signum(share.unread()) - Integer.signum(old.unread());
         if (threads != 0 || unreadThreads != 0) {
@@ -97,6 +105,7 @@ final class ThreadRows {
                     .ifPresent(found ->
                             mailboxes.put(found.withTotals(found.totals().withThreads(threads, unreadThreads))));
         }
+        return share;
     }
 
     /** Reads the threads of many messages at once, which takes half the time. */

@@ -4,6 +4,7 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.command.Command;
+import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.command.OperationResult;
 import dev.agora.core.store.command.OperationResult.Reason;
 import dev.agora.core.store.row.Keys;
@@ -12,6 +13,7 @@ import dev.agora.core.store.row.Table;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** Bytes that a client gave and no message names yet (RFC 8620 §6.1). Confined to the applying thread. */
 final class Uploads {
@@ -28,11 +30,21 @@ final class Uploads {
         byte[] use = Keys.blobUse(blob, account.id(), 0);
         byte[] before = writes.get(Table.BLOB_USES, use);
         if (before != null) {
-            writes.delete(Table.UPLOADS, Keys.upload(Keys.number(before), account.id(), blob));
+            remove(writes, account.id(), Keys.upload(Keys.number(before), account.id(), blob));
+        }
+        boolean isCounted = new MailReads(writes).logFormat() >= LogFormats.BOUNDED_WORK;
+        long octets = command.content().octets();
+        if (isCounted) {
+            Optional<String> problem =
+                    account.storage().problemOfUpload(new MailReads(writes).uploaded(account.id()), octets);
+            if (problem.isPresent()) {
+                throw new Refusal(Reason.OVER_QUOTA, problem.get());
+            }
+            count(writes, account.id(), octets);
         }
         BlobUses.store(writes, command.content(), account.id(), 0);
         writes.put(Table.BLOB_USES, use, Keys.number(now));
-        writes.put(Table.UPLOADS, Keys.upload(now, account.id(), blob), new byte[0]);
+        writes.put(Table.UPLOADS, Keys.upload(now, account.id(), blob), isCounted ? Keys.number(octets) : new byte[0]);
         return new OperationResult.Done();
     }
 
@@ -48,9 +60,27 @@ final class Uploads {
             AccountId account = new AccountId(place.getLong());
             byte[] digest = new byte[BlobId.BYTES];
             place.get(digest);
-            writes.delete(Table.UPLOADS, key);
+            remove(writes, account, key);
             BlobUses.release(writes, BlobId.of(digest), account, 0);
         }
         return due.size() == most;
+    }
+
+    /** The row of an upload holds its octets, or nothing when an older format did not count it. */
+    private static void remove(WriteSet writes, AccountId account, byte[] key) {
+        byte[] octets = writes.get(Table.UPLOADS, key);
+        if (octets != null && octets.length > 0) {
+            count(writes, account, -Keys.number(octets));
+        }
+        writes.delete(Table.UPLOADS, key);
+    }
+
+    private static void count(WriteSet writes, AccountId account, long more) {
+        long octets = new MailReads(writes).uploaded(account) + more;
+        if (octets == 0) {
+            writes.delete(Table.META, Keys.uploaded(account));
+        } else {
+            writes.put(Table.META, Keys.uploaded(account), Keys.number(octets));
+        }
     }
 }

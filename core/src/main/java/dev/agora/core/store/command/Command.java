@@ -151,7 +151,7 @@ public sealed interface Command {
         public record Entry(String name, Optional<byte[]> value) {}
     }
 
-    /** Changes messages by their ids. A refusal for one message does not affect the others. */
+    /** Changes messages by their ids. A refusal for one message does not affect the others. Where they are too much for one operation, the result has outcomes for the first ones only. */
     record ChangeEmails(AccountId account, List<EmailChange> changes) implements Command {
         /** Most messages that one command changes. */
         public static final int MOST_CHANGES = 500;

@@ -32,9 +32,12 @@ public record LogFormats(int highest, Map<Class<? extends Command>, Integer> sin
     /** From this format on, a restore skips the ids that clients may remember. */
     public static final int SKIPPED_IDS = 9;
 
+    /** From this format on, the work of one operation and what an account stores beside its mail are bounded (ADR 70). */
+    public static final int BOUNDED_WORK = 10;
+
     /** The formats of this version. */
     public static final LogFormats CURRENT = new LogFormats(
-            SKIPPED_IDS,
+            BOUNDED_WORK,
             Map.ofEntries(
                     Map.entry(Command.ChangeEmails.class, 3),
                     Map.entry(Command.ChangeMailbox.class, 3),

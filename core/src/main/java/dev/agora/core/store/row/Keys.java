@@ -22,6 +22,7 @@ import java.util.Optional;
  * <pre>
  * META             name                                            applied: term 8, index 8 | format: 1 byte | counters: 8 | trim marks: a key | see the constants
  * META             "task ", name of a task                         TaskRow
+ * META             "uploaded ", account as text                    octets 8 of its rows in UPLOADS
  * RUNS             first index 8                                   epoch 8, term 8
  * FLOORS           epoch 8                                         floor of its positions 8
  * ACCOUNTS         account 8                                       AccountRow
@@ -45,7 +46,7 @@ import java.util.Optional;
  * BLOBS            sha-256 32                                      the bytes as they are
  * BLOB_USES        sha-256 32, account 8, email 8 (0 = an upload)   empty | upload: millis 8
  * LARGE_BLOBS      sha-256 32                                      octets 8
- * UPLOADS          millis 8, account 8, sha-256 32                 empty; until they are purged
+ * UPLOADS          millis 8, account 8, sha-256 32                 octets 8, or empty before format 10; until they are purged
  * OBJECTS          account 8, kind 1, id 8 (0 = their number)      ObjectRow | number 8
  * JOBS             operation id 16                                 JobRow
  * JOB_PROGRESS     operation id 16                                 JobProgressRow
@@ -104,6 +105,11 @@ public final class Keys {
     /** A task that one node runs. */
     public static byte[] task(String name) {
         return text(TASK + name);
+    }
+
+    /** The octets of an account's uploads that are not forgotten yet. */
+    public static byte[] uploaded(AccountId account) {
+        return text("uploaded " + account);
     }
 
     /** The name in a key that {@link #task} made. */

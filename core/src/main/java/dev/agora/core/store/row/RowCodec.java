@@ -137,7 +137,16 @@ public final class RowCodec {
 
     /** Reads a mailbox. */
     public static StoredMailbox mailbox(MailboxId id, byte[] bytes) {
-        MailboxRow row = open(MailboxRow.parser(), bytes);
+        return mailbox(id, open(MailboxRow.parser(), bytes));
+    }
+
+    /** Reads a mailbox's row without its keywords, which may take a hundred times the memory of the rest. */
+    public static StoredMailbox listedMailbox(MailboxId id, byte[] bytes) {
+        return mailbox(
+                id, open(MailboxRow.parser(), bytes).toBuilder().clearKeywords().build());
+    }
+
+    private static StoredMailbox mailbox(MailboxId id, MailboxRow row) {
         return new StoredMailbox(
                 id,
                 row.getParent() == 0 ? Optional.empty() : Optional.of(new MailboxId(row.getParent())),

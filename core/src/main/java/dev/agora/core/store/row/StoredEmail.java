@@ -26,6 +26,9 @@ public record StoredEmail(
         SortedSet<String> keywords,
         Changes changes,
         SortedMap<MailboxId, Membership> mailboxes) {
+    /** Most mailboxes that a client can put one message into. */
+    public static final int MOST_MAILBOXES = 100;
+
     /** Copies the map. */
     public StoredEmail {
         mailboxes = Collections.unmodifiableSortedMap(new TreeMap<>(mailboxes));

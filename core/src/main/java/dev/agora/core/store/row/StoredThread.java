@@ -4,6 +4,7 @@ import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.ThreadId;
 import java.util.Collections;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -38,14 +39,16 @@ public record StoredThread(
         return new StoredThread(id, Position.NONE, Position.NONE, 0, Collections.emptySortedMap());
     }
 
-    /** The same with another share of a mailbox. */
-    public StoredThread with(MailboxId mailbox, Share share) {
+    /** The same with other shares of some mailboxes. */
+    public StoredThread with(Map<MailboxId, Share> changed) {
         TreeMap<MailboxId, Share> shares = new TreeMap<>(mailboxes);
-        if (share.equals(Share.NOTHING)) {
-            shares.remove(mailbox);
-        } else {
-            shares.put(mailbox, share);
-        }
+        changed.forEach((mailbox, share) -> {
+            if (share.equals(Share.NOTHING)) {
+                shares.remove(mailbox);
+            } else {
+                shares.put(mailbox, share);
+            }
+        });
         return new StoredThread(id, created, last, emails, shares);
     }
 

@@ -22,6 +22,7 @@ import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.Command.Change;
 import dev.agora.core.store.command.CommandCodec;
 import dev.agora.core.store.command.Entry;
+import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.command.NewMessage;
 import dev.agora.core.store.command.Operation;
 import dev.agora.core.store.row.StoredAccount;
@@ -36,12 +37,14 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -102,6 +105,88 @@ class StorePropertyTest {
             }
             assertThat(rows(one)).isEqualTo(rows(other)).hasSizeGreaterThan(100);
         }
+    }
+
+    /** Many heavy messages make jobs of several steps, which meet other commands and the deletion of their mailboxes and their account. */
+    @ParameterizedTest
+    @ValueSource(longs = {21, 22, 23})
+    void keepsWhatIsDerivedWhenJobsMeetOddCommands(long seed) {
+        RandomSource random = RandomSource.seeded(seed);
+        AccountId account = new AccountId(1);
+        try (RocksStore one = open("one");
+                RocksStore other = open("other")) {
+            apply(one, other, List.of(operation(random, 0, new Command.FormatVersion(LogFormats.CURRENT.highest()))));
+            apply(one, other, List.of(operation(random, 0, new Command.CreateAccount("u", "hash"))));
+            for (int entry = 1; entry <= ENTRIES; entry++) {
+                List<Operation> operations = new ArrayList<>();
+                operations.add(operation(random, entry * 10L, odd(one, account, random)));
+                operations.add(operation(
+                        random,
+                        entry * 10L,
+                        random.below(2) == 0
+                                ? byId(one, account, random)
+                                : command(one, account, new MailModel(), random)));
+                apply(one, other, operations);
+                if (entry % 40 == 0) {
+                    StoreAudit.check(one);
+                }
+            }
+            apply(one, other, List.of(operation(random, 10_000, new Command.DeleteAccount("u"))));
+            for (var jobs = one.read(MailReads::jobs); !jobs.isEmpty(); jobs = one.read(MailReads::jobs)) {
+                apply(
+                        one,
+                        other,
+                        jobs.stream()
+                                .map(job -> operation(random, 10_000, new Command.Continue(account, job.id())))
+                                .toList());
+            }
+
+            assertThat(rows(one))
+                    .isEqualTo(rows(other))
+                    .noneMatch(row -> row.matches("(EMAILS|MAILBOXES|THREADS|UID_MAPS|BLOB_USES|BLOBS) .*"));
+        }
+    }
+
+    private Command odd(RocksStore store, AccountId account, RandomSource random) {
+        MailboxId source = id(store, account, pick(NAMES, random));
+        MailboxId target = id(store, account, pick(NAMES, random));
+        UidSet uids = UidSet.range(1 + random.below(50), 150);
+        List<String> flags = IntStream.range(0, 100 + random.below(40))
+                .mapToObj(number -> "k" + number)
+                .toList();
+        return switch (random.below(8)) {
+            case 0 -> new Command.ChangeMessages(account, source, uids, new Change.CopyTo(target));
+            case 1 -> new Command.ChangeMessages(account, source, uids, new Change.MoveTo(target));
+            case 2 ->
+                new Command.ChangeMessages(
+                        account,
+                        source,
+                        uids,
+                        new Change.SetFlags(MODES.get(random.below(MODES.size())), flags, Optional.empty()));
+            case 3 ->
+                new Command.RenameMailbox(
+                        account,
+                        pick(NAMES, random),
+                        pick(List.of("", "a/a", "b//", "inbox/c", "x".repeat(1024)), random));
+            case 4 -> {
+                var twice = new EmailChange.Destroy(new EmailId(1 + random.below(200)));
+                yield new Command.ChangeEmails(account, List.of(twice, twice));
+            }
+            case 5 -> {
+                byte[] bytes = random.bytes(1);
+                NewMessage message = new NewMessage(new Body.Inline(digest(bytes), bytes), bytes, List.of());
+                Instant received = Instant.ofEpochMilli(random.below(2) == 0 ? Long.MIN_VALUE : Long.MAX_VALUE);
+                yield new Command.Append(
+                        account,
+                        List.of(source, target, source),
+                        Collections.nCopies(70, new Command.Append.Arrival(message, flags, received)));
+            }
+            default ->
+                store.read(MailReads::jobs).stream()
+                        .findFirst()
+                        .<Command>map(job -> new Command.Continue(account, job.id()))
+                        .orElseGet(() -> new Command.CreateMailbox(account, pick(NAMES, random)));
+        };
     }
 
     private static Command byId(RocksStore store, AccountId account, RandomSource random) {
