@@ -94,7 +94,7 @@ public final class Bodies {
         return new NewMessage(body, summary.encode(), summary.threadKeys());
     }
 
-    private static MessageBytes mapped(Path file) throws IOException {
+    static MessageBytes mapped(Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             return MessageBytes.of(new byte[0], channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size()));
         }

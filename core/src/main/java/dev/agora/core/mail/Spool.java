@@ -1,5 +1,6 @@
 package dev.agora.core.mail;
 
+import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.mime.Slice;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.Sha256;
@@ -152,6 +153,20 @@ public final class Spool implements AutoCloseable {
     /** The bytes, when they are in memory; else they are in {@link #file()}. */
     public Optional<byte[]> bytes() {
         return flushed > 0 ? Optional.empty() : Optional.of(Arrays.copyOf(buffer, used));
+    }
+
+    /**
+     * All bytes, those of a file as a view that outlives the spool. Nothing may be added afterwards.
+     *
+     * @throws IOException when the file was not written whole, or cannot be read
+     */
+    public MessageBytes read() throws IOException {
+        var _ = digest();
+        if (failure != null) {
+            throw new IOException(failure);
+        }
+        Optional<byte[]> small = bytes();
+        return small.isPresent() ? MessageBytes.of(small.get()) : Bodies.mapped(file());
     }
 
     /** The file of a message that is not in memory; whole once {@link #digest()} was asked. */

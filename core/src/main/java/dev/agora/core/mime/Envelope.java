@@ -22,7 +22,11 @@ public record Envelope(
             List<Address> replyTo,
             List<Address> to,
             List<Address> cc,
-            List<Address> bcc) {}
+            List<Address> bcc) {
+        int count() {
+            return from.size() + sender.size() + replyTo.size() + to.size() + cc.size() + bcc.size();
+        }
+    }
 
     static Envelope of(HeaderBlock header) {
         List<Address> from = addresses(header, "From");

@@ -9,11 +9,13 @@ import java.util.function.Predicate;
 
 /**
  * The header of a message or part, by offsets. Values are text with a character for each octet. Fields are looked for in its first {@value
- * #MOST_OCTETS} octets, and at most {@value #LONGEST_VALUE} octets of a value are read. Immutable. Source: RFC 5322 §2.2.
+ * #MOST_OCTETS} octets and {@value #MOST_FIELDS} fields, and at most {@value #LONGEST_VALUE} octets of a value are read. Immutable. Source: RFC 5322 §2.2.
  */
 public final class HeaderBlock {
     static final int MOST_OCTETS = 1 << 20;
     static final int LONGEST_VALUE = 128 * 1024;
+    /** A field of three octets takes some hundred in memory. */
+    static final int MOST_FIELDS = 10_000;
 
     private final MessageBytes bytes;
     private final int end;
@@ -40,6 +42,9 @@ public final class HeaderBlock {
                 break;
             }
             boolean isContinued = line > start && isBlank(bytes.at(line));
+            if (!isContinued && count == MOST_FIELDS) {
+                readable = Math.min(readable, line);
+            }
             if (!isContinued && line < readable) {
                 starts = count + 1 < starts.length ? starts : Arrays.copyOf(starts, 2 * starts.length);
                 starts[count++] = line;

@@ -3,7 +3,7 @@ package dev.agora.core.mime;
 import java.nio.ByteBuffer;
 
 /** The bytes of a message: an array, and behind it a view of a file that is not loaded. Nobody changes them. Safe for all threads. */
-public final class MessageBytes {
+public final class MessageBytes extends ByteSource {
     private final byte[] head;
     private final ByteBuffer tail;
     private final int size;
@@ -25,11 +25,13 @@ public final class MessageBytes {
     }
 
     /** Number of bytes. */
+    @Override
     public int size() {
         return size;
     }
 
     /** The byte at an index. */
+    @Override
     public byte at(int index) {
         return index < head.length ? head[index] : tail.get(index - head.length);
     }
@@ -48,6 +50,7 @@ public final class MessageBytes {
     }
 
     /** Copies {@code count} bytes from an index on. */
+    @Override
     public void copy(int from, byte[] target, int offset, int count) {
         int fromHead = Math.clamp(head.length - (long) from, 0, count);
         System.arraycopy(head, fromHead == 0 ? 0 : from, target, offset, fromHead);

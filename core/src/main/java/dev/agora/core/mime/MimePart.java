@@ -63,9 +63,9 @@ public final class MimePart {
         return Slice.of(bytes, structure.place().headerEnd(), structure.place().bodyEnd());
     }
 
-    /** The body with its transfer encoding removed; empty when that is unknown. */
+    /** The body with its transfer encoding removed, a large one not in memory; empty when that is unknown. */
     public Optional<Slice> decoded() {
-        return decoded(Integer.MAX_VALUE);
+        return TransferEncoding.decodeAll(structure.labels().encoding(), body(), structure.decodedOctets());
     }
 
     /** The first {@code most} octets of the body with its transfer encoding removed; empty when that is unknown. */

@@ -16,11 +16,15 @@ final class MimeReader {
     static final int DEEPEST = 32;
     static final int MOST_PARTS = 1000;
     private static final int MOST_HEADER_OCTETS = 4 << 20;
+    /** Of all enclosed messages together. An address of two octets takes a hundred in memory. */
+    private static final int MOST_ADDRESSES = 20_000;
+
     private static final int LONGEST_BOUNDARY = 256;
 
     private final MessageBytes bytes;
     private int parts;
     private int headerOctets;
+    private int addresses;
 
     private MimeReader(MessageBytes bytes) {
         this.bytes = bytes;
@@ -44,10 +48,10 @@ final class MimeReader {
             MediaType whole = mayNest ? MediaType.PLAIN : MediaType.OCTETS;
             return structure(start, header, end, children.isEmpty() ? whole : type, children);
         }
-        if (type.isMessage() && mayNest) {
+        if (type.isMessage() && mayNest && addresses < MOST_ADDRESSES) {
+            Envelope envelope = Envelope.of(HeaderBlock.at(bytes, header.end(), end));
+            addresses += envelope.participants().count();
             PartStructure inner = part(header.end(), end, MediaType.PLAIN, depth + 1);
-            Envelope envelope = Envelope.of(
-                    HeaderBlock.at(bytes, header.end(), inner.place().headerEnd()));
             return new PartStructure(
                     new Place(start, header.end(), end),
                     (int) Lines.count(bytes, header.end(), end),

@@ -5,18 +5,18 @@ import java.nio.charset.StandardCharsets;
 
 /** Octets of a message without a copy of them: a range of bytes that nobody changes. */
 public final class Slice {
-    private final MessageBytes bytes;
+    private final ByteSource bytes;
     private final int start;
     private final int end;
 
-    private Slice(MessageBytes bytes, int start, int end) {
+    private Slice(ByteSource bytes, int start, int end) {
         this.bytes = bytes;
         this.start = start;
         this.end = end;
     }
 
     /** The octets from {@code start} to before {@code end}. */
-    static Slice of(MessageBytes bytes, int start, int end) {
+    static Slice of(ByteSource bytes, int start, int end) {
         if (start < 0 || end < start || end > bytes.size()) {
             throw new IllegalArgumentException("no range " + start + " to " + end + " in " + bytes.size() + " octets");
         }
@@ -45,12 +45,15 @@ public final class Slice {
 
     /** Whether they are in memory, so that {@link #view()} is to be had. */
     public boolean isInMemory() {
-        return bytes.isInMemory();
+        return bytes instanceof MessageBytes message && message.isInMemory();
     }
 
     /** A view of octets that are in memory. */
     public ByteBuffer view() {
-        return bytes.view(start, size());
+        if (!(bytes instanceof MessageBytes message)) {
+            throw new IllegalStateException("the octets are not in memory");
+        }
+        return message.view(start, size());
     }
 
     /** The first octets, at most {@code most}. */

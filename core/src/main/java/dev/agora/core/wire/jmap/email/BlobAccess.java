@@ -1,6 +1,7 @@
 package dev.agora.core.wire.jmap.email;
 
 import dev.agora.core.mail.MessageRead;
+import dev.agora.core.mail.Spool;
 import dev.agora.core.mail.objects.AccountView;
 import dev.agora.core.mail.objects.EmailObject;
 import dev.agora.core.mail.objects.MailObjects;
@@ -10,6 +11,7 @@ import dev.agora.core.mime.Slice;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.wire.jmap.call.MethodError;
+import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -77,10 +79,10 @@ public final class BlobAccess {
         };
     }
 
-    private static Optional<Slice> part(MessageBytes bytes, List<Integer> numbers) {
+    private Optional<Slice> part(MessageBytes bytes, List<Integer> numbers) {
         Slice found = Slice.of(bytes);
         for (int number : numbers) {
-            MessageBytes message = found.size() == bytes.size() ? bytes : MessageBytes.of(found.toByteArray());
+            MessageBytes message = found.size() == bytes.size() ? bytes : enclosed(found);
             MimePart whole = MimePart.of(message);
             MessageParts.Part part = new MessageParts(whole.structure()).part(number);
             if (part == null || part.isMultipart()) {
@@ -90,5 +92,15 @@ public final class BlobAccess {
             found = own.decoded().orElseGet(own::body);
         }
         return Optional.of(found);
+    }
+
+    /** A part as a message of its own. A large one goes by way of a file, since a slow client may hold it for long. */
+    private MessageBytes enclosed(Slice part) {
+        try (Spool spool = mail.spool()) {
+            spool.write(part);
+            return spool.read();
+        } catch (IOException failed) {
+            throw new MethodError("serverUnavailable", "the part cannot be read now: " + failed.getMessage());
+        }
     }
 }

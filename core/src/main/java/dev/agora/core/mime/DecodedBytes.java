@@ -1,0 +1,42 @@
+package dev.agora.core.mime;
+
+/**
+ * A large body without its transfer encoding. It is decoded while it is read, so a slow reader holds none of it in memory. Reading onwards is quick, and
+ * a step back begins anew. Safe for all threads.
+ */
+final class DecodedBytes extends ByteSource {
+    private final Slice body;
+    private final boolean isBase64;
+    private final int size;
+    private Decoder decoder;
+    private int reached;
+
+    DecodedBytes(Slice body, boolean isBase64, int size) {
+        this.body = body;
+        this.isBase64 = isBase64;
+        this.size = size;
+        this.decoder = new Decoder(body, isBase64);
+    }
+
+    @Override
+    int size() {
+        return size;
+    }
+
+    @Override
+    byte at(int index) {
+        byte[] one = new byte[1];
+        copy(index, one, 0, 1);
+        return one[0];
+    }
+
+    @Override
+    synchronized void copy(int from, byte[] target, int offset, int count) {
+        if (from < reached) {
+            decoder = new Decoder(body, isBase64);
+            reached = 0;
+        }
+        reached += decoder.read(null, 0, from - reached);
+        reached += decoder.read(target, offset, count);
+    }
+}

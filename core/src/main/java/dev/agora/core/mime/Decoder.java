@@ -1,0 +1,121 @@
+package dev.agora.core.mime;
+
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/** Removes Base64 or quoted-printable from a body, leniently and piece by piece (RFC 2045 §6.7, §6.8). Confined to its reader. */
+final class Decoder {
+    private static final int[] BASE64 = alphabet();
+
+    private final Slice body;
+    private final boolean isBase64;
+    private int next;
+    /** Base64: the last {@code bits} bits of {@code held} are read and not given yet. */
+    private int held;
+
+    private int bits;
+    /** Quoted-printable: the blanks before this index belong to the text. */
+    private int endOfKeptBlanks;
+
+    Decoder(Slice body, boolean isBase64) {
+        this.body = body;
+        this.isBase64 = isBase64;
+    }
+
+    /** The size of a body in Base64 once it is decoded. */
+    static int base64Octets(Slice body) {
+        long letters = 0;
+        for (int at = 0; at < body.size() && body.at(at) != '='; at++) {
+            letters += BASE64[body.at(at) & 0xFF] >= 0 ? 1 : 0;
+        }
+        return (int) (letters * 6 / 8);
+    }
+
+    /** Decodes the next octets, at most {@code most}, into {@code out}, or passes over them when that is null; returns how many there were. */
+    int read(byte @Nullable [] out, int offset, int most) {
+        return isBase64 ? base64(out, offset, most) : quotedPrintable(out, offset, most);
+    }
+
+    private int base64(byte @Nullable [] out, int offset, int most) {
+        int size = 0;
+        for (; next < body.size() && size < most && body.at(next) != '='; next++) {
+            int value = BASE64[body.at(next) & 0xFF];
+            if (value >= 0) {
+                held = (held << 6 | value) & 0xFFFF;
+                bits += 6;
+            }
+            if (bits >= 8) {
+                bits -= 8;
+                if (out != null) {
+                    out[offset + size] = (byte) (held >> bits);
+                }
+                size++;
+            }
+        }
+        return size;
+    }
+
+    private int quotedPrintable(byte @Nullable [] out, int offset, int most) {
+        int size = 0;
+        while (next < body.size() && size < most) {
+            byte octet = body.at(next);
+            if (isBlank(octet) && next >= endOfKeptBlanks) {
+                endOfKeptBlanks = endOfBlanks(body, next);
+                next = isLineEnd(body, endOfKeptBlanks) ? endOfKeptBlanks : next;
+            } else if (octet == '=' && endOfSoftBreak(body, next) > next) {
+                next = endOfSoftBreak(body, next);
+            } else {
+                int escaped = octet == '=' ? escaped(body, next) : -1;
+                if (out != null) {
+                    out[offset + size] = escaped < 0 ? octet : (byte) escaped;
+                }
+                size++;
+                next += escaped < 0 ? 1 : 3;
+            }
+        }
+        return size;
+    }
+
+    private static boolean isBlank(byte octet) {
+        return octet == ' ' || octet == '\t';
+    }
+
+    private static int endOfBlanks(Slice in, int at) {
+        int next = at;
+        while (next < in.size() && isBlank(in.at(next))) {
+            next++;
+        }
+        return next;
+    }
+
+    /** Whether a line ends here: blanks before it were added on the way (RFC 2045 §6.7). */
+    private static boolean isLineEnd(Slice in, int at) {
+        return at == in.size() || in.at(at) == '\r' || in.at(at) == '\n';
+    }
+
+    /** Where the next line begins when the {@code =} at {@code at} is the last of its line; else {@code at}. */
+    private static int endOfSoftBreak(Slice in, int at) {
+        int line = at + 1;
+        while (line < in.size() && (isBlank(in.at(line)) || in.at(line) == '\r')) {
+            line++;
+        }
+        return line >= in.size() || in.at(line) == '\n' ? Math.min(in.size(), line + 1) : at;
+    }
+
+    /** The octet whose two digits stand behind the {@code =} at {@code at}; -1 when there are none. */
+    private static int escaped(Slice in, int at) {
+        int high = at + 1 < in.size() ? Character.digit(in.at(at + 1), 16) : -1;
+        int low = at + 2 < in.size() ? Character.digit(in.at(at + 2), 16) : -1;
+        return high < 0 || low < 0 ? -1 : high << 4 | low;
+    }
+
+    private static int[] alphabet() {
+        int[] values = new int[256];
+        Arrays.fill(values, -1);
+        String alphabet = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789+/";
+        for (int index = 0; index < alphabet.length(); index++) {
+            values[alphabet.charAt(index)] = index;
+        }
+        return values;
+    }
+}

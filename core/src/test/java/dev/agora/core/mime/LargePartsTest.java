@@ -1,0 +1,56 @@
+package dev.agora.core.mime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Messages that would take many times their size in memory, or their size for each reader. */
+final class LargePartsTest {
+    @ParameterizedTest
+    @ValueSource(strings = {"base64", "quoted-printable"})
+    void decodesALargePartWhileItIsRead(String encoding) {
+        String lines = encoding.equals("base64") ? "QUJDREVG R0hJS\r\n" : "a  b=3D \t\r\nc =\r\n=x";
+        MimePart part = read("Content-Transfer-Encoding: " + encoding + "\r\n\r\n" + lines.repeat(20_000));
+        Slice expected = part.decoded(Integer.MAX_VALUE).orElseThrow();
+
+        Slice decoded = part.decoded().orElseThrow();
+
+        StringBuilder pieces = new StringBuilder();
+        for (int from = 0; from < decoded.size(); from += 7) {
+            pieces.append(decoded.range(from, 7));
+        }
+        assertThat(decoded.isInMemory()).isFalse();
+        assertThat(pieces.toString()).isEqualTo(expected.toString());
+        assertThat(decoded.range(1001, 50)).hasToString(expected.range(1001, 50).toString());
+        assertThat(decoded.at(5)).isEqualTo(expected.at(5));
+    }
+
+    @Test
+    void readsABoundedNumberOfFields() {
+        MimePart message = read("a: b\r\n".repeat(2 * HeaderBlock.MOST_FIELDS) + "\r\ntext");
+
+        assertThat(message.headerBlock().fields())
+                .hasSize(HeaderBlock.MOST_FIELDS)
+                .containsOnly(new HeaderField("a", " b"));
+        assertThat(message.body()).hasToString("text");
+    }
+
+    @Test
+    void leavesEnclosedMessagesUnreadAfterTooManyAddresses() {
+        String enclosed = "--b\r\n\r\nTo: " + "a,".repeat(4000) + "\r\n\r\nx\r\n";
+
+        MimePart message = read("Content-Type: multipart/digest; boundary=b\r\n\r\n" + enclosed.repeat(20));
+
+        assertThat(message.children())
+                .hasSize(20)
+                .filteredOn(part -> part.embedded().isPresent())
+                .hasSize(5);
+    }
+
+    private static MimePart read(String message) {
+        return MimePart.of(MessageBytes.of(message.getBytes(StandardCharsets.ISO_8859_1)));
+    }
+}
