@@ -1,6 +1,7 @@
 package dev.agora.core.wire.imap;
 
 import dev.agora.core.model.AccountId;
+import dev.agora.core.runtime.Allowance;
 import dev.agora.core.security.AddressRange;
 import dev.agora.core.wire.imap.decode.Frame;
 import dev.agora.core.wire.imap.decode.FrameLimits;
@@ -152,6 +153,11 @@ final class ImapConnection implements ConnectionHandler, Transport {
     public void compress(String tag) {
         isCompressed = true;
         connection.compress((tag + " OK DEFLATE begins\r\n").getBytes(StandardCharsets.US_ASCII));
+    }
+
+    @Override
+    public Allowance roomToNotify(AccountId account) {
+        return shared.notified().of(account);
     }
 
     @Override

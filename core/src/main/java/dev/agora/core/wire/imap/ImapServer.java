@@ -1,6 +1,7 @@
 package dev.agora.core.wire.imap;
 
 import dev.agora.core.config.ImapConfig;
+import dev.agora.core.runtime.Room;
 import dev.agora.core.wire.imap.execute.ImapServices;
 import dev.agora.core.wire.net.ListenerConfig;
 import dev.agora.core.wire.net.NetLimits;
@@ -18,8 +19,11 @@ public final class ImapServer extends TcpServer {
 
     /** A server that does not listen yet. */
     public ImapServer(ImapSettings settings, ImapServices services, TlsContextSource tls) {
+        this(settings, services, tls, new Shared(Room.ofUsers()));
+    }
+
+    ImapServer(ImapSettings settings, ImapServices services, TlsContextSource tls, Shared shared) {
         ImapConfig config = settings.config();
-        Shared shared = new Shared();
         super(
                 "imap",
                 List.of(

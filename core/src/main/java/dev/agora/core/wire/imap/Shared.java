@@ -7,10 +7,11 @@ import dev.agora.core.runtime.Room;
  *
  * @param strangers room for what clients send before they have logged in
  * @param users the same afterwards
+ * @param notified room for the mailboxes that sessions remember for NOTIFY
  * @param places for the commands of each account
  */
-record Shared(Room strangers, Room users, CommandPlaces places) {
-    Shared() {
-        this(Room.ofStrangers(), Room.ofUsers(), new CommandPlaces());
+record Shared(Room strangers, Room users, Room notified, CommandPlaces places) {
+    Shared(Room notified) {
+        this(Room.ofStrangers(), Room.ofUsers(), notified, new CommandPlaces());
     }
 }

@@ -98,7 +98,7 @@ final class AbsentReplicaTest {
     @Test
     void fetchesNewMailForNotifyOnceTheReplicaIsBack() throws IOException {
         ask("c NOTIFY SET (SELECTED (MessageNew (UID) MessageExpunge))", "NOTIFY completed\r\n");
-        replica.leaveAfter(3);
+        replica.leaveAfter(2);
         deliver();
         assertThat(readUntil(OLD)).contains("* 1 EXISTS").doesNotContain("FETCH");
 

@@ -83,8 +83,10 @@ public record SequenceSet(List<Range> ranges) {
     public UidSet ofUids(UidSet uids) {
         UidSet.Builder named = new UidSet.Builder();
         for (Range range : resolve(uids.last()).ranges()) {
-            if (range.last() > 0) {
-                named.add(Math.max(1, range.first()), range.last());
+            long first = Math.max(1, range.first());
+            long last = Math.min(uids.last(), range.last()); // A set takes memory for each 65,536 numbers.
+            if (first <= last) {
+                named.add(first, last);
             }
         }
         return named.build().and(uids);

@@ -25,6 +25,7 @@ public final class ImapWriter {
     private static final int LONGEST_QUOTED = 1024;
     private static final int SMALLEST_VIEW = 8 * 1024;
     private static final int PIECE_BYTES = 64 * 1024;
+    private static final int MOST_HELD_BYTES = 256 * 1024;
     private static final byte IN_PLACE_OF_NUL = (byte) 0x80;
     private static final List<String> MONTHS =
             List.of("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec");
@@ -37,7 +38,7 @@ public final class ImapWriter {
     private final Consumer<ByteBuffer> sink;
 
     /**
-     * A writer of a session: what is not in memory goes to {@code sink} in pieces, after all that was written before. Mailbox names are
+     * A writer of a session: what is not in memory, or too much to hold, goes to {@code sink} in pieces, after all that was written before. Mailbox names are
      * modified UTF-7 until {@link #utf8(boolean)}.
      */
     public ImapWriter(Consumer<ByteBuffer> sink) {
@@ -82,6 +83,14 @@ public final class ImapWriter {
     private ImapWriter octets(byte[] octets) {
         current.writeBytes(octets);
         size += octets.length;
+        return passedOnWhenLarge();
+    }
+
+    /** One command may multiply what it asks for, so an answer is never whole in memory. */
+    private ImapWriter passedOnWhenLarge() {
+        if (size >= MOST_HELD_BYTES) {
+            drain().forEach(sink);
+        }
         return this;
     }
 
@@ -199,6 +208,7 @@ public final class ImapWriter {
             cut();
             done.add(octets.view());
             size += octets.size();
+            return passedOnWhenLarge();
         } else {
             stream(octets, mayHoldNul);
         }

@@ -135,10 +135,10 @@ final class ListCommand {
     }
 
     /** A subscription that {@code %} stops short of is shown by the name above it, which cannot be selected this way (RFC 3501 §6.3.9). */
-    private static SortedMap<String, List<String>> lines(MailboxPattern pattern, Collection<String> subscriptions) {
+    private SortedMap<String, List<String>> lines(MailboxPattern pattern, Collection<String> subscriptions) {
         SortedMap<String, List<String>> lines = new TreeMap<>();
         for (String name : subscriptions) {
-            if (pattern.matches(name)) {
+            if (isNamed(List.of(pattern), name)) {
                 lines.put(name, List.of());
                 continue;
             }
@@ -146,7 +146,7 @@ final class ListCommand {
                     pattern.endsInLevel() && end > 0;
                     end = name.lastIndexOf(MailService.SEPARATOR, end - 1)) {
                 String above = name.substring(0, end);
-                if (pattern.matches(above)) {
+                if (isNamed(List.of(pattern), above)) {
                     lines.putIfAbsent(above, List.of("\\Noselect"));
                 }
             }

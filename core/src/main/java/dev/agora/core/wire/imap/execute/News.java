@@ -25,6 +25,7 @@ final class News {
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final String OVERFLOW = "[NOTIFICATIONOVERFLOW] Too many sessions follow too many mailboxes";
 
     private final Client client;
     private Sessions.@Nullable Watch watch;
@@ -56,6 +57,7 @@ final class News {
     }
 
     void close() {
+        use(null);
         if (watch != null) {
             watch.close();
         }
@@ -67,6 +69,11 @@ final class News {
         isOwed = false;
         if (isNews && notifications != null) {
             notifications.tell();
+            if (!notifications.takeRoom()) {
+                // RFC 5465 §5.8: from now on it is as after NOTIFY NONE.
+                client.out.untagged("OK " + OVERFLOW);
+                use(new Notifications(client, List.of()));
+            }
         }
         return isNews;
     }
@@ -178,11 +185,22 @@ final class News {
         tellAll(false);
         listen();
         Notifications wanted = new Notifications(client, notify.groups());
-        notifications = wanted;
+        if (!wanted.takeRoom()) {
+            client.out.tagged(notify.tag(), "NO " + OVERFLOW);
+            return;
+        }
+        use(wanted);
         if (notify.status()) {
             wanted.status();
         }
         client.ok(notify.tag(), "NOTIFY");
+    }
+
+    private void use(@Nullable Notifications next) {
+        if (notifications != null) {
+            notifications.close();
+        }
+        notifications = next;
     }
 
     private Optional<EventGroup> ofSelected() {

@@ -6,6 +6,7 @@ import dev.agora.core.mail.Metadata;
 import dev.agora.core.mail.Overview;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
+import dev.agora.core.runtime.Allowance;
 import dev.agora.core.wire.imap.command.EventGroup;
 import dev.agora.core.wire.imap.command.EventGroup.Scope;
 import dev.agora.core.wire.imap.command.MailEvent;
@@ -28,11 +29,14 @@ import java.util.TreeSet;
  */
 final class Notifications {
     private static final int MOST_OWN = 64;
+    /** What a known mailbox takes in memory beside its name. */
+    private static final int MAILBOX_OCTETS = 256;
 
     private final Client client;
     private final List<EventGroup> groups;
     private final Optional<EventGroup> ofSelected;
     private final MailboxWriter writer;
+    private final Allowance room;
 
     /** Positions of this client's own last changes, of which it knows (RFC 5465 §5). */
     private final Deque<Position> own = new ArrayDeque<>();
@@ -47,9 +51,35 @@ final class Notifications {
                 .filter(group -> group.scope() instanceof Scope.Selected)
                 .findFirst();
         this.writer = new MailboxWriter(client.out);
-        Overview now = client.mail.overview(client.account());
+        this.room = client.transport.roomToNotify(client.account());
+        Overview now = overview();
         this.known = byId(now);
         this.metadata = now.metadata();
+    }
+
+    /** No mailbox need be known for a client that asks for the selected one alone, or for none. */
+    private Overview overview() {
+        return groups.stream().allMatch(group -> group.scope() instanceof Scope.Selected)
+                ? new Overview(Position.NONE, List.of())
+                : client.mail.overview(client.account());
+    }
+
+    /** Takes room for the known mailboxes; false, and nothing is taken, when the sessions of the account have too little left. */
+    boolean takeRoom() {
+        close();
+        boolean isTaken = known.isEmpty()
+                || room.take(known.values().stream()
+                        .mapToLong(info -> MAILBOX_OCTETS + 2L * info.name().length())
+                        .sum());
+        if (!isTaken) {
+            close();
+        }
+        return isTaken;
+    }
+
+    /** Gives the room back. */
+    void close() {
+        room.giveBack();
     }
 
     private static SortedMap<MailboxId, MailboxInfo> byId(Overview overview) {
@@ -87,7 +117,7 @@ final class Notifications {
 
     /** Tells what changed since the last time. */
     void tell() {
-        Overview now = client.mail.overview(client.account());
+        Overview now = overview();
         Map<MailboxId, MailboxInfo> before = known;
         known = byId(now);
         TreeSet<String> parents = new TreeSet<>();

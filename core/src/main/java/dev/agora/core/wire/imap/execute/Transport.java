@@ -1,6 +1,7 @@
 package dev.agora.core.wire.imap.execute;
 
 import dev.agora.core.model.AccountId;
+import dev.agora.core.runtime.Allowance;
 
 /** The operations of a connection that commands use, such as starting TLS. Called on its serial thread. */
 public interface Transport {
@@ -9,6 +10,9 @@ public interface Transport {
 
     /** Says that both directions are packed, and packs them. */
     void compress(String tag);
+
+    /** Room for what a session of an account remembers for NOTIFY. */
+    Allowance roomToNotify(AccountId account);
 
     /** Whether they are packed already. */
     boolean isCompressed();

@@ -20,6 +20,8 @@ import java.util.TreeSet;
 /** Tells a client what changed in its selected mailbox, in a valid order for its message numbers (RFC 9051 §7). Confined to its connection. */
 final class Updates {
     private static final String SYSTEM_FLAGS = "\\Answered \\Flagged \\Deleted \\Seen \\Draft";
+    /** Each new keyword is told with all those before it. Further ones are shown at their messages only, which {@code \*} allows. */
+    private static final int MOST_KEYWORDS = 500;
 
     private final Client client;
     private final SelectedMailbox mailbox;
@@ -131,7 +133,7 @@ final class Updates {
     void learn(Collection<String> flags) {
         boolean isNew = false;
         for (String flag : flags) {
-            isNew |= !flag.startsWith("\\") && keywords.add(flag);
+            isNew |= !flag.startsWith("\\") && keywords.size() < MOST_KEYWORDS && keywords.add(flag);
         }
         if (isNew) {
             tellFlagsInUse();

@@ -2,13 +2,28 @@ package dev.agora.core.wire.imap.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
+import dev.agora.core.model.Uid;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.wire.imap.command.SequenceSet.Range;
+import java.lang.management.ManagementFactory;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Sets of message numbers. */
 class SequenceSetTest {
+    @Test
+    void buildsNoSetBeyondTheLastUid() {
+        SequenceSet widest = SequenceSet.of(1, Uid.MAX);
+        ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        assertThat(widest.ofUids(UidSet.of(3, 7))).isEqualTo(UidSet.of(3, 7));
+        long before = threads.getCurrentThreadAllocatedBytes();
+
+        var _ = widest.ofUids(UidSet.of(3, 7));
+
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(500_000);
+    }
+
     @Test
     void readsTheStarAsTheLargestNumber() {
         SequenceSet set = SequenceSet.of(9, SequenceSet.LARGEST);

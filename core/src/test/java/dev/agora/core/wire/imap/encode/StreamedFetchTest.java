@@ -12,6 +12,8 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -58,6 +60,21 @@ class StreamedFetchTest {
 
         assertThat(largest[0]).isPositive().isLessThanOrEqualTo(LARGEST_PIECE);
         assertThat(out.size()).isLessThan(100);
+    }
+
+    @Test
+    void holdsLittleOfAnAnswerThatRepeatsASection() {
+        byte[] message = Samples.bytes("X: " + "y".repeat(20_000) + "\r\n\r\n");
+        String items = IntStream.range(0, 256)
+                .mapToObj(name -> "BODY[HEADER.FIELDS.NOT (a" + name + ")]")
+                .collect(Collectors.joining(" ", "(", ")"));
+        long[] sent = {0};
+        ImapWriter out = new ImapWriter(piece -> sent[0] += piece.remaining());
+
+        write(out, items, message.length, MessageBytes.of(message));
+
+        assertThat(out.size()).isLessThan(300_000);
+        assertThat(sent[0] + out.size()).isGreaterThan(256 * 20_000);
     }
 
     private static byte[] fetched(String items, int octets, MessageBytes bytes) {

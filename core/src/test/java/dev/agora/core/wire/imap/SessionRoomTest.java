@@ -1,0 +1,107 @@
+package dev.agora.core.wire.imap;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.agora.core.mail.SingleNodeMail;
+import dev.agora.core.model.AccountId;
+import dev.agora.core.runtime.Room;
+import dev.agora.core.runtime.Sources;
+import dev.agora.core.security.Authenticator.LoginOutcome;
+import dev.agora.core.session.Sessions;
+import dev.agora.core.store.command.Command;
+import dev.agora.core.wire.net.TlsContextSource;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a session remembers is bounded, however many mailboxes and keywords its user makes. */
+final class SessionRoomTest {
+    private final Room notified = Room.ofUsers(100_000);
+
+    private SingleNodeMail node;
+    private ImapServer server;
+
+    @BeforeEach
+    void start(@TempDir Path folder) {
+        node = new SingleNodeMail(folder);
+        node.write(new Command.CreateAccount("anna", "hash"));
+        server = new ImapServer(
+                new ImapSettings(Loopback.IMAP, "test", 1000),
+                Loopback.services(
+                        node.mail,
+                        node.search,
+                        (name, _) -> new LoginOutcome.Accepted(new AccountId(1), name, "first"),
+                        new Sessions(node.notifier),
+                        Sources.system()),
+                TlsContextSource.none(),
+                new Shared(notified));
+        server.start();
+    }
+
+    @AfterEach
+    void stop() {
+        server.close();
+        node.close();
+    }
+
+    @Test
+    void endsNotifyWhenTheMailboxesOutgrowTheirRoom() throws IOException {
+        String notify = " NOTIFY SET (personal (MailboxName))\r\n";
+
+        String transcript;
+        try (Socket socket = connect()) {
+            send(
+                    socket,
+                    "a LOGIN anna secret\r\nb" + notify + "c CREATE " + "x".repeat(900) + "/x".repeat(30) + "\r\n");
+            transcript = Loopback.readUntil(socket.getInputStream(), "* OK [NOTIFICATIONOVERFLOW]");
+            send(socket, "f" + notify + "g NOTIFY SET (selected (MessageNew MessageExpunge))\r\nh LOGOUT\r\n");
+            transcript += Loopback.readUntil(socket.getInputStream(), "h OK");
+        }
+
+        assertThat(transcript)
+                .containsSubsequence("b OK", "* OK [NOTIFICATIONOVERFLOW]", "f NO [NOTIFICATIONOVERFLOW]", "g OK");
+        assertThat(notified.taken()).isZero();
+    }
+
+    @Test
+    void announcesABoundedNumberOfKeywords() throws IOException {
+        String appends = IntStream.range(0, 10)
+                .mapToObj(message -> IntStream.range(0, 100)
+                        .mapToObj(number -> "k" + message + "_" + number)
+                        .collect(Collectors.joining(" ", "b APPEND INBOX (", ") {1+}\r\nx\r\n")))
+                .collect(Collectors.joining());
+
+        String transcript =
+                talk("a LOGIN anna secret\r\n" + appends + "c SELECT INBOX\r\nd FETCH 1:* FLAGS\r\ne LOGOUT\r\n");
+
+        assertThat(transcript).contains("k9_99", "d OK");
+        assertThat(transcript.lines().filter(line -> line.startsWith("* FLAGS")))
+                .hasSize(5);
+    }
+
+    private String talk(String commands) throws IOException {
+        try (Socket socket = connect()) {
+            send(socket, commands);
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+        }
+    }
+
+    private Socket connect() throws IOException {
+        Socket socket = new Socket(
+                InetAddress.getLoopbackAddress(), server.boundPort("imap").orElseThrow());
+        socket.setSoTimeout(30_000);
+        return socket;
+    }
+
+    private static void send(Socket socket, String text) throws IOException {
+        socket.getOutputStream().write(text.getBytes(StandardCharsets.US_ASCII));
+    }
+}
