@@ -143,10 +143,10 @@ public final class AnsweringDelivery implements DeliveryService {
             return false;
         }
         answered.remove(name);
-        while (answered.size() >= MOST_REMEMBERED) {
+        answered.put(name, now.getEpochSecond());
+        while (answered.size() > MOST_REMEMBERED || write(answered).length > ObjectChange.MOST_OCTETS) {
             answered.remove(answered.fieldNames().next()); // The oldest.
         }
-        answered.put(name, now.getEpochSecond());
         var noted = mail.setObjects(
                 account,
                 ObjectKind.VACATION_ANSWERED,

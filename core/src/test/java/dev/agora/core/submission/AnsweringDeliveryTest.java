@@ -118,6 +118,24 @@ class AnsweringDeliveryTest {
                         "QmFjayBpbiBTw6lwdGVtYmVy");
     }
 
+    @Test
+    void tellsEachSenderOnceThoughLongAddressesFillItsMemory() {
+        away(always("away"));
+        byte[] full = ("{\"" + "x".repeat(32_755) + "\":1,\"" + "y".repeat(32_755) + "\":1}")
+                .getBytes(StandardCharsets.UTF_8);
+        var _ = node.objects.setObjects(
+                anna,
+                ObjectKind.VACATION_ANSWERED,
+                List.of(new ObjectChange(ObjectChange.ONLY, Optional.of(full))),
+                Optional.empty());
+
+        deliver("bob@example.com", "To: anna@example.org\n\nhello");
+        await().atMost(LONG).until(() -> sent.size() == 1);
+        deliver("bob@example.com", "To: anna@example.org\n\nhello again");
+
+        awaitAnswers(1);
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

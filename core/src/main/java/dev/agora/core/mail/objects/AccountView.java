@@ -25,11 +25,14 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** An account's objects as of one moment; valid only within {@link MailObjects#read}. Messages that have {@code \Deleted} everywhere are not there. */
 public final class AccountView {
     private static final int PORTION = 500;
+    /** A sub-address must not end the address, nor the line, in which it stands (RFC 5322 §3.2.3). */
+    private static final Pattern PLAIN_ADDRESS = Pattern.compile("[^\\p{Cntrl} ()<>\\[\\]:;@\\\\,\"]+@[^@]+");
 
     /** Types whose first object is always there: as clients know it, or as it is without their doing. */
     private static final Set<ChangeType> DEFAULTS = Set.of(ChangeType.IDENTITY, ChangeType.VACATION_RESPONSE);
@@ -58,7 +61,9 @@ public final class AccountView {
 
     /** Whether mail may be sent from an address: one of its own, with or without a sub-address. */
     public boolean owns(String address) {
-        return addresses().contains(plain(address));
+        return addresses().contains(address.toLowerCase(Locale.ROOT))
+                || (addresses().contains(plain(address))
+                        && PLAIN_ADDRESS.matcher(address).matches());
     }
 
     /** An address in lower case, without its sub-address: what follows a plus (RFC 5233 §1). */

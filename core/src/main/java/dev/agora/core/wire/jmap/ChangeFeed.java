@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChangeFeed implements AutoCloseable {
     private final HttpExchange exchange;
+    private final AccountId user;
     private final Parts parts;
     private final Wanted wanted;
     private final Taker taker;
@@ -67,6 +68,7 @@ final class ChangeFeed implements AutoCloseable {
             Parts parts,
             Taker taker) {
         this.exchange = exchange;
+        this.user = user.account();
         this.parts = parts;
         this.wanted = wanted;
         this.taker = taker;
@@ -154,17 +156,25 @@ final class ChangeFeed implements AutoCloseable {
         Map<AccountId, Map<ChangeType, Position>> changed = new LinkedHashMap<>();
         for (Followed followed : accounts) {
             Map<ChangeType, Position> news = followed.news();
-            if (!news.isEmpty()) {
+            if (!news.isEmpty() && mayUse(followed.account)) {
                 changed.put(followed.account, news);
             }
         }
         if (!changed.isEmpty() && !isClosed) {
             lastSent = parts.ticker.nanos();
             String mark = accounts.stream()
+                    .filter(followed -> mayUse(followed.account))
                     .map(followed -> Ids.of(followed.account) + "." + followed.reached)
                     .collect(Collectors.joining(","));
             taker.changed(PushMethods.change(parts.mail, changed, wanted), mark);
         }
+    }
+
+    /** An account may have ceased to be shared since the feed began. */
+    private boolean mayUse(AccountId account) {
+        return account.equals(user)
+                || parts.mail.accounts(user).stream()
+                        .anyMatch(access -> access.account().equals(account));
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.agora.core.wire.jmap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.agora.core.model.AccountId;
 import dev.agora.core.security.AccountService.Sharing;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.wire.jmap.call.Json;
@@ -11,6 +12,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -125,6 +127,21 @@ final class SharedAccountTest {
 
         assertThat(answers.path(0).path(1).path("created").has("c")).isTrue();
         assertThat(answers.path(1).path(1).path("type").asText()).isEqualTo("accountReadOnly");
+    }
+
+    @Test
+    void pushesNothingOfItOnceItIsNotShared() throws IOException {
+        share(Sharing.READ);
+        var stream = node.send(
+                node.request("/jmap/eventsource/?types=Mailbox&closeafter=state&ping=0"), BodyHandlers.ofLines());
+        share(Sharing.NONE);
+
+        node.node.write(new Command.CreateMailbox(new AccountId(2), "Secret"));
+        node.node.write(new Command.CreateMailbox(node.account, "Own"));
+
+        assertThat(stream.body().collect(Collectors.joining()))
+                .contains("\"a1\"")
+                .doesNotContain("a2");
     }
 
     @Test

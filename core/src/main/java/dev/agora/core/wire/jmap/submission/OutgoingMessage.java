@@ -5,12 +5,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.mail.MessageRead;
 import dev.agora.core.mail.objects.EmailObject;
 import dev.agora.core.mime.Envelope;
+import dev.agora.core.mime.HeaderField;
 import dev.agora.core.mime.MimePart;
 import dev.agora.core.submission.Outgoing;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.MethodError;
 import dev.agora.core.wire.jmap.call.SetCall;
 import dev.agora.core.wire.jmap.header.HeaderForm;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -25,6 +27,10 @@ import java.util.stream.Stream;
  */
 record OutgoingMessage(Outgoing.Letter letter, ObjectNode envelope) {
     private static final int MOST_RECIPIENTS = 1000;
+    /** So few that each address in them is read. */
+    private static final int MOST_OCTETS_OF_AUTHORS = 4096;
+
+    private static final Pattern BARE_CR = Pattern.compile("\\r(?!\\n)");
     /** Fields for the sender's eyes, and those that the last delivery wrote. */
     private static final Set<String> LEFT_OUT = Set.of("bcc", "resent-bcc", "return-path", "delivered-to");
 
@@ -37,11 +43,10 @@ record OutgoingMessage(Outgoing.Letter letter, ObjectNode envelope) {
     static OutgoingMessage of(SetCall call, EmailObject email, ObjectNode identity, JsonNode given) {
         MimePart message = message(call, email);
         Envelope.Participants who = message.envelope().participants();
-        List<String> from = texts(HeaderForm.addresses(who.from()));
-        if (from.isEmpty()) {
+        if (HeaderForm.addresses(who.from()).isEmpty()) {
             throw new MethodError("invalidEmail", "the message has no From").about("from");
         }
-        require(call, from, "forbiddenFrom");
+        require(call, authors(message), "forbiddenFrom");
         String sender = given.has(MAIL_FROM)
                 ? given.path(MAIL_FROM).path(EMAIL).asText()
                 : identity.path(EMAIL).asText();
@@ -72,6 +77,29 @@ record OutgoingMessage(Outgoing.Letter letter, ObjectNode envelope) {
         };
     }
 
+    /** The addresses in all From and Sender fields that go out. The envelope of a message has only the first ones. */
+    private static Set<String> authors(MimePart message) {
+        if (BARE_CR.matcher(message.headerBlock().fields(_ -> true).toString()).find()) {
+            throw new MethodError(
+                    "invalidEmail", "the header has a bare CR, which some servers take for the end of a field");
+        }
+        Set<String> authors = new LinkedHashSet<>();
+        int octets = 0;
+        for (HeaderField field : message.headerBlock().fields()) {
+            if (field.name().equalsIgnoreCase("From") || field.name().equalsIgnoreCase("Sender")) {
+                octets += field.raw().length();
+                if (octets > MOST_OCTETS_OF_AUTHORS) {
+                    throw new MethodError(
+                                    "invalidEmail",
+                                    "From and Sender have at most " + MOST_OCTETS_OF_AUTHORS + " octets")
+                            .about("from");
+                }
+                authors.addAll(texts(HeaderForm.ADDRESSES.value(field.raw())));
+            }
+        }
+        return authors;
+    }
+
     private static List<String> texts(JsonNode addresses) {
         return addresses
                 .valueStream()
@@ -79,7 +107,7 @@ record OutgoingMessage(Outgoing.Letter letter, ObjectNode envelope) {
                 .toList();
     }
 
-    private static void require(SetCall call, List<String> addresses, String error) {
+    private static void require(SetCall call, Collection<String> addresses, String error) {
         for (String address : addresses) {
             if (!call.context().read(call.account(), view -> view.owns(address))) {
                 throw new MethodError(error, "'" + address + "' is no address of yours");

@@ -4,8 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.mail.WriteResult;
+import dev.agora.core.mail.objects.AccountView;
 import dev.agora.core.mail.objects.EmailObject;
 import dev.agora.core.mail.objects.Outcome;
+import dev.agora.core.mail.objects.SmallObject;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.EmailId;
 import dev.agora.core.model.Ids;
@@ -24,6 +26,7 @@ import dev.agora.core.wire.jmap.call.Patch;
 import dev.agora.core.wire.jmap.call.SetCall;
 import dev.agora.core.wire.jmap.call.SetMethod;
 import dev.agora.core.wire.jmap.call.SmallObjects;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +41,8 @@ import java.util.stream.Stream;
  */
 record SubmissionSet(Outgoing outgoing, WallClock clock, JmapMethod emailSet) implements JmapMethod {
     private static final String UNDO = "undoStatus";
+    /** Of an account's submissions, some thousand ordinary ones: they are read together, and no quota counts them. */
+    private static final int MOST_OCTETS = 2 << 20;
 
     @Override
     public String name() {
@@ -181,15 +186,29 @@ record SubmissionSet(Outgoing outgoing, WallClock clock, JmapMethod emailSet) im
 
     /** Keeps the submission. The message is sent by now, so a failure must not look like an invitation to send it again. */
     private static long record(SetCall call, ObjectNode submission) {
-        var created = List.of(new ObjectChange(0, Optional.of(Json.write(submission))));
+        List<ObjectChange> changes = new ArrayList<>(call.context().read(call.account(), SubmissionSet::oldest));
+        changes.add(new ObjectChange(0, Optional.of(Json.write(submission))));
         var result = call.context()
                 .mail()
-                .setObjects(call.account(), ObjectKind.EMAIL_SUBMISSION, created, Optional.empty());
+                .setObjects(call.account(), ObjectKind.EMAIL_SUBMISSION, changes, Optional.empty());
         if (result instanceof WriteResult.Done<?>(List<?> outcomes, var _)
-                && outcomes.getFirst() instanceof Outcome outcome
+                && outcomes.getLast() instanceof Outcome outcome
                 && outcome.refusal().isEmpty()) {
             return outcome.id();
         }
         throw new MethodError("serverPartialFail", "the message was sent, and that could not be noted: " + result);
+    }
+
+    /** Removes the submissions for which there is no room. RFC 8621 §7: one may go at any time after its message was sent. */
+    private static List<ObjectChange> oldest(AccountView view) {
+        List<ObjectChange> removals = new ArrayList<>();
+        long octets = 0;
+        for (SmallObject kept : view.objects(ObjectKind.EMAIL_SUBMISSION).reversed()) {
+            octets += kept.value().length;
+            if (octets > MOST_OCTETS) {
+                removals.add(new ObjectChange(kept.id(), Optional.empty()));
+            }
+        }
+        return removals;
     }
 }

@@ -1,0 +1,106 @@
+package dev.agora.core.wire.jmap;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.agora.core.mail.MailService;
+import dev.agora.core.mail.Spool;
+import dev.agora.core.model.MailboxId;
+import dev.agora.core.model.ObjectChange;
+import dev.agora.core.model.ObjectKind;
+import dev.agora.core.store.command.Command;
+import dev.agora.core.wire.jmap.call.Json;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Anna sends in her own name only, and what is kept of it is bounded. */
+final class SubmissionTest {
+    private static final String ANNA = "anna@example.org";
+    private static final String FROM = "From: " + ANNA + "\r\n";
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    private JmapNode node;
+
+    @BeforeEach
+    void start() {
+        node = new JmapNode(folder);
+    }
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"anna+>\r\nRSET\r\nMAIL FROM:<boss@example.org", "anna+@other.example> AUTH=<x@example.org"})
+    void refusesASubAddressThatBreaksOutOfTheEnvelope(String sender) throws IOException {
+        assertThat(send(FROM, sender).at("/notCreated/s/type").asText()).isEqualTo("forbiddenMailFrom");
+    }
+
+    static List<String> forgedHeaders() {
+        return List.of(
+                FROM + "Sender: boss@example.org\r\n",
+                FROM.repeat(100) + "From: boss@example.org\r\n",
+                "From: " + (ANNA + ",\r\n ").repeat(4096) + "boss@example.org\r\n",
+                "Subject: s\rFrom: boss@example.org\r\n" + FROM);
+    }
+
+    @ParameterizedTest(name = "{index}")
+    @MethodSource("forgedHeaders")
+    void refusesAHeaderThatHidesAnotherAuthor(String header) throws IOException {
+        assertThat(send(header, ANNA).at("/notCreated/s/type").asText()).isIn("forbiddenFrom", "invalidEmail");
+    }
+
+    @Test
+    void forgetsTheOldestSubmissionsWhenTheyTakeTooMuch() throws IOException {
+        byte[] large = Json.write(Json.object().put("text", "x".repeat(60_000)));
+        node.node.write(new Command.SetObjects(
+                node.account,
+                ObjectKind.EMAIL_SUBMISSION,
+                Collections.nCopies(40, new ObjectChange(0, Optional.of(large)))));
+
+        JsonNode answer = send(FROM, "anna+news@example.org");
+
+        assertThat(answer.path("created").has("s")).isTrue();
+        assertThat(node.node.objects.read(
+                        node.account,
+                        view -> view.objects(ObjectKind.EMAIL_SUBMISSION).size()))
+                .contains(35);
+    }
+
+    private JsonNode send(String header, String sender) throws IOException {
+        try (Spool spool = node.node.spool((header + "\r\ntext\r\n").getBytes(StandardCharsets.UTF_8))) {
+            var _ = node.node.mail.append(
+                    node.account, new MailboxId(1), List.of(new MailService.NewMail(spool, Set.of(), Instant.EPOCH)));
+        }
+        var calls = Json.array();
+        var envelope = calls.addArray()
+                .add("EmailSubmission/set")
+                .addObject()
+                .putObject("create")
+                .putObject("s")
+                .put("identityId", "i1")
+                .put("emailId", "e1")
+                .putObject("envelope");
+        calls.withArray("/0").add("0");
+        envelope.putObject("mailFrom").put("email", sender);
+        envelope.putArray("rcptTo").addObject().put("email", ANNA);
+        return node.call(calls).at("/0/1");
+    }
+}
