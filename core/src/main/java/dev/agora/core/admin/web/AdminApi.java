@@ -10,6 +10,7 @@ import dev.agora.core.admin.AdminSink;
 import dev.agora.core.admin.AdminStream;
 import dev.agora.core.admin.AdminTrail;
 import dev.agora.core.mail.objects.MailObjects;
+import dev.agora.core.runtime.Room;
 import dev.agora.core.security.AddressRange;
 import dev.agora.core.wire.jmap.call.Arguments;
 import dev.agora.core.wire.jmap.call.CallContext;
@@ -36,7 +37,7 @@ public final class AdminApi {
                 methods.add(new Call(method, work(method, commands), trail));
             }
         }
-        this.processor = new JmapProcessor(mail, methods);
+        this.processor = new JmapProcessor(mail, methods, Room.ofUsers());
     }
 
     private static AdminStream work(AdminMethod method, AdminServer.Commands commands) {

@@ -1,6 +1,7 @@
 package dev.agora.core.wire.jmap;
 
 import dev.agora.core.runtime.Sources;
+import dev.agora.core.wire.jmap.call.Json;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
@@ -33,7 +34,7 @@ final class HeldErrands {
 
     private static final class Held {
         private final Errand errand;
-        private final long octets;
+        private long octets;
         private final CompletableFuture<Answer> answer = new CompletableFuture<>();
         private boolean isBegun;
         private long since;
@@ -45,11 +46,10 @@ final class HeldErrands {
         }
     }
 
-    /** Keeps a request of so many octets; the result is what its client must show, empty when too much is held already. */
+    /** Keeps a request that takes so many octets of memory; the result is what its client must show, empty when too much is held already. */
     synchronized Optional<String> keep(Errand errand, long octets) {
         forget();
-        long all = held.values().stream().mapToLong(one -> one.octets).sum();
-        if (all + octets > MOST_OCTETS) {
+        if (octets() + octets > MOST_OCTETS) {
             return Optional.empty();
         }
         String token = HexFormat.of().formatHex(sources.random().bytes(TOKEN_BYTES));
@@ -77,16 +77,27 @@ final class HeldErrands {
             found.isBegun = true;
         }
         if (isFirst) {
+            long octets = 0;
             try {
-                found.answer.complete(carryOut.apply(found.errand));
+                Answer answer = carryOut.apply(found.errand);
+                octets = Json.weight(answer.json());
+                found.answer.complete(answer);
             } catch (RuntimeException fault) {
                 found.answer.completeExceptionally(fault);
             }
             synchronized (this) {
                 found.since = sources.ticker().nanos();
+                found.octets += octets;
+                if (octets() > MOST_OCTETS) {
+                    held.remove(token); // There is no room to keep the answer for a repeat.
+                }
             }
         }
         return Optional.of(found.answer.join());
+    }
+
+    private long octets() {
+        return held.values().stream().mapToLong(one -> one.octets).sum();
     }
 
     private void forget() {

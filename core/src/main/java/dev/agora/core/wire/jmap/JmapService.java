@@ -100,7 +100,7 @@ public final class JmapService implements HttpService {
         Requests requests = new Requests(
                 settings,
                 mail,
-                new JmapProcessor(mail, methods),
+                new JmapProcessor(mail, methods, Room.ofUsers()),
                 session,
                 new UnderWay(JmapSettings.MOST_REQUESTS),
                 new KeyedRequests(mail, services.sources),
@@ -187,12 +187,11 @@ public final class JmapService implements HttpService {
     /** Nobody has logged in here: only the request that is held says whose it is, and whether a body is worth reading. */
     private HttpBody fetch(HttpExchange exchange, String place) {
         Optional<AccountId> owner = routing.owner(place);
-        return owner.isPresent()
-                ? body(
-                        exchange,
-                        room.of(owner.get()),
-                        repeated -> Replies.answer(exchange, routing.fetch(place, repeated)))
-                : HttpBody.unread(() -> Replies.answer(exchange, routing.fetch(place, MissingNode.getInstance())));
+        if (owner.isEmpty()) {
+            return HttpBody.unread(() -> Replies.answer(exchange, routing.fetch(place, MissingNode.getInstance())));
+        }
+        Allowance held = room.of(owner.get());
+        return body(exchange, held, repeated -> send(exchange, routing.fetch(place, repeated), held));
     }
 
     private void answer(HttpExchange exchange, Errand errand, Allowance held) {
@@ -201,7 +200,10 @@ public final class JmapService implements HttpService {
             Replies.redirect(exchange, elsewhere.get());
             return;
         }
-        Answer answer = routing.answer(errand);
+        send(exchange, routing.answer(errand), held);
+    }
+
+    private static void send(HttpExchange exchange, Answer answer, Allowance held) {
         var _ = held.take(Json.weight(answer.json())); // Until the client has read it.
         Replies.answer(exchange, answer);
     }

@@ -133,7 +133,7 @@ final class Routing {
         if (place.isEmpty() || place.equals(request.path(URL).asText())) {
             return "";
         }
-        return held.keep(Errand.read(request), Json.write(request).length)
+        return held.keep(Errand.read(request), Json.weight(request))
                 .map(token -> place.replaceAll("/$", "") + "/jmap/continue/" + cluster.self() + "-" + token)
                 .orElse("");
     }

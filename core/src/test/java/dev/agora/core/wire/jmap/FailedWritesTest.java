@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.runtime.Room;
 import dev.agora.core.wire.jmap.call.Arguments;
 import dev.agora.core.wire.jmap.call.CallContext;
 import dev.agora.core.wire.jmap.call.Capability;
@@ -36,7 +37,7 @@ final class FailedWritesTest {
         JmapMethod outer = new Write("outer", context -> context.also(implicit, Json.object()));
         JmapRequest.Call call = new JmapRequest.Call("outer", Json.object(), "0");
         try (JmapNode node = new JmapNode(folder)) {
-            JsonNode response = new JmapProcessor(node.node.objects, List.of(outer))
+            JsonNode response = new JmapProcessor(node.node.objects, List.of(outer), Room.ofUsers())
                     .process(
                             new JmapRequest(Set.of(Capability.CORE), List.of(call, call), Optional.empty()),
                             new User(node.account, "anna@example.org", "first"));

@@ -92,6 +92,15 @@ final class HeldErrandsTest {
     }
 
     @Test
+    void keepsNoAnswerForWhichThereIsNoRoom() {
+        String token = held.keep(errand, 31 << 20).orElseThrow();
+        Answer large = new Answer(200, Json.object().put("text", "x".repeat(1 << 20)));
+
+        assertThat(held.answer(token, _ -> large)).contains(large);
+        assertThat(held.find(token)).isEmpty();
+    }
+
+    @Test
     void nodesReadWhatTheyWroteEachOther() throws RequestError {
         Errand passed = Errand.read(errand.write());
         Answer answer = run(passed);

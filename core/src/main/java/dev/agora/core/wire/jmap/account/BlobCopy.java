@@ -12,6 +12,7 @@ import dev.agora.core.wire.jmap.call.JmapMethod;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.MethodError;
 import dev.agora.core.wire.jmap.call.Results;
+import dev.agora.core.wire.jmap.call.SetMethod;
 import dev.agora.core.wire.jmap.email.BlobAccess;
 import java.util.List;
 
@@ -40,9 +41,11 @@ record BlobCopy(BlobAccess blobs) implements JmapMethod {
             throw MethodError.invalid("fromAccountId and accountId are the same: the blobs are there already");
         }
         List<String> ids = arguments.texts("blobIds").orElseThrow(() -> MethodError.invalid("blobIds is missing"));
+        SetMethod.requireFew(ids.size());
         ObjectNode copied = Json.object();
         ObjectNode notCopied = Json.object();
         for (String id : ids) {
+            context.takeTurn();
             try {
                 copied.put(id, copy(from, id, account, context));
             } catch (MethodError error) {

@@ -36,6 +36,7 @@ final class BlobLookup {
             List<EmailObject> emails = context.read(account, view -> BlobAccess.emailsOf(view, id));
             ObjectNode matched = list.addObject().put("id", id).putObject("matchedIds");
             types.forEach(type -> matched.set(type, Json.array(objects(type, emails), own -> own)));
+            context.hold(Json.weight(matched));
         }
         return response;
     }

@@ -14,6 +14,7 @@ import dev.agora.core.wire.jmap.call.JmapMethod;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.MethodError;
 import dev.agora.core.wire.jmap.call.Results;
+import dev.agora.core.wire.jmap.call.SetMethod;
 import dev.agora.core.wire.jmap.email.BlobAccess;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -48,6 +49,7 @@ record BlobUpload(BlobAccess blobs, long mostOctets) implements JmapMethod {
     @Override
     public ObjectNode call(Arguments arguments, CallContext context) {
         AccountId account = arguments.account(context);
+        SetMethod.requireFew(arguments.object("create").size());
         ObjectNode created = Json.object();
         ObjectNode notCreated = Json.object();
         for (Map.Entry<String, JsonNode> blob : arguments.object("create").properties()) {
@@ -75,6 +77,7 @@ record BlobUpload(BlobAccess blobs, long mostOctets) implements JmapMethod {
         }
         try (Spool content = context.mail().spool()) {
             for (JsonNode source : sources) {
+                context.takeTurn();
                 append(content, account, source, context);
                 if (content.octets() > mostOctets) {
                     throw new MethodError("tooLarge", "a blob has at most " + mostOctets + " octets");

@@ -95,7 +95,7 @@ public final class Arguments {
         return Optional.of(value.longValue());
     }
 
-    /** A list of texts; empty when it is absent or null. */
+    /** A list of texts, each once; empty when it is absent or null. */
     public Optional<List<String>> texts(String name) {
         JsonNode value = get(name);
         if (value.isNull()) {
@@ -109,7 +109,7 @@ public final class Arguments {
         if (!isList || value.valueStream().anyMatch(element -> !element.isTextual())) {
             throw MethodError.invalid(name + " must be a list of strings");
         }
-        return Optional.of(texts);
+        return Optional.of(texts.stream().distinct().toList());
     }
 
     /** An object; an empty one when it is absent or null. */

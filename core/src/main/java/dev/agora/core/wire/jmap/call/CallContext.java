@@ -8,6 +8,7 @@ import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Ids;
 import dev.agora.core.runtime.Allowance;
+import dev.agora.core.runtime.Turns;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -24,9 +25,12 @@ public final class CallContext {
     private final Set<Capability> using;
     private final Map<String, String> createdIds = new HashMap<>();
     private final ArrayNode responses = Json.array();
+    private final Turns turns = new Turns();
     private String callId = "";
     private @Nullable JmapMethod method;
     private boolean isUncertain;
+    /** Octets that the present call holds. */
+    private long held;
 
     CallContext(MailObjects mail, User user, Set<Capability> using, Allowance room) {
         this.mail = mail;
@@ -61,9 +65,42 @@ public final class CallContext {
 
     /** Counts octets that an answer holds in memory. @throws MethodError when the user's requests hold too many */
     public void hold(long octets) {
-        if (!room.take(octets)) {
+        if (!tryHold(octets)) {
             throw new MethodError("requestTooLarge", "the answer has too many octets: ask for fewer objects at once");
         }
+    }
+
+    /** The same; false when they are too many. They are counted in any case. */
+    public boolean tryHold(long octets) {
+        takeTurn();
+        held += octets;
+        return room.take(octets);
+    }
+
+    /** Gives back octets that were held. */
+    public void release(long octets) {
+        held -= octets;
+        var _ = room.take(-octets);
+    }
+
+    /** Lets other users' long tasks go first; to be called for each object of a call. */
+    public void takeTurn() {
+        turns.next();
+    }
+
+    /**
+     * Keeps the response of a call, and gives back what else the call held.
+     *
+     * @param mayRefuse false when the call may have changed something: the client must hear of that, and the next call is refused instead
+     */
+    void keep(ObjectNode response, boolean mayRefuse) {
+        long more = Json.weight(response) - held;
+        if (more > 0 && mayRefuse) {
+            hold(more);
+        } else {
+            var _ = room.take(more);
+        }
+        held = 0;
     }
 
     /** Whether the client knows what a capability brings. */
@@ -126,6 +163,7 @@ public final class CallContext {
 
     /** Adds a response of the call that is carried out. */
     private void respond(String name, ObjectNode arguments) {
+        keep(arguments, false);
         responses.addArray().add(name).add(arguments).add(callId);
     }
 

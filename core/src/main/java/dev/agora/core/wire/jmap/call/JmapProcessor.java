@@ -5,7 +5,6 @@ import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.mail.query.SearchNotReadyException;
 import dev.agora.core.runtime.Allowance;
 import dev.agora.core.runtime.Room;
-import dev.agora.core.runtime.Turns;
 import dev.agora.core.runtime.UnavailableException;
 import java.util.Collection;
 import java.util.HashMap;
@@ -21,11 +20,12 @@ public final class JmapProcessor {
     private static final int LARGEST_FILTER = 128 * 1024;
 
     private final MailObjects mail;
-    private final Room room = Room.ofUsers();
+    private final Room room;
     private final Map<String, JmapMethod> methods = new HashMap<>();
 
-    /** Knows these methods. */
-    public JmapProcessor(MailObjects mail, Collection<JmapMethod> all) {
+    /** Knows these methods; their answers share {@code room} while they are made. */
+    public JmapProcessor(MailObjects mail, Collection<JmapMethod> all, Room room) {
+        this.room = room;
         this.mail = mail;
         all.forEach(method -> methods.put(method.name(), method));
     }
@@ -48,10 +48,9 @@ public final class JmapProcessor {
     }
 
     private ObjectNode process(JmapRequest request, CallContext context) {
-        Turns turns = new Turns();
         request.createdIds().ifPresent(ids -> ids.forEach(context::created));
         for (JmapRequest.Call call : request.calls()) {
-            turns.next();
+            context.takeTurn();
             context.begin(call.id());
             try {
                 JmapMethod method = method(request, call);
@@ -101,11 +100,12 @@ public final class JmapProcessor {
     private static void call(JmapMethod method, JmapRequest.Call call, CallContext context) {
         int place = context.responses().size();
         context.begin(method);
-        ObjectNode arguments = References.resolve(call.arguments(), context.responses());
+        ObjectNode arguments = References.resolve(call.arguments(), context.responses(), context::hold);
         if (Json.weight(arguments.path("filter")) > LARGEST_FILTER) {
             throw new MethodError("unsupportedFilter", "the filter has too many conditions");
         }
         ObjectNode response = method.call(new Arguments(arguments), context);
+        context.keep(response, !method.writes());
         // What a call did beside comes behind its own response.
         context.responses()
                 .insert(place, Json.array().add(method.name()).add(response).add(call.id()));

@@ -28,6 +28,9 @@ public final class Json {
     private static final long MOST_TOKENS = 500_000;
 
     private static final int NODE_OCTETS = 64;
+    /** RFC 3339 §5.6: a year has four digits. */
+    private static final int LAST_YEAR = 9999;
+
     private static final ObjectMapper MAPPER = mapper(Long.MAX_VALUE);
     private static final ObjectMapper REQUESTS = mapper(MOST_TOKENS);
 
@@ -76,12 +79,25 @@ public final class Json {
     public static long weight(JsonNode value) {
         long octets = NODE_OCTETS;
         if (value.isTextual()) {
-            octets += 2L * value.textValue().length();
+            octets += weight(value.textValue());
+        }
+        for (var field : value.properties()) {
+            octets += weight(field.getKey());
         }
         for (JsonNode element : value) {
             octets += weight(element);
         }
         return octets;
+    }
+
+    /** A control character is written as six. */
+    private static long weight(String text) {
+        long letters = 0;
+        for (int at = 0; at < text.length(); at++) {
+            char letter = text.charAt(at);
+            letters += letter < ' ' && letter != '\n' ? 6 : 1;
+        }
+        return 2 * letters;
     }
 
     private static JsonNode read(ObjectMapper mapper, byte[] bytes) throws IOException {
@@ -152,7 +168,10 @@ public final class Json {
     /** The same with its zone. */
     public static Optional<OffsetDateTime> dateTime(JsonNode value) {
         try {
-            return value.isTextual() ? Optional.of(OffsetDateTime.parse(value.textValue())) : Optional.empty();
+            return value.isTextual()
+                    ? Optional.of(OffsetDateTime.parse(value.textValue()))
+                            .filter(date -> date.getYear() >= 0 && date.getYear() <= LAST_YEAR)
+                    : Optional.empty();
         } catch (DateTimeParseException none) {
             return Optional.empty();
         }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
+import java.util.function.LongConsumer;
 
 /** Puts results of earlier calls in the place of references to them (RFC 8620 §3.7). Pure. */
 final class References {
@@ -11,8 +12,8 @@ final class References {
 
     private References() {}
 
-    /** The arguments with references resolved. @throws MethodError when one does not resolve */
-    static ObjectNode resolve(ObjectNode arguments, ArrayNode responses) {
+    /** The arguments with references resolved. Each result counts towards {@code hold} as if it were a copy, which it becomes when it is written. @throws MethodError when one does not resolve */
+    static ObjectNode resolve(ObjectNode arguments, ArrayNode responses, LongConsumer hold) {
         ObjectNode resolved = Json.object();
         for (Map.Entry<String, JsonNode> argument : arguments.properties()) {
             String name = argument.getKey();
@@ -21,7 +22,9 @@ final class References {
             } else if (arguments.has(name.substring(1))) {
                 throw MethodError.invalid("both " + name.substring(1) + " and " + name + " are given");
             } else {
-                resolved.set(name.substring(1), resolve(argument.getValue(), responses));
+                JsonNode result = resolve(argument.getValue(), responses);
+                hold.accept(Json.weight(result));
+                resolved.set(name.substring(1), result);
             }
         }
         return resolved;

@@ -40,11 +40,7 @@ public final class SetCall {
         this.creates = objects(creations);
         this.updates = objects("update");
         arguments.texts("destroy").orElse(List.of()).forEach(id -> destroys.put(id, context.id(id)));
-        int all = creates.size() + updates.size() + destroys.size();
-        if (all > SetMethod.MOST_OBJECTS) {
-            throw new MethodError(
-                    "requestTooLarge", "at most " + SetMethod.MOST_OBJECTS + " objects are set at once, not " + all);
-        }
+        SetMethod.requireFew(creates.size() + updates.size() + destroys.size());
     }
 
     private Map<String, ObjectNode> objects(String name) {
@@ -158,6 +154,7 @@ public final class SetCall {
     }
 
     private void attempt(String failures, String id, Runnable change) {
+        context.takeTurn();
         try {
             change.run();
         } catch (MethodError error) {

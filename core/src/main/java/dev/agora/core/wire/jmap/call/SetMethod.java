@@ -23,6 +23,18 @@ public record SetMethod(String name, Capability capability, ChangeType type, Str
         this(name, capability, type, CREATE, changes);
     }
 
+    /**
+     * Checks the number of objects that a call sets.
+     *
+     * @throws MethodError when they are too many
+     */
+    public static void requireFew(int objects) {
+        if (objects > MOST_OBJECTS) {
+            throw new MethodError(
+                    "requestTooLarge", "at most " + MOST_OBJECTS + " objects are set at once, not " + objects);
+        }
+    }
+
     /** Applies the changes of one call. */
     @FunctionalInterface
     public interface Changes {

@@ -11,11 +11,17 @@ import java.util.List;
  * @param json all of it, for rules that have more properties
  */
 public record SortRule(String property, boolean isAscending, JsonNode json) {
+    /** Each rule is kept for each object. */
+    private static final int MOST = 16;
+
     /** The rules of a call. @throws MethodError when they are malformed, or name a collation that does not exist here */
     public static List<SortRule> of(Arguments arguments) {
         JsonNode rules = arguments.get("sort");
         if (!rules.isNull() && !rules.isArray()) {
             throw MethodError.invalid("sort must be a list");
+        }
+        if (rules.size() > MOST) {
+            throw new MethodError("unsupportedSort", "a sort has at most " + MOST + " rules");
         }
         List<SortRule> all = new ArrayList<>();
         for (JsonNode rule : rules) {

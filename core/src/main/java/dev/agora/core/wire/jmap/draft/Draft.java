@@ -53,9 +53,9 @@ public final class Draft {
     /**
      * Reads the properties that make a message; {@code blobs} gives the bytes behind a blob id.
      *
-     * @throws MethodError when a property is wrong, or a blob does not exist
+     * @throws MethodError when a property is wrong, a blob does not exist, or the parts have more than {@code mostOctets}
      */
-    public static Draft of(ObjectNode email, Function<String, Optional<Slice>> blobs) {
+    public static Draft of(ObjectNode email, Function<String, Optional<Slice>> blobs, long mostOctets) {
         StringBuilder fields = new StringBuilder();
         Set<String> names = new HashSet<>();
         for (Map.Entry<String, JsonNode> property : email.properties()) {
@@ -77,7 +77,7 @@ public final class Draft {
             }
             fields.append(header.lines(property.getValue()));
         }
-        DraftPart body = new DraftBody(email, blobs).read();
+        DraftPart body = new DraftBody(email, blobs, mostOctets).read();
         // The fields of the outermost part are those of the message too.
         for (String line : body.fields().lines().toList()) {
             if (!line.startsWith("\t")

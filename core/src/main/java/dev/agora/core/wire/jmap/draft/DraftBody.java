@@ -36,10 +36,13 @@ final class DraftBody {
 
     private final ObjectNode email;
     private final Function<String, Optional<Slice>> blobs;
+    private final long mostOctets;
     private final Set<String> missing = new LinkedHashSet<>();
+    private long octets;
 
     /** @param blobs gives the bytes behind a blob id */
-    DraftBody(ObjectNode email, Function<String, Optional<Slice>> blobs) {
+    DraftBody(ObjectNode email, Function<String, Optional<Slice>> blobs, long mostOctets) {
+        this.mostOctets = mostOctets;
         this.email = email;
         this.blobs = blobs;
     }
@@ -158,6 +161,7 @@ final class DraftBody {
         }
         String known = type.isEmpty() ? "text/plain" : type;
         String text = value.path("value").textValue();
+        count(text.length());
         String charset = text.chars().allMatch(letter -> letter < 0x80) ? "us-ascii" : "utf-8";
         return new DraftPart.Text(
                 fields.describing(known, known.startsWith("text/") ? charset : "", disposition), text);
@@ -169,10 +173,19 @@ final class DraftBody {
             missing.add(id);
             return Slice.of(new byte[0]);
         });
+        count(bytes.size());
         String known = type.isEmpty() ? "application/octet-stream" : type;
         return new DraftPart.Stored(
                 fields.describing(known, part.path("charset").asText(""), disposition),
                 bytes,
                 known.equals("message/rfc822") || known.equals("message/global"));
+    }
+
+    /** Many parts may name one text or blob, so the size is checked before anything is written. */
+    private void count(int more) {
+        octets += more;
+        if (octets > mostOctets) {
+            throw new MethodError("tooLarge", "a message has at most " + mostOctets + " octets");
+        }
     }
 }

@@ -11,7 +11,6 @@ import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.EmailId;
 import dev.agora.core.model.Ids;
 import dev.agora.core.model.MailboxId;
-import dev.agora.core.runtime.Turns;
 import dev.agora.core.wire.jmap.call.Arguments;
 import dev.agora.core.wire.jmap.call.CallContext;
 import dev.agora.core.wire.jmap.call.ChangesMethod;
@@ -39,14 +38,11 @@ final class EmailGet {
         ObjectNode response = GetMethod.response(account, answer.state);
         ArrayNode list = response.putArray("list");
         Set<String> missing = new LinkedHashSet<>(ids.orElse(Set.of()));
-        EmailWriter writer = new EmailWriter(wanted);
-        Turns turns = new Turns();
+        EmailWriter writer = new EmailWriter(wanted, context);
         for (Read read : answer.emails) {
-            turns.next();
             context.hold(wanted.values().areWanted() ? read.email.octets() : 0);
             ObjectNode json = stored(read.email, wanted.properties());
             writer.write(content(read, context), json);
-            context.hold(Json.weight(json));
             list.add(json);
             missing.remove(Ids.of(read.email.id()));
         }
@@ -88,7 +84,7 @@ final class EmailGet {
     static Optional<JsonNode> value(String property, EmailObject email, CallContext context) {
         return Wanted.of(property).map(wanted -> {
             ObjectNode json = stored(email, wanted.properties());
-            new EmailWriter(wanted).write(content(new Read(email, Optional.empty()), context), json);
+            new EmailWriter(wanted, context).write(content(new Read(email, Optional.empty()), context), json);
             return json.path(property);
         });
     }

@@ -1,6 +1,7 @@
 package dev.agora.core.wire.jmap.email;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.mail.objects.EmailObject;
 import dev.agora.core.mail.objects.MailboxObject;
 import dev.agora.core.mail.query.EmailQuery;
 import dev.agora.core.model.ChangeType;
@@ -54,7 +55,7 @@ public final class EmailMethods {
     /** What the session says of mail (RFC 8621 §1.3.1). */
     public static ObjectNode limits(long mostOctets) {
         ObjectNode limits = Json.object()
-                .putNull("maxMailboxesPerEmail")
+                .put("maxMailboxesPerEmail", EmailObject.MOST_MAILBOXES)
                 .putNull("maxMailboxDepth")
                 .put("maxSizeMailboxName", MailboxObject.MOST_NAME_OCTETS)
                 .put("maxSizeAttachmentsPerEmail", mostOctets / 4 * 3)

@@ -21,11 +21,12 @@ record EmailParse(BlobAccess blobs) {
         Set<String> ids = GetMethod.ids(arguments, "blobIds", context)
                 .orElseThrow(() -> MethodError.invalid("blobIds is missing"));
         Wanted wanted = Wanted.ofParse(arguments);
-        EmailWriter writer = new EmailWriter(wanted);
+        EmailWriter writer = new EmailWriter(wanted, context);
         ObjectNode parsed = Json.object();
         ArrayNode notParsable = Json.array();
         ArrayNode notFound = Json.array();
         for (String id : ids) {
+            context.takeTurn();
             Optional<Slice> found = blobs.open(account, id);
             if (found.isEmpty()) {
                 notFound.add(id);
@@ -50,7 +51,6 @@ record EmailParse(BlobAccess blobs) {
                 email.put("size", found.get().size());
             }
             writer.write(content, email);
-            context.hold(Json.weight(email));
         }
         ObjectNode response = Json.object().put("accountId", Ids.of(account));
         response.set("parsed", parsed.isEmpty() ? null : parsed);

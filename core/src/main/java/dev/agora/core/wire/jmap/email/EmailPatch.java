@@ -44,7 +44,11 @@ final class EmailPatch {
         SetEdit<String> keywords = edit(Placement.KEYWORDS, Keywords::flag, set -> List.copyOf(Placement.flags(set)));
         SetEdit<MailboxId> mailboxes = edit(
                 Placement.MAILBOXES, id -> Placement.mailbox(id, context), set -> Placement.mailboxes(set, context));
-        if (mailboxes.of(email.mailboxes()).isEmpty()) {
+        int count = mailboxes.of(email.mailboxes()).size();
+        if (count > email.mailboxes().size()) {
+            Placement.requireFew(count);
+        }
+        if (count == 0) {
             throw MethodError.invalidProperties(
                     "a message is in at least one mailbox: destroy it", Placement.MAILBOXES);
         }

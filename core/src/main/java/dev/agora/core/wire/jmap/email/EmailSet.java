@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * {@code Email/set} (RFC 8621 §4.6). All updates and destructions of a call are one entry of the log.
+ * {@code Email/set} (RFC 8621 §4.6). All updates and destructions of a call are one entry of the log, unless they are too much work for one.
  *
  * @param mostOctets largest message that is made
  */
@@ -91,10 +91,23 @@ record EmailSet(BlobAccess blobs, Sources sources, long mostOctets) implements S
         }
     }
 
+    /** Holds memory for each blob that the message names, until it is written: a small blob is read whole. */
     private ObjectNode create(SetCall call, ObjectNode email) {
+        long held = (long) email.findValues("blobId").size() * Spool.MOST_IN_MEMORY;
+        try {
+            if (!call.context().tryHold(held)) {
+                throw new MethodError("tooLarge", "the message names more blobs than there is room for");
+            }
+            return write(call, email);
+        } finally {
+            call.context().release(held);
+        }
+    }
+
+    private ObjectNode write(SetCall call, ObjectNode email) {
         var placing = Placement.of(email, call, sources.clock().instant());
         ObjectNode content = email.deepCopy().remove(PLACING);
-        Draft draft = Draft.of(content, id -> blobs.open(call.account(), id));
+        Draft draft = Draft.of(content, id -> blobs.open(call.account(), id), mostOctets);
         String name = call.context().user().name();
         try (Spool message = call.context().mail().spool()) {
             draft.write(

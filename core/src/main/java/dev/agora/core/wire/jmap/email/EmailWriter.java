@@ -13,6 +13,7 @@ import dev.agora.core.mime.FieldValue;
 import dev.agora.core.mime.HeaderField;
 import dev.agora.core.mime.MessageIds;
 import dev.agora.core.mime.PartStructure;
+import dev.agora.core.wire.jmap.call.CallContext;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.header.HeaderForm;
 import dev.agora.core.wire.jmap.header.HeaderProperty;
@@ -23,16 +24,22 @@ import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the properties of messages as JSON (RFC 8621 §4.1.2 to §4.1.4). Pure. */
+/** Writes the properties of messages as JSON (RFC 8621 §4.1.2 to §4.1.4). Confined to its call. */
 final class EmailWriter {
     private final Wanted wanted;
 
-    EmailWriter(Wanted wanted) {
+    private final CallContext context;
+    /** Octets that are held for the message being written. */
+    private long held;
+
+    EmailWriter(Wanted wanted, CallContext context) {
         this.wanted = wanted;
+        this.context = context;
     }
 
-    /** Adds the wanted properties that the message itself answers. */
+    /** Adds the wanted properties that the message itself answers, and holds the memory of the whole object. */
     void write(EmailContent content, ObjectNode email) {
+        held = 0;
         for (String property : wanted.properties()) {
             JsonNode value = value(property, content);
             if (value != null) {
@@ -40,8 +47,22 @@ final class EmailWriter {
             }
         }
         for (HeaderProperty header : wanted.headers()) {
-            email.set(header.property(), header.value(content.fields()));
+            set(email, header, content.fields());
         }
+        context.release(held);
+        context.hold(Json.weight(email));
+    }
+
+    private void set(ObjectNode json, HeaderProperty header, List<HeaderField> fields) {
+        hold(new TextNode(header.property()));
+        json.set(header.property(), header.value(fields, this::hold));
+    }
+
+    /** Counts a piece at once: properties, parts and fields multiply, so one message may be more than the heap holds. */
+    private void hold(JsonNode piece) {
+        long octets = Json.weight(piece);
+        held += octets;
+        context.hold(octets);
     }
 
     private @Nullable JsonNode value(String property, EmailContent content) {
@@ -97,11 +118,12 @@ final class EmailWriter {
         return addresses.isEmpty() ? NullNode.instance : HeaderForm.addresses(addresses);
     }
 
-    private static ArrayNode headers(List<HeaderField> fields) {
+    private ArrayNode headers(List<HeaderField> fields) {
         ArrayNode list = Json.array();
         for (HeaderField field : fields) {
             list.addObject().put("name", field.name()).set("value", HeaderForm.RAW.value(field.raw()));
         }
+        hold(list);
         return list;
     }
 
@@ -119,9 +141,7 @@ final class EmailWriter {
             }
         }
         for (HeaderProperty header : wanted.partHeaders()) {
-            json.set(
-                    header.property(),
-                    header.value(content.read(part).headerBlock().fields()));
+            set(json, header, content.read(part).headerBlock().fields());
         }
         boolean hasParts = isTree && part.isMultipart();
         if (hasParts || wanted.partProperties().contains("subParts")) {
@@ -132,7 +152,7 @@ final class EmailWriter {
         return json;
     }
 
-    private static JsonNode value(String property, MessageParts.Part part, EmailContent content) {
+    private JsonNode value(String property, MessageParts.Part part, EmailContent content) {
         PartStructure structure = part.structure();
         PartStructure.Labels labels = structure.labels();
         return switch (property) {

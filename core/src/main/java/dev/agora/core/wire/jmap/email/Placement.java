@@ -3,6 +3,7 @@ package dev.agora.core.wire.jmap.email;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.BooleanNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.mail.objects.EmailObject;
 import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.model.Ids;
 import dev.agora.core.model.MailboxId;
@@ -28,6 +29,7 @@ final class Placement {
     /** Where a new message goes; its date is {@code otherwise} unless the client gives one. @throws MethodError when a property is wrong */
     static MailObjects.Placing of(ObjectNode email, SetCall call, Instant otherwise) {
         List<MailboxId> mailboxes = mailboxes(email.path(MAILBOXES), call.context());
+        requireFew(mailboxes.size());
         boolean exist = call.context()
                 .read(
                         call.account(),
@@ -43,6 +45,14 @@ final class Placement {
                 : Json.date(received)
                         .orElseThrow(() -> MethodError.invalidProperties(received + " is no date", RECEIVED));
         return new MailObjects.Placing(mailboxes, flags(email.path(KEYWORDS)), date, call.condition());
+    }
+
+    /** Refuses to put a message into so many mailboxes, if they are too many (RFC 8621 §4.6). */
+    static void requireFew(int mailboxes) {
+        if (mailboxes > EmailObject.MOST_MAILBOXES) {
+            throw new MethodError(
+                    "tooManyMailboxes", "a message is in at most " + EmailObject.MOST_MAILBOXES + " mailboxes");
+        }
     }
 
     /** Refuses all properties but these and those {@code others}. */

@@ -34,6 +34,7 @@ final class SnippetGet {
         ArrayNode list = response.putArray("list");
         Set<String> missing = new LinkedHashSet<>(ids);
         for (EmailObject email : emails) {
+            context.takeTurn();
             missing.remove(Ids.of(email.id()));
             Optional<MimePart> message = words.isEmpty()
                     ? Optional.empty()

@@ -8,6 +8,7 @@ import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.MethodError;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * A property that stands for header fields, {@code header:List-Post:asURLs:all} (RFC 8621 §4.1.3).
@@ -44,17 +45,21 @@ public record HeaderProperty(String property, String name, HeaderForm form, bool
         }
     }
 
-    /** Its value among the fields of a message or part. */
-    public JsonNode value(List<HeaderField> fields) {
+    /** Its value among the fields of a message or part; {@code made} hears of the value of each field before the next one is read. */
+    public JsonNode value(List<HeaderField> fields, Consumer<JsonNode> made) {
         List<HeaderField> own = fields.stream()
                 .filter(field -> field.name().equalsIgnoreCase(name))
                 .toList();
+        ArrayNode all = Json.array();
+        for (HeaderField field : isAll || own.isEmpty() ? own : List.of(own.getLast())) {
+            JsonNode value = form.value(field.raw());
+            made.accept(value);
+            all.add(value);
+        }
         if (isAll) {
-            ArrayNode all = Json.array();
-            own.forEach(field -> all.add(form.value(field.raw())));
             return all;
         }
-        return own.isEmpty() ? NullNode.instance : form.value(own.getLast().raw());
+        return all.isEmpty() ? NullNode.instance : all.get(0);
     }
 
     /** The fields of a new message that it sets, with their line ends. @throws MethodError when the value is of another form */

@@ -1,0 +1,192 @@
+package dev.agora.core.wire.jmap;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.agora.core.mail.MailService;
+import dev.agora.core.mail.SingleNodeMail;
+import dev.agora.core.mail.Spool;
+import dev.agora.core.mail.WriteResult;
+import dev.agora.core.mail.query.EmailQuery;
+import dev.agora.core.model.AccountId;
+import dev.agora.core.model.MailboxId;
+import dev.agora.core.runtime.Room;
+import dev.agora.core.runtime.Sources;
+import dev.agora.core.store.command.Command;
+import dev.agora.core.wire.jmap.account.AccountMethods;
+import dev.agora.core.wire.jmap.call.JmapMethod;
+import dev.agora.core.wire.jmap.call.JmapProcessor;
+import dev.agora.core.wire.jmap.call.JmapRequest;
+import dev.agora.core.wire.jmap.call.Json;
+import dev.agora.core.wire.jmap.call.RequestError;
+import dev.agora.core.wire.jmap.call.User;
+import dev.agora.core.wire.jmap.email.BlobAccess;
+import dev.agora.core.wire.jmap.email.EmailMethods;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Small requests that ask for much. The account's answers have a megabyte of room, and a message has 100,000 octets at most. */
+final class AnswerRoomTest {
+    private static final AccountId ANNA = new AccountId(1);
+    private static final int MOST_OCTETS = 100_000;
+    private static final String TOO_LARGE = "requestTooLarge";
+
+    private final Room room = Room.ofUsers(2 << 20);
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    private SingleNodeMail node;
+    private JmapProcessor processor;
+
+    @BeforeEach
+    void start() {
+        node = new SingleNodeMail(folder);
+        node.useLatestFormat();
+        node.write(new Command.CreateAccount("anna@example.org", "hash"));
+        BlobAccess blobs = new BlobAccess(node.objects);
+        EmailQuery query = new EmailQuery(node.objects, node.search, Duration.ofSeconds(30));
+        List<JmapMethod> methods = new ArrayList<>(AccountMethods.all(blobs, MOST_OCTETS));
+        methods.addAll(EmailMethods.all(new EmailMethods.Parts(query, blobs, Sources.system(), MOST_OCTETS)));
+        processor = new JmapProcessor(node.objects, methods, room);
+    }
+
+    @AfterEach
+    void stop() {
+        node.close();
+        assertThat(room.taken()).isZero();
+    }
+
+    @Test
+    void stopsReferencesThatDoubleAnAnswer() throws Exception {
+        String doubling = many(
+                14,
+                call -> "['Core/echo', {'#a': REF, '#b': REF}, 'NEXT']"
+                        .replace("REF", "{'resultOf': '" + call + "', 'name': 'Core/echo', 'path': ''}")
+                        .replace("NEXT", Integer.toString(call + 1)));
+
+        JsonNode answers = call("['Core/echo', {'" + "k".repeat(1000) + "': 1}, '0'], " + doubling);
+
+        assertThat(answers.findValuesAsText("type")).contains(TOO_LARGE);
+        assertThat(Json.write(answers).length).isLessThan(1 << 20);
+    }
+
+    @Test
+    void countsTheAnswersOfAllCallsTogether() throws Exception {
+        append("Subject: s\r\n\r\n", 300, Set.of());
+
+        JsonNode answers = call(many(64, _ -> "['Email/query', {'accountId': 'a1'}, '0']"));
+
+        assertThat(answers.at("/0/1/ids")).hasSize(300);
+        assertThat(answers.at("/63/1/type").asText()).isEqualTo(TOO_LARGE);
+    }
+
+    @Test
+    void stopsAMessageWhosePropertiesAndPartsMultiply() throws Exception {
+        append("Content-Type: multipart/mixed; boundary=b\r\n\r\n" + "--b\r\n\r\nx\r\n".repeat(990), 1, Set.of());
+        String get =
+                "['Email/get', {'accountId': 'a1', 'ids': ['e1'], 'properties': ['textBody'], 'bodyProperties': [NAMES]}, '0']";
+
+        JsonNode answers = call(get.replace("NAMES", many(100_000, name -> "'header:x" + name + "'")) + ", "
+                + get.replace("NAMES", "'size'"));
+
+        assertThat(answers.at("/0/1/type").asText()).isEqualTo(TOO_LARGE);
+        assertThat(answers.at("/1/1/list/0/textBody"))
+                .as("the room is free again")
+                .hasSize(990);
+    }
+
+    @Test
+    void countsAControlCharacterAsItIsWritten() throws Exception {
+        JsonNode answers = call("['Blob/upload', {'accountId': 'a1', 'create': {'b': {'data': [{'data:asBase64': '"
+                + "AQEB".repeat(33_000) + "'}]}}}, '0'], ['Blob/get', {'accountId': 'a1', 'ids': ['#b']}, '1']");
+
+        assertThat(answers.at("/1/1/type").asText()).isEqualTo(TOO_LARGE);
+    }
+
+    @Test
+    void refusesADraftThatNamesOneContentTooOften() throws Exception {
+        String draft = "{'mailboxIds': {'m1': true}, 'bodyValues': {'t': {'value': '" + "x".repeat(50_000)
+                + "'}}, 'attachments': [PARTS]}";
+
+        JsonNode refused = call("['Email/set', {'accountId': 'a1', 'create': {'text': "
+                        + draft.replace("PARTS", many(100_000, _ -> "{'partId': 't'}")) + ", 'blob': "
+                        + draft.replace("PARTS", many(100, _ -> "{'blobId': 'r1'}")) + "}}, '0']")
+                .at("/0/1/notCreated");
+
+        assertThat(refused.findValuesAsText("type")).containsExactly("tooLarge", "tooLarge");
+    }
+
+    @Test
+    void refusesTooManyRulesBlobsAndMailboxes() throws Exception {
+        append("Subject: s\r\n\r\n", 1, Set.of());
+        String mailboxes = "{'mailboxIds': {" + many(101, number -> "'m" + (number + 1) + "': true") + "}}";
+
+        JsonNode answers = call(
+                "['Email/query', {'accountId': 'a1', 'sort': [" + many(17, _ -> "{'property': 'size'}") + "]}, '0'],"
+                        + "['Blob/upload', {'accountId': 'a1', 'create': {"
+                        + many(501, number -> "'" + number + "': {}") + "}}, '1'],"
+                        + "['Email/set', {'accountId': 'a1', 'create': {'c': " + mailboxes + "}, 'update': {'e1': "
+                        + mailboxes + "}}, '2']");
+
+        assertThat(answers.findValuesAsText("type"))
+                .containsExactly("unsupportedSort", TOO_LARGE, "tooManyMailboxes", "tooManyMailboxes");
+    }
+
+    @Test
+    void refusesAYearOfMoreThanFourDigits() throws Exception {
+        JsonNode answers = call(
+                "['Email/set', {'accountId': 'a1', 'create': {'c': {'mailboxIds': {'m1': true}, 'receivedAt': '+999999999-01-01T00:00:00Z'}}}, '0']");
+
+        assertThat(answers.at("/0/1/notCreated/c/properties/0").asText()).isEqualTo("receivedAt");
+    }
+
+    @Test
+    void changesAllMessagesThoughTheyNeedSeveralOperations() throws Exception {
+        append(
+                "Subject: s\r\n\r\n",
+                70,
+                IntStream.range(0, 100).mapToObj(number -> "k" + number).collect(Collectors.toSet()));
+
+        JsonNode answers = call("['Email/set', {'accountId': 'a1', 'update': {"
+                + many(70, number -> "'e" + (number + 1) + "': {'keywords/$seen': true}") + "}}, '0']");
+
+        assertThat(answers.at("/0/1/updated")).hasSize(70);
+        assertThat(node.inbox(ANNA).unseen()).isZero();
+    }
+
+    private void append(String message, int count, Set<String> flags) {
+        try (Spool spool = node.spool(message.getBytes(StandardCharsets.UTF_8))) {
+            var mails = Collections.nCopies(count, new MailService.NewMail(spool, flags, Instant.EPOCH));
+            assertThat(node.mail.append(ANNA, new MailboxId(1), mails)).isInstanceOf(WriteResult.Done.class);
+        }
+    }
+
+    private static String many(int count, IntFunction<String> element) {
+        return IntStream.range(0, count).mapToObj(element).collect(Collectors.joining(", "));
+    }
+
+    private JsonNode call(String calls) throws IOException, RequestError {
+        String request =
+                "{'using': ['urn:ietf:params:jmap:core', 'urn:ietf:params:jmap:mail', 'urn:ietf:params:jmap:blob'], 'methodCalls': ["
+                        + calls + "]}";
+        JsonNode json = Json.read(request.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+        return processor
+                .process(JmapRequest.of(json), new User(ANNA, "anna@example.org", "first"))
+                .get("methodResponses");
+    }
+}
