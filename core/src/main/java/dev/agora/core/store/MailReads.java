@@ -175,13 +175,13 @@ public final class MailReads {
         return String.join(String.valueOf(MailboxName.SEPARATOR), levels);
     }
 
-    /** All mailboxes of an account in ascending order of id. */
+    /** All mailboxes of an account in ascending order of id, without their keywords: do not write them back. */
     public List<StoredMailbox> mailboxes(AccountId account) {
         List<StoredMailbox> mailboxes = new ArrayList<>();
         state.scanPrefix(
                 Table.MAILBOXES,
                 Keys.account(account),
-                (key, row) -> mailboxes.add(RowCodec.mailbox(Keys.mailboxOf(key), row)));
+                (key, row) -> mailboxes.add(RowCodec.listedMailbox(Keys.mailboxOf(key), row)));
         mailboxes.removeIf(StoredMailbox::isDropped);
         return mailboxes;
     }
@@ -277,6 +277,12 @@ public final class MailReads {
             state.scan(table, Keys.number(Math.max(millis, now + 1)), Keys.after(new byte[0]), watched);
         }
         return goesOn[0];
+    }
+
+    /** Octets that an account uploaded lately, whether or not messages name them by now. */
+    public long uploaded(AccountId account) {
+        byte[] octets = state.get(Table.META, Keys.uploaded(account));
+        return octets == null ? 0 : Keys.number(octets);
     }
 
     /** Whether an account uploaded a blob lately, or a message of it names the blob. */

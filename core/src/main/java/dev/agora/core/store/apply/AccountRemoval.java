@@ -74,7 +74,7 @@ final class AccountRemoval {
     }
 
     private static void note(WriteSet writes, OperationId id, int place, byte[] lastKey) {
-        if (new MailReads(writes).logFormat() >= LogFormats.HELD_BOUNDS) {
+        if (new MailReads(writes).logFormat() >= LogFormats.BOUNDED_WORK) {
             byte[] progress = ByteBuffer.allocate(1 + lastKey.length)
                     .put((byte) place)
                     .put(lastKey)

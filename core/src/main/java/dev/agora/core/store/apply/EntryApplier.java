@@ -84,7 +84,7 @@ public final class EntryApplier {
     /** At least one for each operation; a delivery adds one for each recipient. */
     private int fingerprintsAdded(int operations) {
         int added = writes.writes(Remembered.DELIVERIES.times()).size();
-        return added > operations && new MailReads(writes).logFormat() >= LogFormats.HELD_BOUNDS ? added : operations;
+        return added > operations && new MailReads(writes).logFormat() >= LogFormats.BOUNDED_WORK ? added : operations;
     }
 
     private Applied apply(Operation operation, int ordinal) {

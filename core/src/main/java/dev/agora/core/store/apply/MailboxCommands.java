@@ -18,7 +18,10 @@ import dev.agora.core.store.row.StoredMailbox;
 import dev.agora.core.store.row.Table;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Changes of mailboxes. */
 final class MailboxCommands {
@@ -104,7 +107,7 @@ final class MailboxCommands {
                     isTold ? Reason.HAS_CHILDREN : Reason.FORBIDDEN,
                     "mailbox '" + name + "' has mailboxes below it: delete those first");
         }
-        if (mailbox.isSubscribed()) {
+        if (mailbox.isSubscribed() && (!edit.isBounded() || hasRoomForSubscription(edit))) {
             // RFC 9051 §6.3.7: a subscription outlives its mailbox.
             edit.writes().put(Table.SUBSCRIPTIONS, Keys.subscription(edit.id(), name), new byte[0]);
         }
@@ -138,7 +141,7 @@ final class MailboxCommands {
 
     /** Gives a mailbox another name that is free, or another place; those below it follow. */
     static void move(AccountEdit edit, StoredMailbox mailbox, Optional<MailboxId> above, String level) {
-        if (edit.reads().logFormat() >= LogFormats.HELD_BOUNDS) {
+        if (edit.isBounded()) {
             NamesBelow.requireAllowed(edit, mailbox, mailbox.withName(above, level));
         }
         edit.writes().delete(Table.MAILBOX_NAMES, Keys.name(edit.id(), mailbox.parent(), mailbox.name()));
@@ -162,13 +165,17 @@ final class MailboxCommands {
         byte[] key = Keys.subscription(edit.id(), name);
         if (!command.subscribed()) {
             edit.writes().delete(Table.SUBSCRIPTIONS, key);
-        } else if (edit.reads().danglingSubscriptions(edit.id()).size() < MAX_MAILBOXES) {
+        } else if (hasRoomForSubscription(edit)) {
             edit.writes().put(Table.SUBSCRIPTIONS, key, new byte[0]);
         } else {
             throw new Refusal(
                     Reason.OVER_QUOTA, "an account has at most " + MAX_MAILBOXES + " subscriptions without a mailbox");
         }
         return new OperationResult.Done();
+    }
+
+    private static boolean hasRoomForSubscription(AccountEdit edit) {
+        return edit.reads().danglingSubscriptions(edit.id()).size() < MAX_MAILBOXES;
     }
 
     private static StoredMailbox require(AccountEdit edit, String name) {

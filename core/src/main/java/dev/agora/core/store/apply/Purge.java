@@ -4,90 +4,128 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.EmailId;
 import dev.agora.core.model.MailboxId;
-import dev.agora.core.store.MailReads;
 import dev.agora.core.model.ThreadId;
+import dev.agora.core.store.MailReads;
 import dev.agora.core.store.MessageReads;
+import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.command.OperationResult;
 import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.StoredEmail;
 import dev.agora.core.store.row.Table;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /**
  * Forgets messages that no mailbox holds. They are kept for a while, because sessions may still number them, and a client may still fetch their bytes
- * (RFC 8620 §6).
+ * (RFC 8620 §6). Confined to the applying thread.
+ *
+ * <p>A step asks once for each thread and each blob whether it is still in use. RocksDB goes past each row that was deleted lately, so to ask for each message
+ * would cost the square of a thread's length, or of a body's recipients.
  */
 final class Purge {
     private static final int MOST_ROWS = 500;
+    /** Keys of threads that one step forgets. A thread gains up to 16 with each message, and loses all with its last one. */
+    private static final int MOST_KEYS = 4000;
 
     private final WriteSet writes;
-
-    // Whether these are still in use is asked once a step. RocksDB goes past each row that was deleted lately,
-    // so to ask for each message would cost the square of a thread's length, or of a body's recipients.
-    private final Set<AccountThread> threads = new LinkedHashSet<>();
+    private final Map<AccountThread, List<Removed>> threads = new LinkedHashMap<>();
     private final Set<BlobId> blobs = new LinkedHashSet<>();
+    private int keysLeft;
 
     private record AccountThread(AccountId account, ThreadId thread) {}
 
+    /** A message that no mailbox holds, and the key of its row in {@link Table#DUE}. */
+    private record Removed(ByteBuffer due, StoredEmail email) {}
+
     private Purge(WriteSet writes) {
         this.writes = writes;
+        this.keysLeft = new MailReads(writes).logFormat() >= LogFormats.BOUNDED_WORK ? MOST_KEYS : Integer.MAX_VALUE;
     }
 
     /** Forgets what {@link MailReads#scanDue} finds, at most {@value #MOST_ROWS}; the result is Running when there may be more. */
     static OperationResult apply(WriteSet writes, long grace, long now) {
-        List<byte[]> due = new ArrayList<>();
-        List<EmailId> emails = new ArrayList<>();
-        new MailReads(writes).scanDue(Table.DUE, now - grace, now, (key, email) -> {
-            due.add(key);
-            emails.add(new EmailId(Keys.number(email)));
-            return due.size() < MOST_ROWS;
-        });
         Purge step = new Purge(writes);
-        for (int index = 0; index < due.size(); index++) {
-            ByteBuffer key = ByteBuffer.wrap(due.get(index)).position(Long.BYTES);
-            AccountId account = new AccountId(key.getLong());
-            writes.delete(Table.UIDS, Keys.uid(account, new MailboxId(key.getLong()), key.getInt()));
-            writes.delete(Table.DUE, due.get(index));
-            EmailId email = emails.get(index);
-            Optional<StoredEmail> found = new MessageReads(writes, account).email(email);
-            found.filter(row -> row.mailboxes().isEmpty())
-                    .filter(row -> row.changes().goneMillis() <= now - grace
-                            || row.changes().goneMillis() > now)
-                    .ifPresent(row -> step.forget(account, row));
-        }
-        step.threads.forEach(left -> step.forgetIfEmpty(left.account, left.thread));
+        boolean hasMoreRows = step.gather(now - grace, now);
+        step.threads.forEach(step::leave);
         step.blobs.forEach(blob -> BlobUses.dropIfUnused(writes, blob));
         boolean hasMoreUploads = Uploads.forget(writes, now - grace, now, MOST_ROWS);
-        return due.size() < MOST_ROWS && !hasMoreUploads ? new OperationResult.Done() : new OperationResult.Running();
+        return hasMoreRows || hasMoreUploads || step.keysLeft == 0
+                ? new OperationResult.Running()
+                : new OperationResult.Done();
     }
 
-    private void forget(AccountId account, StoredEmail email) {
-        writes.delete(Table.EMAILS, Keys.email(account, email.id()));
-        writes.delete(Table.SUMMARIES, Keys.email(account, email.id()));
-        writes.delete(Table.THREAD_PARTS, Keys.threadEmail(account, email.thread(), email.id()));
-        BlobUses.forget(writes, email.content().blob(), account, email.id().value());
-        threads.add(new AccountThread(account, email.thread()));
-        blobs.add(email.content().blob());
+    /** Sorts the messages that are due by thread; of those that stay, only the old UID goes. Returns whether more may be due. */
+    private boolean gather(long before, long now) {
+        List<Map.Entry<ByteBuffer, EmailId>> rows = new ArrayList<>();
+        new MailReads(writes).scanDue(Table.DUE, before, now, (key, email) -> {
+            rows.add(Map.entry(ByteBuffer.wrap(key), new EmailId(Keys.number(email))));
+            return rows.size() < MOST_ROWS;
+        });
+        for (Map.Entry<ByteBuffer, EmailId> row : rows) {
+            ByteBuffer due = row.getKey();
+            AccountId account = new AccountId(due.getLong(Long.BYTES));
+            Optional<StoredEmail> gone = new MessageReads(writes, account)
+                    .email(row.getValue())
+                    .filter(email -> email.mailboxes().isEmpty())
+                    .filter(email -> email.changes().goneMillis() <= before || email.changes().goneMillis() > now);
+            gone.ifPresentOrElse(
+                    email -> threads.computeIfAbsent(new AccountThread(account, email.thread()), _ -> new ArrayList<>())
+                            .add(new Removed(due, email)),
+                    () -> forgetUid(account, due));
+        }
+        return rows.size() == MOST_ROWS;
+    }
+
+    /** Takes messages out of their thread, and forgets them. While keys of the thread are left over they stay due, so that the next step goes on here. */
+    private void leave(AccountThread left, List<Removed> messages) {
+        if (keysLeft == 0) {
+            return;
+        }
+        AccountId account = left.account;
+        messages.forEach(gone -> writes.delete(Table.THREAD_PARTS, Keys.threadEmail(account, left.thread, gone.email.id())));
+        forgetIfEmpty(account, left.thread);
+        if (keysLeft > 0) {
+            messages.forEach(gone -> forget(account, gone));
+        }
     }
 
     private void forgetIfEmpty(AccountId account, ThreadId thread) {
         List<byte[]> keys = new ArrayList<>();
         boolean[] hasMessages = {false};
+        // Messages come before keys, so no key is found while the thread has a message.
         writes.scanPrefix(Table.THREAD_PARTS, Keys.thread(account, thread), (part, empty) -> {
             Keys.threadKeyIn(part).ifPresentOrElse(keys::add, () -> hasMessages[0] = true);
-            return !hasMessages[0];
+            return !hasMessages[0] && keys.size() < keysLeft;
         });
-        if (!hasMessages[0]) {
-            for (byte[] key : keys) {
-                writes.delete(Table.THREAD_KEYS, Keys.threadKey(account, key));
-                writes.delete(Table.THREAD_PARTS, Keys.threadKeyPart(account, thread, key));
-            }
+        for (byte[] key : keys) {
+            writes.delete(Table.THREAD_KEYS, Keys.threadKey(account, key));
+            writes.delete(Table.THREAD_PARTS, Keys.threadKeyPart(account, thread, key));
+        }
+        keysLeft -= keys.size();
+        if (!hasMessages[0] && keysLeft > 0) {
             writes.delete(Table.THREADS, Keys.thread(account, thread));
         }
+    }
+
+    private void forget(AccountId account, Removed gone) {
+        StoredEmail email = gone.email;
+        writes.delete(Table.EMAILS, Keys.email(account, email.id()));
+        writes.delete(Table.SUMMARIES, Keys.email(account, email.id()));
+        BlobUses.forget(writes, email.content().blob(), account, email.id().value());
+        blobs.add(email.content().blob());
+        forgetUid(account, gone.due);
+    }
+
+    /** A key of {@link Table#DUE} is time, account, mailbox and UID. */
+    private void forgetUid(AccountId account, ByteBuffer due) {
+        MailboxId mailbox = new MailboxId(due.getLong(2 * Long.BYTES));
+        writes.delete(Table.UIDS, Keys.uid(account, mailbox, due.getInt(3 * Long.BYTES)));
+        writes.delete(Table.DUE, due.array());
     }
 }

@@ -20,7 +20,7 @@ final class Tombstones {
     static OperationResult remove(WriteSet writes, Command.RemoveTombstones command) {
         AccountId account = command.account();
         MailReads reads = new MailReads(writes);
-        if (reads.logFormat() >= LogFormats.HELD_BOUNDS
+        if (reads.logFormat() >= LogFormats.BOUNDED_WORK
                 && reads.account(account).isEmpty()) {
             return new OperationResult
                     .Done(); // A mark could land among the rows that the removal of the account has passed.

@@ -36,14 +36,14 @@ public record LogFormats(int highest, Map<Class<? extends Command>, Integer> sin
     public static final int LONG_LIFE = 10;
 
     /**
-     * From this format on, a mailbox does not move where the name of one below it would be too long or too deep. Old fingerprints of deliveries go as fast as new
-     * ones come. The removal of a deleted account notes how far it is.
+     * From this format on, the work of one operation and what an account stores beside its mail are bounded (ADR 70), and so are the names below a mailbox that
+     * moves. Old fingerprints of deliveries go as fast as new ones come, and the removal of an account notes how far it is (ADR 67).
      */
-    public static final int HELD_BOUNDS = 10;
+    public static final int BOUNDED_WORK = 10;
 
     /** The formats of this version. */
     public static final LogFormats CURRENT = new LogFormats(
-            HELD_BOUNDS,
+            BOUNDED_WORK,
             Map.ofEntries(
                     Map.entry(Command.ChangeEmails.class, 3),
                     Map.entry(Command.ChangeMailbox.class, 3),

@@ -70,7 +70,7 @@ class ManyThingsTest {
 
     @Test
     void shortensATreeThatAnEarlierFormatLetGrow() {
-        node.write(new Command.FormatVersion(LogFormats.HELD_BOUNDS - 1));
+        node.write(new Command.FormatVersion(LogFormats.BOUNDED_WORK - 1));
         create("a" + "/x".repeat(31));
         assertThat(rename("a", "b/c/a")).isInstanceOf(OperationResult.MailboxChanged.class);
         node.useLatestFormat();
@@ -97,7 +97,7 @@ class ManyThingsTest {
 
     @Test
     void forgetsOldFingerprintsAsFastAsNewOnesCome() {
-        node.write(new Command.FormatVersion(LogFormats.HELD_BOUNDS - 1));
+        node.write(new Command.FormatVersion(LogFormats.BOUNDED_WORK - 1));
         node.write(delivery(300, true));
         assertThat(forgottenBy(delivery(300, true))).isEqualTo(18);
 
