@@ -49,13 +49,14 @@ final class ListCommand {
         List<MailboxPattern> patterns = list.patterns().stream()
                 .map(pattern -> new MailboxPattern(list.reference() + pattern))
                 .toList();
+        Set<String> parents = list.selection().recursiveMatch() ? aboveUnnamed(subscribed, patterns) : Set.of();
         for (MailboxInfo info : all) {
             if (isNamed(patterns, info.name())) {
-                list(list, info, childSubscribed(list, info, subscribed, patterns));
+                list(list, info, parents.contains(info.name()));
             }
         }
         if (list.selection().subscribed()) {
-            listMissing(subscribed, all, patterns);
+            listMissing(subscribed, parents, patterns);
         }
         client.ok(list.tag(), "LIST");
     }
@@ -70,12 +71,16 @@ final class ListCommand {
         return false;
     }
 
-    /** Whether one below it is subscribed that the patterns do not name (RFC 9051 §6.3.9.6). */
-    private boolean childSubscribed(
-            ImapCommand.ListMailboxes list, MailboxInfo info, Set<String> subscribed, List<MailboxPattern> patterns) {
-        String below = info.name() + MailService.SEPARATOR;
-        return list.selection().recursiveMatch()
-                && subscribed.stream().anyMatch(name -> name.startsWith(below) && !isNamed(patterns, name));
+    /** The names above those subscriptions that the patterns do not name (RFC 9051 §6.3.9.6). */
+    private Set<String> aboveUnnamed(Set<String> subscribed, List<MailboxPattern> patterns) {
+        Set<String> above = new HashSet<>();
+        for (String name : subscribed) {
+            int end = isNamed(patterns, name) ? 0 : name.lastIndexOf(MailService.SEPARATOR);
+            while (end > 0 && above.add(name.substring(0, end))) {
+                end = name.lastIndexOf(MailService.SEPARATOR, end - 1);
+            }
+        }
+        return above;
     }
 
     private void list(ImapCommand.ListMailboxes list, MailboxInfo info, boolean childSubscribed) {
@@ -90,10 +95,9 @@ final class ListCommand {
                 && (list.returns().subscribed() || list.selection().subscribed())) {
             attributes.add("\\Subscribed");
         }
-        if (childSubscribed) {
-            writer.listWithSubscribedChildren(attributes, info.name());
-        } else {
-            writer.list(attributes, info.name());
+        write(attributes, info.name(), childSubscribed);
+        if (list.selection().subscribed() && !info.isSubscribed()) {
+            return; // RFC 5819 §2, RFC 9590 §3: these are for mailboxes that meet the selection themselves.
         }
         if (!list.returns().status().isEmpty()) {
             new StatusCommand(client).write(info, list.returns().status());
@@ -103,13 +107,23 @@ final class ListCommand {
         }
     }
 
-    private void listMissing(Set<String> subscribed, List<MailboxInfo> all, List<MailboxPattern> patterns) {
+    private void listMissing(Set<String> subscribed, Set<String> parents, List<MailboxPattern> patterns) {
         Set<String> missing = new TreeSet<>(subscribed);
-        all.forEach(info -> missing.remove(info.name()));
+        missing.addAll(parents);
         for (String name : missing) {
-            if (isNamed(patterns, name)) {
-                writer.list(List.of("\\NonExistent", "\\Subscribed"), name);
+            if (!names.contains(name) && isNamed(patterns, name)) {
+                List<String> attributes =
+                        subscribed.contains(name) ? List.of("\\NonExistent", "\\Subscribed") : List.of("\\NonExistent");
+                write(attributes, name, parents.contains(name));
             }
+        }
+    }
+
+    private void write(List<String> attributes, String name, boolean childSubscribed) {
+        if (childSubscribed) {
+            writer.listWithSubscribedChildren(attributes, name);
+        } else {
+            writer.list(attributes, name);
         }
     }
 
