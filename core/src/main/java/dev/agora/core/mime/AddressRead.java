@@ -16,6 +16,9 @@ final class AddressRead {
     private final List<Address> addresses = new ArrayList<>();
     private boolean inGroup;
 
+    /** Whether one of the words gathered so far was quoted. */
+    private boolean hasQuotes;
+
     private AddressRead(String text) {
         reader = new FieldReader(text);
     }
@@ -39,6 +42,7 @@ final class AddressRead {
     private void one() {
         StringBuilder words = new StringBuilder();
         String comment = "";
+        hasQuotes = false;
         while (true) {
             String seen = reader.blanks();
             comment = seen.isEmpty() ? comment : seen;
@@ -76,6 +80,7 @@ final class AddressRead {
     }
 
     private void word(StringBuilder words, char next) {
+        hasQuotes |= next == '"';
         String word = next == '"' ? reader.quoted() : atom();
         boolean isGlued = words.isEmpty() || word.startsWith("@") || words.charAt(words.length() - 1) == '@';
         words.append(isGlued ? "" : " ").append(word);
@@ -111,9 +116,14 @@ final class AddressRead {
     }
 
     private void bare(String words, String comment) {
-        if (!words.isEmpty()) {
-            add("", AROUND_DOT.matcher(words).replaceAll("."), comment);
+        if (words.isEmpty()) {
+            return;
         }
+        String text = AROUND_DOT.matcher(words).replaceAll(".");
+        List<String> apart = List.of(text.split(" ", MOST - addresses.size()));
+        // Some senders put only a blank between addresses.
+        boolean isList = !hasQuotes && apart.stream().allMatch(word -> word.contains("@"));
+        (isList ? apart : List.of(text)).forEach(address -> add("", address, comment));
     }
 
     private void add(String route, String address, String name) {

@@ -24,7 +24,12 @@ public final class DecodedText {
 
     /** Header text that has a character for each octet (RFC 2047, RFC 6532). */
     public static String ofHeader(String octets) {
-        return EncodedWords.decode(isAscii(octets) ? octets : ofBody(slice(octets), ""));
+        return octets.contains("=?") ? EncodedWords.decode(octets) : ofPlain(octets);
+    }
+
+    /** Header text outside of encoded words, where no charset is named. */
+    static String ofPlain(String octets) {
+        return isAscii(octets) ? octets : ofBody(slice(octets), "");
     }
 
     /** A parameter by its name, also one in pieces, in a charset (RFC 2231) or in encoded words; empty text when it is not there. */
@@ -93,7 +98,7 @@ public final class DecodedText {
         }
     }
 
-    private static Slice slice(String octets) {
+    static Slice slice(String octets) {
         return Slice.of(octets.getBytes(StandardCharsets.ISO_8859_1));
     }
 }

@@ -1,13 +1,12 @@
 package dev.agora.core.mime;
 
 import java.io.ByteArrayOutputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
  * Decodes the encoded words of a header field, {@code =?utf-8?q?Stra=C3=9Fe?=}, for {@link DecodedText}. Reads them as mail programs write them: with blanks inside, without
- * padding, a character cut between two words. A word in an unknown charset stays as it is. Confined to its field. Source: RFC 2047, RFC 2231 §5.
+ * padding, with octets unescaped, a character cut between two words. A word in an unknown charset stays as it is. Confined to its field. Source: RFC 2047, RFC 2231 §5.
  */
 final class EncodedWords {
     /** Charset, language, encoding and text. The text ends before another word begins, so that no part of a field is read more than twice. */
@@ -30,8 +29,9 @@ final class EncodedWords {
 
     private EncodedWords() {}
 
+    /** The field has a character for each octet. */
     static String decode(String field) {
-        return field.contains("=?") ? new EncodedWords().read(field) : field;
+        return new EncodedWords().read(field);
     }
 
     private String read(String field) {
@@ -45,7 +45,7 @@ final class EncodedWords {
                 // The end of a word ends a run of UTF-7, so such words are not joined.
                 if (isUtf7 || !isNeighbour || !charset.equalsIgnoreCase(word.group(CHARSET))) {
                     flush();
-                    decoded.append(isNeighbour ? "" : between);
+                    decoded.append(isNeighbour ? "" : DecodedText.ofPlain(between));
                     charset = word.group(CHARSET);
                 }
                 octets.writeBytes(octets(word));
@@ -53,19 +53,16 @@ final class EncodedWords {
             }
         }
         flush();
-        return decoded.append(field, done, field.length()).toString();
+        return decoded.append(DecodedText.ofPlain(field.substring(done))).toString();
     }
 
     private static byte[] octets(Matcher word) {
         String text = word.group(TEXT);
         Slice octets = word.group(ENCODING).equalsIgnoreCase("B")
-                ? TransferEncoding.base64(utf8(text), Integer.MAX_VALUE)
-                : TransferEncoding.quotedPrintable(utf8(text.replace('_', ' ').replace(" ", "=20")), Integer.MAX_VALUE);
+                ? TransferEncoding.base64(DecodedText.slice(text), Integer.MAX_VALUE)
+                : TransferEncoding.quotedPrintable(
+                        DecodedText.slice(text.replace('_', ' ').replace(" ", "=20")), Integer.MAX_VALUE);
         return octets.toByteArray();
-    }
-
-    private static Slice utf8(String text) {
-        return Slice.of(text.getBytes(StandardCharsets.UTF_8));
     }
 
     private void flush() {

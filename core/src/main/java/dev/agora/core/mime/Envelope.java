@@ -30,12 +30,13 @@ public record Envelope(
         List<Address> replyTo = addresses(header, "Reply-To");
         Participants participants = new Participants(
                 from, sender, replyTo, addresses(header, "To"), addresses(header, "Cc"), addresses(header, "Bcc"));
+        // RFC 8621 §4.1.3: of a repeated field the last one counts.
         return new Envelope(
-                header.value("Date"),
-                header.value("Subject"),
+                header.lastValue("Date"),
+                header.lastValue("Subject"),
                 participants,
-                header.value("In-Reply-To"),
-                header.value("Message-ID"));
+                header.lastValue("In-Reply-To"),
+                header.lastValue("Message-ID"));
     }
 
     /** The same in bounded size: texts cut, and the first address of each list. */

@@ -19,6 +19,9 @@ public record FieldValue(String value, Map<String, String> parameters) {
     private static final int MOST_PARAMETERS = 64;
     private static final Pattern PIECE = Pattern.compile("(.+)\\*([0-9]+)\\*?");
 
+    /** A value that its first parameter follows without a semicolon. */
+    private static final Pattern UNENDED = Pattern.compile("[^\\s;=(\"]++(?=\\s++[\\w*-]++=)");
+
     /** Copies the parameters, keeping their order. */
     public FieldValue {
         parameters = Collections.unmodifiableMap(new LinkedHashMap<>(parameters));
@@ -64,7 +67,9 @@ public record FieldValue(String value, Map<String, String> parameters) {
 
     /** Reads a field's value. */
     static FieldValue parse(String text) {
-        FieldReader reader = new FieldReader(text);
+        Matcher unended = UNENDED.matcher(text);
+        FieldReader reader =
+                new FieldReader(unended.lookingAt() ? unended.group() + ";" + text.substring(unended.end()) : text);
         String value = reader.until(';').strip();
         Map<String, String> parameters = new LinkedHashMap<>();
         Set<String> seen = new HashSet<>();

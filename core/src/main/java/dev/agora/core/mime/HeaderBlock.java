@@ -98,6 +98,17 @@ public final class HeaderBlock {
         return values.isEmpty() ? Optional.empty() : Optional.of(values.getFirst());
     }
 
+    /** The unfolded value of the last field with that name, trimmed. */
+    Optional<String> lastValue(String name) {
+        for (int index = starts.length - 2; index >= 0; index--) {
+            int value = valueOf(name, starts[index], starts[index + 1]);
+            if (value >= 0) {
+                return Optional.of(unfolded(value, starts[index + 1]));
+            }
+        }
+        return Optional.empty();
+    }
+
     /** The unfolded values of the first fields with that name. */
     public List<String> values(String name, int most) {
         List<String> values = new ArrayList<>();

@@ -23,12 +23,22 @@ public record MediaType(String type, String subtype, FieldValue parameters) {
     static MediaType parse(String field, MediaType otherwise) {
         FieldValue value = FieldValue.parse(field);
         int slash = value.value().indexOf('/');
-        if (slash < 1) {
-            return otherwise;
-        }
-        String type = value.value().substring(0, slash).strip();
+        String type = value.value().substring(0, Math.max(0, slash)).strip();
         String subtype = value.value().substring(slash + 1).strip();
-        return type.isEmpty() || subtype.isEmpty() ? otherwise : of(type, subtype, value.parameters());
+        if (!type.isEmpty() && !subtype.isEmpty()) {
+            return of(type, subtype, value.parameters());
+        }
+        // The type is broken, but the parameters still tell a file from a text.
+        if (!DecodedText.ofParameter(value, "name").isEmpty()) {
+            return of(OCTETS.type, OCTETS.subtype, value.parameters());
+        }
+        return value.parameter("charset").isEmpty() ? otherwise : of(PLAIN.type, PLAIN.subtype, value.parameters());
+    }
+
+    /** A parameter such as the charset, also one in pieces or escaped (RFC 2231); empty text when it is not there. */
+    public String parameter(String name) {
+        String plain = parameters.parameter(name);
+        return plain.isEmpty() ? DecodedText.ofParameter(parameters, name) : plain;
     }
 
     /** Whether it is this type, without regard to case. */

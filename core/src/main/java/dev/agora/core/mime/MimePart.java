@@ -70,6 +70,14 @@ public final class MimePart {
 
     /** The first {@code most} octets of the body with its transfer encoding removed; empty when that is unknown. */
     public Optional<Slice> decoded(int most) {
-        return TransferEncoding.decode(structure.labels().encoding(), body(), most);
+        // RFC 2045 §6.4: a multipart is never encoded, whatever its header says.
+        return structure.children().isEmpty()
+                ? TransferEncoding.decode(structure.labels().encoding(), body(), most)
+                : Optional.of(body().first(most));
+    }
+
+    /** The first {@code most} octets of the body: decoded, or as they came when the encoding is unknown. */
+    public Slice readable(int most) {
+        return decoded(most).orElseGet(() -> body().first(most));
     }
 }

@@ -48,12 +48,13 @@ final class MimeReader {
             PartStructure inner = part(header.end(), end, MediaType.PLAIN, depth + 1);
             Envelope envelope = Envelope.of(
                     HeaderBlock.at(bytes, header.end(), inner.place().headerEnd()));
+            Labels labels = Labels.of(header);
             return new PartStructure(
                     new Place(start, header.end(), end),
                     (int) Lines.count(bytes, header.end(), end),
-                    end - header.end(),
+                    TransferEncoding.decodedOctets(labels.encoding(), Slice.of(bytes, header.end(), end)),
                     type,
-                    Labels.of(header),
+                    labels,
                     List.of(),
                     Optional.of(new Embedded(envelope, inner)));
         }
@@ -76,7 +77,7 @@ final class MimeReader {
     }
 
     private List<PartStructure> children(int start, int end, MediaType type, int depth) {
-        String boundary = type.parameters().parameter("boundary").stripTrailing();
+        String boundary = type.parameter("boundary").stripTrailing();
         if (boundary.isEmpty() || boundary.length() > LONGEST_BOUNDARY) {
             return List.of();
         }

@@ -102,7 +102,14 @@ public record PartStructure(
 
     /** Whether its transfer encoding is known, so that the body is to be had without it. */
     public boolean isDecodable() {
-        return TransferEncoding.isKnown(labels.encoding);
+        return !children.isEmpty() || TransferEncoding.isKnown(labels.encoding);
+    }
+
+    /** Whether its disposition is {@code attachment} (RFC 2183 §2.2). */
+    public boolean isAttached() {
+        return labels.disposition
+                .filter(field -> field.value().equalsIgnoreCase("attachment"))
+                .isPresent();
     }
 
     /** The file name it was given, decoded; empty text when there is none. */

@@ -1,29 +1,54 @@
 package dev.agora.core.mime;
 
-import java.util.Map;
-import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** The first words of a message, as a list of mail shows them: at most {@value #MOST_CHARACTERS} characters (RFC 8970 §3.1). Pure. */
 public final class Preview {
     private static final int MOST_CHARACTERS = 200;
     private static final int MOST_OCTETS = 16 * 1024;
-    /** What has no end goes to the end of the text, as browsers read it; so no text is read more than once. */
-    private static final Pattern UNSEEN = Pattern.compile(
-            "(?s)<!--.*?(?:-->|\\z)|<(style|script|title)\\b.*?(?:</\\1\\s*+>|\\z)", Pattern.CASE_INSENSITIVE);
+    /** HTML often has many styles before its first word. */
+    private static final int MOST_HTML_OCTETS = 128 * 1024;
 
-    private static final Pattern TAG = Pattern.compile("<[^<>]*+>?");
-    private static final Map<String, String> ENTITIES =
-            Map.of("&nbsp;", " ", "&lt;", "<", "&gt;", ">", "&quot;", "\"", "&#39;", "'", "&apos;", "'");
+    private static final char GRAPHEME_JOINER = '\u034F';
 
     private Preview() {}
 
-    /** Of a message: of its first plain text, else of the first HTML; empty when there is neither. */
-    public static String of(MimePart message) {
-        return first(message, "PLAIN")
-                .map(plain -> words(plain, true))
-                .or(() -> first(message, "HTML").map(html -> words(withoutTags(html), false)))
-                .orElse("");
+    /** Of the first text with words that a reader sees, also in a forwarded message; empty when there is none. */
+    public static String of(MimePart part) {
+        MediaType type = part.type();
+        if (isText(type, "PLAIN")) {
+            return words(text(part, MOST_OCTETS), true);
+        }
+        if (isText(type, "HTML")) {
+            return words(VisibleText.withoutDescriptions(text(part, MOST_HTML_OCTETS)), false);
+        }
+        for (MimePart inner : shownIn(part)) {
+            String words = of(inner);
+            if (!words.isEmpty()) {
+                return words;
+            }
+        }
+        return "";
+    }
+
+    /** The parts in a part, attached files last; of alternatives, plain text comes first. */
+    private static List<MimePart> shownIn(MimePart part) {
+        boolean isChoice = part.type().subtype().equalsIgnoreCase("ALTERNATIVE");
+        return Stream.concat(part.embedded().stream(), part.children().stream())
+                .sorted(Comparator.comparing(
+                                (MimePart inner) -> inner.structure().isAttached())
+                        .thenComparing(inner -> isChoice && !isText(inner.type(), "PLAIN")))
+                .toList();
+    }
+
+    private static boolean isText(MediaType type, String subtype) {
+        return type.isType("TEXT") && type.subtype().equalsIgnoreCase(subtype);
+    }
+
+    private static String text(MimePart part, int mostOctets) {
+        return DecodedText.ofBody(part.readable(mostOctets), part.type().parameter("charset"));
     }
 
     /** The first words with one blank between them; where {@code mayQuote}, without lines that begin with {@code >}. */
@@ -38,7 +63,7 @@ public final class Preview {
                 isLineStart = true;
                 isQuoted = false;
             }
-            if (isBlank(next)) {
+            if (isBlank(next) || ((isApart || words.isEmpty()) && isInvisible(next))) {
                 isApart = true;
                 continue;
             }
@@ -56,6 +81,11 @@ public final class Preview {
         return Character.isWhitespace(letter) || Character.isSpaceChar(letter) || Character.isISOControl(letter);
     }
 
+    /** Newsletters fill the preview with such characters. Within a word they belong to its spelling. */
+    private static boolean isInvisible(char letter) {
+        return Character.getType(letter) == Character.FORMAT || letter == GRAPHEME_JOINER;
+    }
+
     private static String cut(StringBuilder words) {
         if (words.length() <= MOST_CHARACTERS) {
             return words.toString();
@@ -63,28 +93,5 @@ public final class Preview {
         boolean isSplit = Character.isHighSurrogate(words.charAt(MOST_CHARACTERS - 1));
         return words.substring(0, isSplit ? MOST_CHARACTERS - 1 : MOST_CHARACTERS)
                 .stripTrailing();
-    }
-
-    private static String withoutTags(String html) {
-        String text = TAG.matcher(UNSEEN.matcher(html).replaceAll(" ")).replaceAll(" ");
-        for (Map.Entry<String, String> entity : ENTITIES.entrySet()) {
-            text = text.replace(entity.getKey(), entity.getValue());
-        }
-        // Last, for it may stand before what looks like another one.
-        return text.replace("&amp;", "&");
-    }
-
-    private static Optional<String> first(MimePart part, String subtype) {
-        if (part.children().isEmpty()) {
-            return part.type().isType("TEXT") && part.type().subtype().equalsIgnoreCase(subtype)
-                    ? part.decoded(MOST_OCTETS)
-                            .map(octets -> DecodedText.ofBody(
-                                    octets.first(MOST_OCTETS),
-                                    part.type().parameters().parameter("charset")))
-                    : Optional.empty();
-        }
-        return part.children().stream()
-                .flatMap(child -> first(child, subtype).stream())
-                .findFirst();
     }
 }

@@ -20,7 +20,9 @@ public final class SentDate {
             List.of("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec");
     private static final Pattern DAY = Pattern.compile("([0-9]{1,2})[\\s-]+([A-Za-z]{3})[a-z]*[\\s-]+([0-9]{2,4})");
     private static final Pattern TIME =
-            Pattern.compile("([0-9]{1,2}):([0-9]{2})(?::([0-9]{2}))?\\s*(?:([+-][0-9]{2})([0-9]{2})|([A-Za-z]+))?");
+            Pattern.compile("(?<hour>[0-9]{1,2})\\s*+:\\s*+(?<minute>[0-9]{2})(?:\\s*+:\\s*+(?<second>[0-9]{2}))?\\s*+"
+                    + "(?:(?<half>[AaPp])[Mm]\\b\\s*+)?(?:(?<offset>[+-][0-9]{4})|(?<zone>[A-Za-z]+))?");
+
     /** Hours behind Greenwich. */
     private static final Map<String, Integer> ZONES =
             Map.of("EDT", 4, "EST", 5, "CDT", 5, "CST", 6, "MDT", 6, "MST", 7, "PDT", 7, "PST", 8);
@@ -29,7 +31,7 @@ public final class SentDate {
 
     /** The day, in the zone it was written in (RFC 9051 §6.4.4). */
     public static Optional<LocalDate> day(String field) {
-        return day(DAY.matcher(field));
+        return day(DAY.matcher(withoutComments(field)));
     }
 
     private static Optional<LocalDate> day(Matcher matcher) {
@@ -54,13 +56,13 @@ public final class SentDate {
 
     /** The same moment in the zone it was written in. */
     public static Optional<OffsetDateTime> dateTime(String field) {
-        Matcher matcher = DAY.matcher(field);
+        String text = withoutComments(field);
+        Matcher matcher = DAY.matcher(text);
         return day(matcher).map(day -> {
-            Matcher time = TIME.matcher(field);
+            Matcher time = TIME.matcher(text);
             try {
                 return time.find(matcher.end())
-                        ? day.atTime(LocalTime.of(number(time.group(1)), number(time.group(2)), number(time.group(3))))
-                                .atOffset(zone(time))
+                        ? day.atTime(clock(time)).atOffset(zone(time))
                         : day.atStartOfDay().atOffset(ZoneOffset.UTC);
             } catch (DateTimeException noSuchTime) {
                 return day.atStartOfDay().atOffset(ZoneOffset.UTC);
@@ -68,15 +70,32 @@ public final class SentDate {
         });
     }
 
+    private static String withoutComments(String field) {
+        return field.contains("(") ? new FieldReader(field).untilAny("") : field;
+    }
+
+    private static LocalTime clock(Matcher time) {
+        int hour = number(time.group("hour"));
+        String half = time.group("half");
+        if (half != null && hour <= 12) {
+            hour = hour % 12 + (half.equalsIgnoreCase("P") ? 12 : 0);
+        }
+        // RFC 5322 §3.3 allows a leap second, which Java's times lack.
+        return LocalTime.of(hour, number(time.group("minute")), Math.min(59, number(time.group("second"))));
+    }
+
     private static ZoneOffset zone(Matcher time) {
-        String hours = time.group(4);
-        if (hours == null) {
-            String name = time.group(6);
+        String offset = time.group("offset");
+        if (offset == null) {
+            String name = time.group("zone");
             int behind = name == null ? 0 : ZONES.getOrDefault(name.toUpperCase(Locale.ROOT), 0);
             return ZoneOffset.ofHours(-behind);
         }
-        int sign = hours.startsWith("-") ? -1 : 1;
-        return ZoneOffset.ofHoursMinutes(Integer.parseInt(hours), sign * number(time.group(5)));
+        try {
+            return ZoneOffset.of(offset);
+        } catch (DateTimeException noSuchZone) {
+            return ZoneOffset.UTC; // RFC 5256 §2.2.
+        }
     }
 
     private static int number(@Nullable String digits) {

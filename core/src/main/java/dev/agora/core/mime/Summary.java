@@ -34,7 +34,7 @@ public record Summary(
     public static Summary of(MessageBytes message) {
         MimePart root = MimePart.of(message);
         HeaderBlock header = root.headerBlock();
-        List<String> references = MessageIds.of(header.value("References").orElse(""));
+        List<String> references = MessageIds.of(header.lastValue("References").orElse(""));
         Summary whole = new Summary(
                 Envelope.of(header),
                 MessageIds.last(references, MOST_REFERENCES, MOST_REFERENCE_CHARACTERS),

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
 
-/** Makes the keys by which messages find their thread. They are stored: the same message gives the same keys for ever. Pure. */
+/** Makes the keys by which messages find their thread. They are stored: the same ids and subject give the same keys for ever. Pure. */
 final class ThreadKeys {
     private static final int MOST = 16;
     private static final int BYTES = 16;

@@ -2,38 +2,37 @@ package dev.agora.core.search;
 
 import dev.agora.core.mime.Address;
 import dev.agora.core.mime.DecodedText;
-import dev.agora.core.mime.HeaderBlock;
 import dev.agora.core.mime.HeaderField;
 import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.mime.MimePart;
-import dev.agora.core.mime.Slice;
+import dev.agora.core.mime.VisibleText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /**
  * The readable text of a message, with at most {@value #MOST_CHARACTERS} characters of its parts. Pure.
  *
- * @param headers all header fields, each with its name on a line of its own
+ * @param headers all header fields, those of its parts too, each with its name on a line of its own
  */
 public record MessageText(String from, String to, String cc, String bcc, String subject, String body, String headers) {
     private static final int MOST_CHARACTERS = 1_000_000;
     private static final int MOST_OCTETS = 4 * MOST_CHARACTERS;
+    private static final Set<String> ENCODINGS = Set.of("BASE64", "QUOTED-PRINTABLE");
 
     /** Reads a message. */
     static MessageText of(MessageBytes bytes) {
         MimePart message = MimePart.of(bytes);
         var envelope = message.envelope();
         var who = envelope.participants();
-        StringBuilder body = new StringBuilder();
-        texts(message, body);
         return new MessageText(
                 names(who.from()),
                 names(who.to()),
                 names(who.cc()),
                 names(who.bcc()),
                 DecodedText.ofHeader(envelope.subject().orElse("")),
-                body.toString(),
-                headers(message.headerBlock()));
+                body(message),
+                headers(message));
     }
 
     /** What a field of the index has of it; {@link Words.Field#TEXT} is no field of its own. */
@@ -53,20 +52,25 @@ public record MessageText(String from, String to, String cc, String bcc, String 
     /** The text of a message's parts, with a line between them, the names of its files, and the header fields of messages in it. */
     public static String body(MimePart message) {
         StringBuilder body = new StringBuilder();
-        texts(message, body);
+        texts(message, body, true);
         return body.toString();
     }
 
-    /** All header fields, decoded, each with its name on a line of its own. */
-    public static String headers(HeaderBlock header) {
+    /** All header fields of a message and of its parts, decoded, each with its name on a line of its own (RFC 9051 §6.4.4 TEXT). */
+    public static String headers(MimePart message) {
         StringBuilder text = new StringBuilder();
-        for (HeaderField field : header.fields()) {
+        headers(message, text);
+        return text.toString();
+    }
+
+    private static void headers(MimePart part, StringBuilder text) {
+        for (HeaderField field : part.headerBlock().fields()) {
             text.append(text.isEmpty() ? "" : "\n")
                     .append(field.name())
                     .append(": ")
                     .append(DecodedText.ofHeader(field.value()));
         }
-        return text.toString();
+        part.children().forEach(child -> headers(child, text));
     }
 
     private static String names(List<Address> addresses) {
@@ -80,12 +84,19 @@ public record MessageText(String from, String to, String cc, String bcc, String 
         return String.join("\n", names);
     }
 
-    private static void texts(MimePart part, StringBuilder text) {
+    /** A message within a message may be encoded (RFC 6532 §3.7). Only the outermost is decoded, which bounds the work. */
+    private static void texts(MimePart part, StringBuilder text, boolean mayDecode) {
         List<MimePart> children = part.children();
-        children.forEach(child -> texts(child, text));
-        part.embedded().ifPresent(inner -> {
-            text.append(headers(inner.headerBlock())).append('\n');
-            texts(inner, text);
+        children.forEach(child -> texts(child, text, mayDecode));
+        part.embedded().ifPresent(written -> {
+            boolean decodes = mayDecode
+                    && text.length() < MOST_CHARACTERS
+                    && ENCODINGS.contains(part.structure().labels().encoding());
+            MimePart inner = decodes
+                    ? MimePart.of(MessageBytes.of(part.readable(MOST_OCTETS).toByteArray()))
+                    : written;
+            text.append(headers(inner)).append('\n');
+            texts(inner, text, mayDecode && !decodes);
         });
         String name = part.structure().fileName();
         if (!name.isEmpty() && text.length() < MOST_CHARACTERS) {
@@ -103,8 +114,7 @@ public record MessageText(String from, String to, String cc, String bcc, String 
     }
 
     private static String text(MimePart part) {
-        Slice octets = part.decoded(MOST_OCTETS).orElseGet(() -> part.body().first(MOST_OCTETS));
-        String text = DecodedText.ofBody(octets, part.type().parameters().parameter("charset"));
+        String text = DecodedText.ofBody(part.readable(MOST_OCTETS), part.type().parameter("charset"));
         return part.type().subtype().equalsIgnoreCase("HTML") ? VisibleText.of(text) : text;
     }
 }

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a list shows of a message: RFC 8970. */
 class PreviewTest {
@@ -22,7 +24,31 @@ class PreviewTest {
 
         assertThat(of("Content-Type: multipart/alternative; boundary=b\r\n\r\n--b\r\nContent-Type: text/html\r\n\r\n"
                         + html + "\r\n--b--\r\n"))
-                .isEqualTo("caf&eacute; <b> &lt; end");
+                .isEqualTo("caf\u00e9 <b> &lt; end");
+    }
+
+    @Test
+    void showsTheWordsOfANewsletterBehindItsStyles() {
+        String html = "<style>" + "p { margin: 0 }\r\n".repeat(3000) + "</style><b>S</b>ale"
+                + "&nbsp;&zwnj;&#847;".repeat(150) + "<img alt=\"a > b\"> now";
+
+        assertThat(of("Content-Type: text/html\r\n\r\n" + html)).isEqualTo("Sale now");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "mixed, 'Content-Type: text/html\r\n\r\nseen', '\r\nfooter'",
+        "mixed, 'Content-Disposition: attachment\r\n\r\nlog', 'Content-Type: text/html\r\n\r\nseen'",
+        "mixed, '\r\n', 'Content-Type: message/rfc822\r\n\r\nSubject: s\r\n\r\nseen'",
+        "mixed, 'Content-Transfer-Encoding: 7-bit\r\n\r\nseen', '\r\nfooter'",
+        "mixed, '\r\n', 'Content-Disposition: attachment\r\n\r\nseen'",
+        "alternative, '\r\n ', 'Content-Type: text/html\r\n\r\nseen'",
+        "alternative, 'Content-Type: text/html\r\n\r\nrich', '\r\nseen'"
+    })
+    void showsTheTextThatAReaderSeesFirst(String kind, String first, String second) {
+        assertThat(of("Content-Type: multipart/" + kind + "; boundary=b\r\n\r\n--b\r\n" + first + "\r\n--b\r\n" + second
+                        + "\r\n--b--\r\n"))
+                .isEqualTo("seen");
     }
 
     @Test

@@ -8,12 +8,14 @@ import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The text of a message as a reader sees it and as the search index has it, in small letters. Confined to one search. */
 final class SearchText {
     private static final int MOST_FIELDS = 64;
+    private static final Pattern BLANKS = Pattern.compile("[ \\t]{2,}+|\\t");
 
     private final MessageContent content;
     private @Nullable String body;
@@ -23,31 +25,41 @@ final class SearchText {
     }
 
     boolean hasHeader(String field, String text) {
-        String wanted = folded(text);
+        String wanted = line(text);
         return switch (field.toUpperCase(Locale.ROOT)) {
             case "" -> false;
-            case "SUBJECT" ->
-                content.envelope().subject().stream()
-                        .anyMatch(
-                                subject -> folded(DecodedText.ofHeader(subject)).contains(wanted));
-            case "FROM" -> names(content.envelope().participants().from(), wanted);
-            case "TO" -> names(content.envelope().participants().to(), wanted);
-            case "CC" -> names(content.envelope().participants().cc(), wanted);
-            case "BCC" -> names(content.envelope().participants().bcc(), wanted);
-            default ->
-                content.root().headerBlock().values(field, MOST_FIELDS).stream()
-                        .anyMatch(value -> folded(DecodedText.ofHeader(value)).contains(wanted));
+            case "SUBJECT" -> content.envelope().subject().stream().anyMatch(subject -> holds(subject, wanted));
+            case "FROM" -> names(field, content.envelope().participants().from(), wanted);
+            case "TO" -> names(field, content.envelope().participants().to(), wanted);
+            case "CC" -> names(field, content.envelope().participants().cc(), wanted);
+            case "BCC" -> names(field, content.envelope().participants().bcc(), wanted);
+            default -> isWritten(field, wanted);
         };
     }
 
-    /** RFC 9051 §6.4.4: who is in the envelope; comments and blanks inside of addresses do not count. */
-    private static boolean names(List<Address> addresses, String wanted) {
-        return !addresses.isEmpty()
-                && folded(addresses.stream().map(SearchText::shown).collect(Collectors.joining(", ")))
-                        .contains(wanted);
+    private boolean isWritten(String field, String wanted) {
+        return content.root().headerBlock().values(field, MOST_FIELDS).stream().anyMatch(value -> holds(value, wanted));
+    }
+
+    private static boolean holds(String value, String wanted) {
+        return line(DecodedText.ofHeader(value)).contains(wanted);
+    }
+
+    /** RFC 9051 §6.4.4: who is in the envelope; comments and blanks inside of addresses do not count. An empty text finds an empty field too. */
+    private boolean names(String field, List<Address> addresses, String wanted) {
+        if (addresses.isEmpty()) {
+            return wanted.isEmpty() && isWritten(field, wanted);
+        }
+        return line(addresses.stream().map(SearchText::shown).collect(Collectors.joining(", ")))
+                .contains(wanted);
     }
 
     private static String shown(Address address) {
+        if (address.host().isEmpty()) {
+            return address.mailbox()
+                    .map(group -> DecodedText.ofHeader(group) + ":")
+                    .orElse(";");
+        }
         String mailbox = DecodedText.ofHeader(
                 address.mailbox().orElse("") + "@" + address.host().orElse(""));
         return address.name()
@@ -60,8 +72,7 @@ final class SearchText {
     }
 
     boolean contains(String text) {
-        String wanted = folded(text);
-        return folded(MessageText.headers(content.root().headerBlock())).contains(wanted) || body().contains(wanted);
+        return line(MessageText.headers(content.root())).contains(line(text)) || bodyContains(text);
     }
 
     /** The day in the Date field, in the zone it was written in (RFC 9051 §6.4.4). */
@@ -74,6 +85,11 @@ final class SearchText {
             body = folded(MessageText.body(content.root()));
         }
         return body;
+    }
+
+    /** Header text with one blank between words: mail programs fold a line with a tab or with several blanks. */
+    private static String line(String text) {
+        return BLANKS.matcher(folded(text)).replaceAll(" ");
     }
 
     private static String folded(String text) {

@@ -63,7 +63,7 @@ public record SortFields(String subject, boolean isReply, Instant sent, String m
         return addresses.stream()
                 .findFirst()
                 .flatMap(Address::mailbox)
-                .map(SortFields::ordered)
+                .map(local -> ordered(DecodedText.ofHeader(local)))
                 .orElse("");
     }
 

@@ -6,13 +6,16 @@ import dev.agora.core.mail.objects.EmailObject;
 import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.mime.MimePart;
+import dev.agora.core.mime.PartStructure;
 import dev.agora.core.mime.Slice;
+import dev.agora.core.mime.Summary;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.wire.jmap.call.MethodError;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Gives the bytes behind blob ids: only to accounts that uploaded them, or have a message with them (RFC 8620 §6). Safe for all threads; may block. */
 public final class BlobAccess {
@@ -30,21 +33,22 @@ public final class BlobAccess {
 
     /** The bytes of a blob; empty when there is none for the account. @throws MethodError when no node gives them now */
     public Optional<Slice> open(AccountId account, String id) {
-        return BlobName.of(id).flatMap(name -> {
-            Optional<MessageRead> read = mail.read(account, view -> find(view, name))
-                    .flatMap(Function.identity())
-                    .map(Found::read);
-            return read.flatMap(BlobAccess::bytes).flatMap(bytes -> part(bytes, name.parts()));
-        });
+        return BlobName.of(id)
+                .flatMap(name -> mail.read(account, view -> find(view, name))
+                        .flatMap(Function.identity())
+                        .flatMap(found ->
+                                bytes(found.read.get()).flatMap(bytes -> part(bytes, found.stored, name.parts()))));
     }
 
     /** The messages that a blob is, or is a part of. */
     public static List<EmailObject> emailsOf(AccountView view, String id) {
-        return BlobName.of(id)
-                .map(name -> name.email()
-                        .map(email -> view.emails(List.of(email)))
-                        .orElseGet(() -> name.blob().map(view::emailsOf).orElse(List.of())))
-                .orElse(List.of());
+        return BlobName.of(id).map(name -> emailsOf(view, name)).orElse(List.of());
+    }
+
+    private static List<EmailObject> emailsOf(AccountView view, BlobName name) {
+        return name.email()
+                .map(email -> view.emails(List.of(email)))
+                .orElseGet(() -> name.blob().map(view::emailsOf).orElse(List.of()));
     }
 
     /** The whole blob that an id names, for a message to be made of it; empty for a part, or when there is none for the account. */
@@ -58,15 +62,26 @@ public final class BlobAccess {
     private Optional<Found> find(AccountView view, BlobName name) {
         if (name.email().isPresent()) {
             List<EmailObject> emails = view.emails(List.of(name.email().get()));
-            return emails.stream().findFirst().map(email -> () -> mail.bytes(email));
+            return emails.stream().findFirst().map(email -> new Found(() -> mail.bytes(email), stored(view, name)));
         }
-        return name.blob().filter(view::hasBlob).map(blob -> () -> mail.bytes(blob));
+        return name.blob().filter(view::hasBlob).map(blob -> new Found(() -> mail.bytes(blob), stored(view, name)));
     }
 
-    /** Bytes to be read once the view is left. */
-    private interface Found {
-        MessageRead read();
+    /** The tree by which {@code Email/get} numbered the parts. A later version may find other parts in the same bytes (ADR 68). */
+    private static Optional<PartStructure> stored(AccountView view, BlobName name) {
+        if (name.parts().isEmpty()) {
+            return Optional.empty();
+        }
+        // The bytes of a blob lack the lines that a delivery added, which shift all offsets.
+        return emailsOf(view, name).stream()
+                .filter(email -> name.email().isPresent() || email.source().header().length == 0)
+                .findFirst()
+                .flatMap(email -> view.summaries(List.of(email)).getFirst())
+                .flatMap(Summary::structure);
     }
+
+    /** Bytes to be read once the view is left, and their structure if it is stored. */
+    private record Found(Supplier<MessageRead> read, Optional<PartStructure> stored) {}
 
     /** The bytes of a message or blob; empty when it is gone. @throws MethodError when no node gives them now */
     static Optional<MessageBytes> bytes(MessageRead read) {
@@ -77,17 +92,18 @@ public final class BlobAccess {
         };
     }
 
-    private static Optional<Slice> part(MessageBytes bytes, List<Integer> numbers) {
+    private static Optional<Slice> part(MessageBytes bytes, Optional<PartStructure> stored, List<Integer> numbers) {
         Slice found = Slice.of(bytes);
-        for (int number : numbers) {
-            MessageBytes message = found.size() == bytes.size() ? bytes : MessageBytes.of(found.toByteArray());
-            MimePart whole = MimePart.of(message);
-            MessageParts.Part part = new MessageParts(whole.structure()).part(number);
+        for (int depth = 0; depth < numbers.size(); depth++) {
+            MessageBytes message = depth == 0 ? bytes : MessageBytes.of(found.toByteArray());
+            PartStructure whole = depth == 0 && stored.isPresent()
+                    ? stored.get()
+                    : MimePart.of(message).structure();
+            MessageParts.Part part = new MessageParts(whole).part(numbers.get(depth));
             if (part == null || part.isMultipart()) {
                 return Optional.empty();
             }
-            MimePart own = number == 1 ? whole : new MimePart(message, part.structure());
-            found = own.decoded().orElseGet(own::body);
+            found = new MimePart(message, part.structure()).readable(Integer.MAX_VALUE);
         }
         return Optional.of(found);
     }

@@ -19,7 +19,7 @@ final class BodyValue {
     static ObjectNode of(MimePart part, long most) {
         Optional<Slice> decoded = part.decoded(MOST_OCTETS);
         Slice octets = decoded.orElseGet(() -> part.body().first(MOST_OCTETS));
-        String charset = part.type().parameters().parameter("charset");
+        String charset = part.type().parameter("charset");
         // RFC 8621 §9.1: UTF-7 can hide markup from the filter that checked the message.
         boolean isWithheld = Utf7.isNamed(charset) && !part.type().subtype().equalsIgnoreCase("PLAIN");
         String text = DecodedText.ofBody(octets, isWithheld ? "" : charset).replace("\r\n", "\n");

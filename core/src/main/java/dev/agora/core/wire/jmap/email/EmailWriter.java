@@ -49,7 +49,7 @@ final class EmailWriter {
             case "messageId" -> ids(content.envelope().messageId());
             case "inReplyTo" -> ids(content.envelope().inReplyTo());
             case "references" ->
-                content.references().map(EmailWriter::ids).orElseGet(() -> ids(last("References", content)));
+                content.references().map(HeaderForm::list).orElseGet(() -> ids(last("References", content)));
             case "sender", "from", "to", "cc", "bcc", "replyTo" -> addresses(property, content.envelope());
             case "subject" -> text(content.envelope().subject());
             case "sentAt" -> content.envelope().date().map(HeaderForm::date).orElse(NullNode.instance);
@@ -73,11 +73,7 @@ final class EmailWriter {
     }
 
     private static JsonNode ids(Optional<String> field) {
-        return ids(field.map(MessageIds::of).orElse(List.of()));
-    }
-
-    private static JsonNode ids(List<String> ids) {
-        return ids.isEmpty() ? NullNode.instance : Json.array(ids, id -> id);
+        return HeaderForm.list(field.map(MessageIds::of).orElse(List.of()));
     }
 
     private static JsonNode text(Optional<String> octets) {
@@ -162,7 +158,7 @@ final class EmailWriter {
     }
 
     private static JsonNode charset(PartStructure part) {
-        String charset = part.type().parameters().parameter("charset");
+        String charset = part.type().parameter("charset");
         if (charset.isEmpty()) {
             // RFC 2045 §5.2: what is not said.
             return part.type().isType("TEXT") ? new TextNode("us-ascii") : NullNode.instance;

@@ -32,14 +32,6 @@ final class MessageParts {
                     || structure.type().isType("AUDIO")
                     || structure.type().isType("VIDEO");
         }
-
-        private boolean isAttached() {
-            return structure
-                    .labels()
-                    .disposition()
-                    .filter(disposition -> disposition.value().equalsIgnoreCase("attachment"))
-                    .isPresent();
-        }
     }
 
     MessageParts(PartStructure message) {
@@ -146,7 +138,7 @@ final class MessageParts {
         boolean isText = part.type().equals("text/plain") || part.type().equals("text/html");
         boolean mayFollow = !around.equals("related")
                 && (part.isMedia() || part.structure().fileName().isEmpty());
-        return !part.isAttached() && (isText || part.isMedia()) && (isFirst || mayFollow);
+        return !part.structure().isAttached() && (isText || part.isMedia()) && (isFirst || mayFollow);
     }
 
     private void choose(Part part, Bodies bodies) {

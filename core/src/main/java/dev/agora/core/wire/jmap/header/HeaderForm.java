@@ -74,7 +74,7 @@ public enum HeaderForm {
     public JsonNode value(String raw) {
         String line = new HeaderField("", raw).value();
         return switch (this) {
-            case RAW -> new TextNode(utf8(raw));
+            case RAW -> new TextNode(utf8(raw.replace("\0", "")));
             case TEXT -> new TextNode(text(line));
             case ADDRESSES -> addresses(Address.list(line));
             case GROUPED_ADDRESSES -> grouped(Address.list(line));
@@ -104,7 +104,8 @@ public enum HeaderForm {
         return Normalizer.normalize(whole, Normalizer.Form.NFC).strip();
     }
 
-    private static JsonNode list(List<String> texts) {
+    /** Ids or URLs that have a character for each octet; JSON null when there are none. */
+    public static JsonNode list(List<String> texts) {
         return texts.isEmpty() ? NullNode.instance : Json.array(texts, HeaderForm::utf8);
     }
 

@@ -2,6 +2,7 @@ package dev.agora.core.wire.imap.content;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agora.core.mime.Address;
 import dev.agora.core.mime.BaseSubject;
 import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.mime.Summary;
@@ -33,6 +34,13 @@ class ThreadingTest {
     })
     void takesAwayWhatMailProgramsPutAroundASubject(String subject, String base, boolean isReply) {
         assertThat(BaseSubject.of(subject)).isEqualTo(new BaseSubject(base, isReply));
+    }
+
+    @Test
+    void ordersAnAddressInUtf8ByItsLetters() {
+        String octets = new String("\u00f6z@x".getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+
+        assertThat(SortFields.mailbox(Address.list(octets))).isBetween("O", "P");
     }
 
     @Test

@@ -1,4 +1,4 @@
-package dev.agora.core.search;
+package dev.agora.core.mime;
 
 import java.nio.charset.Charset;
 import java.util.Locale;
@@ -9,7 +9,7 @@ import org.jsoup.nodes.Entities;
  * The text that a browser shows of HTML, blocks on lines of their own, and behind it what the HTML says of pictures and links. It never fails, and reads
  * each character a few times at most: no tree is made of the elements. Confined to one text. Source: WHATWG HTML §13.2.5.
  */
-final class VisibleText {
+public final class VisibleText {
     /** Elements whose begin and end do not part words. */
     private static final Set<String> INLINE = Set.of(
             "a", "abbr", "acronym", "b", "bdi", "bdo", "big", "cite", "code", "data", "del", "dfn", "em", "font", "i",
@@ -31,12 +31,18 @@ final class VisibleText {
         this.text = new StringBuilder(html.length() / 2);
     }
 
-    /** Reads a whole text. */
-    static String of(String html) {
-        return new VisibleText(html).read();
+    /** The text, and behind it the descriptions of pictures and links. */
+    public static String of(String html) {
+        VisibleText read = new VisibleText(html).read();
+        return read.text.append(' ').append(read.said).toString();
     }
 
-    private String read() {
+    /** The text alone. */
+    static String withoutDescriptions(String html) {
+        return new VisibleText(html).read().text.toString();
+    }
+
+    private VisibleText read() {
         while (at < html.length()) {
             int mark = endOf("<", at, 0);
             decode(at, mark, text);
@@ -45,7 +51,7 @@ final class VisibleText {
                 markup(letterAt(mark + 1));
             }
         }
-        return text.append(' ').append(said).toString();
+        return this;
     }
 
     private void markup(char next) {

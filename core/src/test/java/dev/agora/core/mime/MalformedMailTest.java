@@ -1,0 +1,113 @@
+package dev.agora.core.mime;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.OffsetDateTime;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Mail as real programs write it: against the RFCs, or in their rare forms. */
+class MalformedMailTest {
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            =?iso-8859-1?Q?Br\u00fccke?=                 | Br\u00fccke
+            =?koi8-r?q?\u00e4\u00c1?=                    | \u0414\u0430
+            =?utf-8?q?\u00c3\u00a4?= \u00c3\u00b6        | \u00e4 \u00f6
+            \u00e4 =?utf-8?q?=C3=B6?= \u00fc             | \u00e4 \u00f6 \u00fc
+            """)
+    void readsUnescapedOctetsInTheCharsetOfTheirWord(String octets, String text) {
+        assertThat(DecodedText.ofHeader(octets)).isEqualTo(text);
+    }
+
+    /** RFC 8621 §4.1.3. A signature covers the last field too (RFC 6376 §5.4.2). */
+    @Test
+    void takesTheLastOfRepeatedFields() {
+        String fields = """
+                Subject: N
+                Date: N May 2020
+                Message-ID: <N@x>
+                In-Reply-To: <iN@x>
+                References: <rN@x>
+                """;
+
+        Summary twice = Summary.of(SampleMessages.bytes(fields.replace("N", "1") + fields.replace("N", "2")));
+
+        Summary last = Summary.of(SampleMessages.bytes(fields.replace("N", "2")));
+        assertThat(twice.envelope()).isEqualTo(last.envelope());
+        assertThat(twice.references()).containsExactly("r2@x");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            ann@x.org bob@y.org   | ann@x.org,bob@y.org
+            ann @ x.org           | ann@x.org
+            ann lee@x.org         | "ann lee"@x.org
+            "ann@x.org bob"@y.org | "ann@x.org bob"@y.org
+            """)
+    void partsAddressesThatLackTheirComma(String field, String addresses) {
+        assertThat(Address.list(field)).map(Address::addrSpec).containsExactly(addresses.split(",", -1));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Mon 4 May 2020 06:07:08 PM EDT           | 2020-05-04T18:07:08-04:00
+            4 May 2020 12:07 am +0200                | 2020-05-04T00:07:00+02:00
+            4 May 2020 18:07 PM                      | 2020-05-04T18:07:00Z
+            4 May 2020 06:07 AMT                     | 2020-05-04T06:07:00Z
+            31 Dec 2016 23:59:60 +0000               | 2016-12-31T23:59:59Z
+            4 (th) May 2020 06(h) : 07 : 08 -0100    | 2020-05-04T06:07:08-01:00
+            4 May 2020 06:07:08 +9900                | 2020-05-04T06:07:08Z
+            """)
+    void keepsTheTimeOfAnOddDate(String field, OffsetDateTime moment) {
+        assertThat(SentDate.dateTime(field)).contains(moment);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            text/plain charset="koi8-r"        | text/plain               | koi8-r |
+            text/plain; charset*=''koi8-r      | text/plain               | koi8-r |
+            text; charset=koi8-r               | text/plain               | koi8-r |
+            text                               | text/plain               | US-ASCII |
+            ; name="cat.jpg"                   | application/octet-stream |        | cat.jpg
+            pdf; name=bill.pdf                 | application/octet-stream |        | bill.pdf
+            """)
+    void keepsWhatABrokenTypeSays(String field, String type, String charset, String name) {
+        PartStructure part = of("Content-Type: " + field + "\r\n\r\nx").structure();
+
+        assertThat(part.type().type() + "/" + part.type().subtype()).isEqualToIgnoringCase(type);
+        assertThat(part.type().parameter("charset")).isEqualTo(charset == null ? "" : charset);
+        assertThat(part.fileName()).isEqualTo(name == null ? "" : name);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"; boundary*0=a; boundary*1=\"=b\"", "; boundary*=us-ascii''a%3Db", " boundary=\"a=b\""})
+    void findsPartsByABoundaryInAnyForm(String parameters) {
+        MimePart message = of(
+                "Content-Type: multipart/mixed" + parameters + "\r\n\r\n--a=b\r\n\r\n1\r\n--a=b\r\n\r\n2\r\n--a=b--");
+
+        assertThat(message.children()).map(part -> part.body().toString()).containsExactly("1", "2");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "message/global, base64, QTogYg0KDQpj, 'A: b\r\n\r\nc'",
+        "multipart/mixed; boundary=b, quoted-printable, '--b\r\n\r\n=41\r\n--b--', '--b\r\n\r\n=41\r\n--b--'"
+    })
+    void announcesTheSizeOfAnEncodedContainer(String type, String encoding, String body, String decoded) {
+        MimePart part = of("Content-Type: " + type + "\r\nContent-Transfer-Encoding: " + encoding + "\r\n\r\n" + body);
+
+        assertThat(part.decoded().orElseThrow().toString()).isEqualTo(decoded);
+        assertThat(Summary.decode(Summary.of(SampleMessages.bytes(part.header() + body))
+                                .encode())
+                        .structure()
+                        .orElseThrow()
+                        .decodedOctets())
+                .isEqualTo(decoded.length());
+    }
+
+    private static MimePart of(String message) {
+        return MimePart.of(SampleMessages.bytes(message));
+    }
+}
