@@ -65,11 +65,25 @@ public final class MimePart {
 
     /** The body with its transfer encoding removed, a large one not in memory; empty when that is unknown. */
     public Optional<Slice> decoded() {
-        return TransferEncoding.decodeAll(structure.labels().encoding(), body(), structure.decodedOctets());
+        return isMultipart()
+                ? Optional.of(body())
+                : TransferEncoding.decodeAll(structure.labels().encoding(), body(), structure.decodedOctets());
     }
 
     /** The first {@code most} octets of the body with its transfer encoding removed; empty when that is unknown. */
     public Optional<Slice> decoded(int most) {
-        return TransferEncoding.decode(structure.labels().encoding(), body(), most);
+        return isMultipart()
+                ? Optional.of(body().first(most))
+                : TransferEncoding.decode(structure.labels().encoding(), body(), most);
+    }
+
+    /** A multipart is never encoded, whatever its header says (RFC 2045 §6.4). */
+    private boolean isMultipart() {
+        return !structure.children().isEmpty();
+    }
+
+    /** The first {@code most} octets of the body: decoded, or as they came when the encoding is unknown. */
+    public Slice readable(int most) {
+        return decoded(most).orElseGet(() -> body().first(most));
     }
 }

@@ -18,10 +18,7 @@ import dev.agora.core.store.row.StoredMailbox;
 import dev.agora.core.store.row.Table;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /** Changes of mailboxes. */
 final class MailboxCommands {

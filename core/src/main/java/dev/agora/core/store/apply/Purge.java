@@ -73,7 +73,8 @@ final class Purge {
             Optional<StoredEmail> gone = new MessageReads(writes, account)
                     .email(row.getValue())
                     .filter(email -> email.mailboxes().isEmpty())
-                    .filter(email -> email.changes().goneMillis() <= before || email.changes().goneMillis() > now);
+                    .filter(email -> email.changes().goneMillis() <= before
+                            || email.changes().goneMillis() > now);
             gone.ifPresentOrElse(
                     email -> threads.computeIfAbsent(new AccountThread(account, email.thread()), _ -> new ArrayList<>())
                             .add(new Removed(due, email)),
@@ -88,7 +89,8 @@ final class Purge {
             return;
         }
         AccountId account = left.account;
-        messages.forEach(gone -> writes.delete(Table.THREAD_PARTS, Keys.threadEmail(account, left.thread, gone.email.id())));
+        messages.forEach(
+                gone -> writes.delete(Table.THREAD_PARTS, Keys.threadEmail(account, left.thread, gone.email.id())));
         forgetIfEmpty(account, left.thread);
         if (keysLeft > 0) {
             messages.forEach(gone -> forget(account, gone));

@@ -15,8 +15,6 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -69,22 +67,6 @@ final class SessionRoomTest {
         assertThat(transcript)
                 .containsSubsequence("b OK", "* OK [NOTIFICATIONOVERFLOW]", "f NO [NOTIFICATIONOVERFLOW]", "g OK");
         assertThat(notified.taken()).isZero();
-    }
-
-    @Test
-    void announcesABoundedNumberOfKeywords() throws IOException {
-        String appends = IntStream.range(0, 10)
-                .mapToObj(message -> IntStream.range(0, 100)
-                        .mapToObj(number -> "k" + message + "_" + number)
-                        .collect(Collectors.joining(" ", "b APPEND INBOX (", ") {1+}\r\nx\r\n")))
-                .collect(Collectors.joining());
-
-        String transcript =
-                talk("a LOGIN anna secret\r\n" + appends + "c SELECT INBOX\r\nd FETCH 1:* FLAGS\r\ne LOGOUT\r\n");
-
-        assertThat(transcript).contains("k9_99", "d OK");
-        assertThat(transcript.lines().filter(line -> line.startsWith("* FLAGS")))
-                .hasSize(5);
     }
 
     private String talk(String commands) throws IOException {

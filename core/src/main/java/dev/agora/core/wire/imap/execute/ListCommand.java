@@ -8,9 +8,11 @@ import dev.agora.core.wire.imap.command.ImapCommand;
 import dev.agora.core.wire.imap.encode.MailboxWriter;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.NavigableSet;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -50,19 +52,15 @@ final class ListCommand {
         List<MailboxPattern> patterns = list.patterns().stream()
                 .map(pattern -> new MailboxPattern(list.reference() + pattern))
                 .toList();
-        NavigableSet<String> unnamed = new TreeSet<>();
-        if (list.selection().recursiveMatch()) {
-            // RFC 9051 §6.3.9.6: a subscription that the patterns do not name is told at the mailboxes above it.
-            subscribed.stream().filter(name -> !isNamed(patterns, name)).forEach(unnamed::add);
-        }
+        Set<String> parents = list.selection().recursiveMatch() ? aboveUnnamed(subscribed, patterns) : Set.of();
         for (MailboxInfo info : all) {
             if (isNamed(patterns, info.name())) {
-                list(list, info, hasBelow(unnamed, info.name()));
+                list(list, info, parents.contains(info.name()));
                 client.drainWhenLarge();
             }
         }
         if (list.selection().subscribed()) {
-            listMissing(subscribed, patterns);
+            listMissing(subscribed, parents, patterns);
         }
         client.ok(list.tag(), "LIST");
     }
@@ -84,6 +82,18 @@ final class ListCommand {
         return next != null && next.startsWith(below);
     }
 
+    /** The names above those subscriptions that the patterns do not name (RFC 9051 §6.3.9.6). */
+    private Set<String> aboveUnnamed(List<String> subscribed, List<MailboxPattern> patterns) {
+        Set<String> above = new HashSet<>();
+        for (String name : subscribed) {
+            int end = isNamed(patterns, name) ? 0 : name.lastIndexOf(MailService.SEPARATOR);
+            while (end > 0 && above.add(name.substring(0, end))) {
+                end = name.lastIndexOf(MailService.SEPARATOR, end - 1);
+            }
+        }
+        return above;
+    }
+
     private void list(ImapCommand.ListMailboxes list, MailboxInfo info, boolean childSubscribed) {
         if ((list.selection().subscribed() && !info.isSubscribed() && !childSubscribed)
                 || (list.selection().specialUse() && info.role().isEmpty())) {
@@ -94,10 +104,9 @@ final class ListCommand {
                 && (list.returns().subscribed() || list.selection().subscribed())) {
             attributes.add("\\Subscribed");
         }
-        if (childSubscribed) {
-            writer.listWithSubscribedChildren(attributes, info.name());
-        } else {
-            writer.list(attributes, info.name());
+        write(attributes, info.name(), childSubscribed);
+        if (list.selection().subscribed() && !info.isSubscribed()) {
+            return; // RFC 5819 §2, RFC 9590 §3: these are for mailboxes that meet the selection themselves.
         }
         if (!list.returns().status().isEmpty()) {
             new StatusCommand(client).write(info, list.returns().status());
@@ -107,11 +116,24 @@ final class ListCommand {
         }
     }
 
-    private void listMissing(List<String> subscribed, List<MailboxPattern> patterns) {
-        for (String name : subscribed) {
+    private void listMissing(List<String> subscriptions, Set<String> parents, List<MailboxPattern> patterns) {
+        Set<String> subscribed = new HashSet<>(subscriptions);
+        Set<String> missing = new TreeSet<>(subscribed);
+        missing.addAll(parents);
+        for (String name : missing) {
             if (!names.contains(name) && isNamed(patterns, name)) {
-                writer.list(List.of("\\NonExistent", "\\Subscribed"), name);
+                List<String> attributes =
+                        subscribed.contains(name) ? List.of("\\NonExistent", "\\Subscribed") : List.of("\\NonExistent");
+                write(attributes, name, parents.contains(name));
             }
+        }
+    }
+
+    private void write(List<String> attributes, String name, boolean childSubscribed) {
+        if (childSubscribed) {
+            writer.listWithSubscribedChildren(attributes, name);
+        } else {
+            writer.list(attributes, name);
         }
     }
 
