@@ -31,6 +31,7 @@ import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.rpc.SupportedRpcType;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.RaftLogBase;
 import org.apache.ratis.util.LifeCycle;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -111,6 +112,22 @@ class FailedLogTest {
         failLogAndAwaitClosed();
 
         assertThat(ratis.failure()).isEmpty();
+    }
+
+    /** Else Ratis waits for that thread while it holds the lock for which the thread may be waiting. */
+    @Test
+    void endsTheCacheEvictionBeforeTheLogIsLockedForClosing() {
+        String name = division.getMemberId() + "-cacheEviction";
+        Thread eviction = Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().startsWith(name))
+                .findFirst()
+                .orElseThrow();
+
+        try (var _ = ((RaftLogBase) division.getRaftLog()).readLock()) {
+            machines.current().notifyLogFailed(new IOException("No space left on device"), null);
+
+            await().atMost(LONG).until(() -> !eviction.isAlive());
+        }
     }
 
     @Test

@@ -217,6 +217,12 @@ public final class ApplierStateMachine extends BaseStateMachine {
         }
     }
 
+    /** Ratis calls this before it closes the log. */
+    @Override
+    public void close() {
+        CacheEviction.end(getId(), getGroupId());
+    }
+
     /** The replica closes: an entry that waits for space on the disk does not keep it open. */
     void closes() {
         isClosing = true;
