@@ -5,6 +5,7 @@ import dev.agora.core.model.BlobId;
 import dev.agora.core.model.EmailId;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.ThreadId;
+import dev.agora.core.model.Uid;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.MessageReads;
 import dev.agora.core.store.command.LogFormats;
@@ -40,8 +41,21 @@ final class Purge {
 
     private record AccountThread(AccountId account, ThreadId thread) {}
 
-    /** A message that no mailbox holds, and the key of its row in {@link Table#DUE}. */
-    private record Removed(ByteBuffer due, StoredEmail email) {}
+    /** A row of {@link Table#DUE}: a message left a mailbox at this command time. */
+    private record Due(long millis, AccountId account, MailboxId mailbox, Uid uid, EmailId email) {
+        static Due of(byte[] key, byte[] email) {
+            ByteBuffer parts = ByteBuffer.wrap(key);
+            return new Due(
+                    parts.getLong(),
+                    new AccountId(parts.getLong()),
+                    new MailboxId(parts.getLong()),
+                    new Uid(Integer.toUnsignedLong(parts.getInt())),
+                    new EmailId(Keys.number(email)));
+        }
+    }
+
+    /** A message that no mailbox holds. */
+    private record Removed(Due due, StoredEmail email) {}
 
     private Purge(WriteSet writes) {
         this.writes = writes;
@@ -62,23 +76,22 @@ final class Purge {
 
     /** Sorts the messages that are due by thread; of those that stay, only the old UID goes. Returns whether more may be due. */
     private boolean gather(long before, long now) {
-        List<Map.Entry<ByteBuffer, EmailId>> rows = new ArrayList<>();
+        List<Due> rows = new ArrayList<>();
         new MailReads(writes).scanDue(Table.DUE, before, now, (key, email) -> {
-            rows.add(Map.entry(ByteBuffer.wrap(key), new EmailId(Keys.number(email))));
+            rows.add(Due.of(key, email));
             return rows.size() < MOST_ROWS;
         });
-        for (Map.Entry<ByteBuffer, EmailId> row : rows) {
-            ByteBuffer due = row.getKey();
-            AccountId account = new AccountId(due.getLong(Long.BYTES));
-            Optional<StoredEmail> gone = new MessageReads(writes, account)
-                    .email(row.getValue())
+        for (Due due : rows) {
+            Optional<StoredEmail> gone = new MessageReads(writes, due.account)
+                    .email(due.email)
                     .filter(email -> email.mailboxes().isEmpty())
                     .filter(email -> email.changes().goneMillis() <= before
                             || email.changes().goneMillis() > now);
             gone.ifPresentOrElse(
-                    email -> threads.computeIfAbsent(new AccountThread(account, email.thread()), _ -> new ArrayList<>())
+                    email -> threads.computeIfAbsent(
+                                    new AccountThread(due.account, email.thread()), _ -> new ArrayList<>())
                             .add(new Removed(due, email)),
-                    () -> forgetUid(account, due));
+                    () -> forgetUid(due));
         }
         return rows.size() == MOST_ROWS;
     }
@@ -121,13 +134,11 @@ final class Purge {
         writes.delete(Table.SUMMARIES, Keys.email(account, email.id()));
         BlobUses.forget(writes, email.content().blob(), account, email.id().value());
         blobs.add(email.content().blob());
-        forgetUid(account, gone.due);
+        forgetUid(gone.due);
     }
 
-    /** A key of {@link Table#DUE} is time, account, mailbox and UID. */
-    private void forgetUid(AccountId account, ByteBuffer due) {
-        MailboxId mailbox = new MailboxId(due.getLong(2 * Long.BYTES));
-        writes.delete(Table.UIDS, Keys.uid(account, mailbox, due.getInt(3 * Long.BYTES)));
-        writes.delete(Table.DUE, due.array());
+    private void forgetUid(Due due) {
+        writes.delete(Table.UIDS, Keys.uid(due.account, due.mailbox, due.uid.value()));
+        writes.delete(Table.DUE, Keys.due(due.millis, due.account, due.mailbox, due.uid));
     }
 }
