@@ -69,13 +69,6 @@ final class SessionRoomTest {
         assertThat(notified.taken()).isZero();
     }
 
-    private String talk(String commands) throws IOException {
-        try (Socket socket = connect()) {
-            send(socket, commands);
-            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
-        }
-    }
-
     private Socket connect() throws IOException {
         Socket socket = new Socket(
                 InetAddress.getLoopbackAddress(), server.boundPort("imap").orElseThrow());
