@@ -7,13 +7,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.wire.net.LineReader;
 import dev.agora.core.wire.net.LocalSocket;
 import java.io.IOException;
-import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
-import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.SocketChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -39,29 +37,14 @@ public final class AdminClient {
     public static boolean isRunning(Path dataPath) {
         try {
             return LocalSocket.answers(SocketPlace.find(dataPath));
-        } catch (IOException | java.nio.file.InvalidPathException unreadable) {
+        } catch (IOException | InvalidPathException unreadable) {
             return false;
         }
     }
 
     /** Carries out a command. @throws AdminException with the node's reason, or when no node answers */
     public JsonNode call(String command, ObjectNode arguments) throws AdminException {
-        ObjectNode request = JSON.createObjectNode().put("command", command);
-        request.set("arguments", arguments);
-        Optional<String> line;
-        try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
-            channel.connect(UnixDomainSocketAddress.of(SocketPlace.find(dataPath)));
-            line = exchange(channel, JSON.writeValueAsString(request) + "\n");
-        } catch (ClosedChannelException late) {
-            throw new AdminException(
-                    "the node in " + dataPath + " did not answer '" + command + "' within " + limit.toSeconds()
-                            + " s; whether it was done is not known",
-                    late);
-        } catch (IOException | IllegalArgumentException nobody) {
-            throw noAnswer(nobody);
-        }
-        return result(parse(line.orElseThrow(
-                () -> new AdminException("the node in " + dataPath + " ended before it answered '" + command + "'"))));
+        return stream(command, arguments, _ -> {});
     }
 
     /**
@@ -71,14 +54,10 @@ public final class AdminClient {
      * @throws AdminException with the node's reason, when no node answers, or when nothing comes within the limit
      */
     public JsonNode stream(String command, ObjectNode arguments, Consumer<JsonNode> items) throws AdminException {
-        ObjectNode request = JSON.createObjectNode().put("command", command);
-        request.set("arguments", arguments);
-        try (SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX)) {
-            channel.connect(UnixDomainSocketAddress.of(SocketPlace.find(dataPath)));
+        try (SocketChannel channel = send(command, arguments)) {
             LineReader reader = new LineReader(channel, MAX_REPLY_BYTES);
-            send(channel, JSON.writeValueAsString(request) + "\n");
             while (true) {
-                JsonNode line = parse(limited(channel, reader::line)
+                JsonNode line = parse(awaitLine(channel, reader)
                         .orElseThrow(() -> new AdminException(
                                 "the node in " + dataPath + " ended before it finished '" + command + "'")));
                 if (!line.has("item")) {
@@ -88,8 +67,8 @@ public final class AdminClient {
             }
         } catch (ClosedChannelException late) {
             throw new AdminException(
-                    "the node in " + dataPath + " said nothing more of '" + command + "' for " + limit.toSeconds()
-                            + " s; how it ended is not known",
+                    "the node in " + dataPath + " did not answer '" + command + "' within " + limit.toSeconds()
+                            + " s; whether it was done is not known",
                     late);
         } catch (IOException | IllegalArgumentException nobody) {
             throw noAnswer(nobody);
@@ -102,20 +81,24 @@ public final class AdminClient {
      * @throws AdminException when no node answers
      */
     public PartChannel transfer(String command, ObjectNode arguments) throws AdminException {
-        ObjectNode request = JSON.createObjectNode().put("command", command);
-        request.set("arguments", arguments);
         try {
-            SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
-            try {
-                channel.connect(UnixDomainSocketAddress.of(SocketPlace.find(dataPath)));
-                send(channel, JSON.writeValueAsString(request) + "\n");
-                return new PartChannel(channel, new LineReader(channel, MAX_REPLY_BYTES));
-            } catch (IOException | IllegalArgumentException failed) {
-                channel.close();
-                throw failed;
-            }
+            SocketChannel channel = send(command, arguments);
+            return new PartChannel(channel, new LineReader(channel, MAX_REPLY_BYTES));
         } catch (IOException | IllegalArgumentException nobody) {
             throw noAnswer(nobody);
+        }
+    }
+
+    /** Connects and sends the request; the caller closes the connection. */
+    private SocketChannel send(String command, ObjectNode arguments) throws IOException {
+        SocketChannel channel = SocketChannel.open(UnixDomainSocketAddress.of(SocketPlace.find(dataPath)));
+        try {
+            ObjectNode request = JSON.createObjectNode().put("command", command).set("arguments", arguments);
+            LocalSocket.write(channel, request + "\n");
+            return channel;
+        } catch (IOException failed) {
+            channel.close();
+            throw failed;
         }
     }
 
@@ -138,35 +121,16 @@ public final class AdminClient {
         }
     }
 
-    private Optional<String> exchange(SocketChannel channel, String request) throws IOException {
-        return limited(channel, () -> {
-            send(channel, request);
-            return new LineReader(channel, MAX_REPLY_BYTES).line();
-        });
-    }
-
-    private static void send(SocketChannel channel, String request) throws IOException {
-        ByteBuffer bytes = ByteBuffer.wrap(request.getBytes(StandardCharsets.UTF_8));
-        while (bytes.hasRemaining()) {
-            channel.write(bytes);
-        }
-    }
-
-    private Optional<String> limited(SocketChannel channel, Reading reading) throws IOException {
+    private Optional<String> awaitLine(SocketChannel channel, LineReader reader) throws IOException {
         // Blocking channels have no time-out of their own: closing the channel ends the read.
         CompletableFuture<Void> deadline = CompletableFuture.runAsync(
                 () -> closeQuietly(channel),
                 CompletableFuture.delayedExecutor(limit.toMillis(), TimeUnit.MILLISECONDS));
         try {
-            return reading.line();
+            return reader.line();
         } finally {
             deadline.cancel(false);
         }
-    }
-
-    /** A read that may block until the node answers. */
-    private interface Reading {
-        Optional<String> line() throws IOException;
     }
 
     private static void closeQuietly(SocketChannel channel) {

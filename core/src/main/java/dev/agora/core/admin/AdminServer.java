@@ -8,9 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.wire.net.LineReader;
 import dev.agora.core.wire.net.LocalSocket;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -252,10 +250,7 @@ public final class AdminServer implements AutoCloseable {
     }
 
     private static void write(SocketChannel connection, ObjectNode reply) throws IOException {
-        ByteBuffer bytes = ByteBuffer.wrap((JSON.writeValueAsString(reply) + "\n").getBytes(StandardCharsets.UTF_8));
-        while (bytes.hasRemaining()) {
-            connection.write(bytes);
-        }
+        LocalSocket.write(connection, reply + "\n");
     }
 
     /** The body of a command. */

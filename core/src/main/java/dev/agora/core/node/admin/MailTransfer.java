@@ -17,6 +17,7 @@ import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.store.row.StoredAccount;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -109,12 +110,9 @@ final class MailTransfer {
     }
 
     private static UidSet readUids(PartChannel parts) throws IOException {
-        StringBuilder text = new StringBuilder();
-        byte[] chunk = new byte[CHUNK_BYTES];
-        for (int count = parts.read(chunk); count >= 0; count = parts.read(chunk)) {
-            text.append(new String(chunk, 0, count, StandardCharsets.US_ASCII));
-        }
-        return UidSet.parse(text.toString());
+        ByteArrayOutputStream text = new ByteArrayOutputStream();
+        parts.readTo(text);
+        return UidSet.parse(text.toString(StandardCharsets.US_ASCII));
     }
 
     private boolean give(MessageRow row, PartChannel parts) {

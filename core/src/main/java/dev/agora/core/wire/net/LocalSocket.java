@@ -3,6 +3,7 @@ package dev.agora.core.wire.net;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
@@ -93,6 +94,11 @@ public final class LocalSocket implements AutoCloseable {
         } catch (IOException nobody) {
             return false;
         }
+    }
+
+    /** Sends the whole of a text in UTF-8; blocks while the other side reads nothing. */
+    public static void write(SocketChannel connection, String text) throws IOException {
+        Channels.newOutputStream(connection).write(text.getBytes(StandardCharsets.UTF_8));
     }
 
     private void accept() {

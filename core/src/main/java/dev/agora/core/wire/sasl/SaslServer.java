@@ -6,9 +6,7 @@ import dev.agora.core.wire.net.LineReader;
 import dev.agora.core.wire.net.LocalSocket;
 import dev.agora.core.wire.net.PeerGate;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -42,22 +40,16 @@ public final class SaslServer implements AutoCloseable {
     private void serve(SocketChannel connection) throws IOException {
         SaslDialogue dialogue = new SaslDialogue(accounts, gate, random);
         String cookie = HexFormat.of().formatHex(random.bytes(COOKIE_BYTES));
-        write(connection, dialogue.greeting(ProcessHandle.current().pid(), connections.incrementAndGet(), cookie));
+        LocalSocket.write(
+                connection, dialogue.greeting(ProcessHandle.current().pid(), connections.incrementAndGet(), cookie));
         LineReader reader = new LineReader(connection, LONGEST_LINE);
         Optional<String> line = reader.line();
         while (line.isPresent()) {
             Optional<String> answer = dialogue.answer(line.get());
             if (answer.isPresent()) {
-                write(connection, answer.get() + "\n");
+                LocalSocket.write(connection, answer.get() + "\n");
             }
             line = reader.line();
-        }
-    }
-
-    private static void write(SocketChannel connection, String text) throws IOException {
-        ByteBuffer bytes = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
-        while (bytes.hasRemaining()) {
-            connection.write(bytes);
         }
     }
 
