@@ -68,7 +68,6 @@ import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.runtime.WallClock;
-import dev.agora.core.security.Authenticator;
 import dev.agora.core.security.ReplicatedAccounts;
 import dev.agora.core.session.Sessions;
 import dev.agora.core.store.command.LogFormats;
@@ -243,13 +242,12 @@ public final class NodeAssembly {
         History history = history(replication, bus, sessions);
         NodeSecurity security = security(replication, writer, bus, accounts, sessions);
         ClusterCoordinator coordinator = useCoordinator(replication, writer, bus, tls, busAddress);
-        Bodies bodies = MessageBlobs.start(
+        Bodies bodies = MessageBlobs.start(config, closing, replication, writer, sources);
+        MailServices services = MailServices.start(
                 config,
                 closing,
-                new MessageBlobs.Parts(
-                        replication.node(), replication.store(), replication.served(), replication.raft(), writer),
-                sources);
-        MailServices services = services(replication, writer, bodies, security.authenticator());
+                new MailServices.Parts(
+                        replication, writer, bodies, security.authenticator(), relay, clusterTime(replication)));
         Listeners listeners = listeners(replication, writer, services, security, sessions);
         security.guard(listeners);
         security.answerMta(config, closing, random);
@@ -356,25 +354,6 @@ public final class NodeAssembly {
                 () -> replication.raft().readiness().now().cutOffFor(),
                 config.cluster().advertiseAddr(),
                 config.jmap().redirectWrites());
-    }
-
-    private MailServices services(
-            Replication replication, OperationWriter writer, Bodies bodies, Authenticator authenticator)
-            throws IOException {
-        return MailServices.start(
-                config,
-                closing,
-                new MailServices.Parts(
-                        replication.rows(),
-                        writer,
-                        bodies,
-                        replication::noSpace,
-                        clusterTime(replication),
-                        new MailServices.Around(
-                                replication.membership(),
-                                authenticator,
-                                relay,
-                                replication.secret().pushKey(replication.served()))));
     }
 
     private Map<String, Integer> ports(Replication replication, Listeners listeners, HostPort busAddress) {

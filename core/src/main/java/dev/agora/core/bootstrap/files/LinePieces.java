@@ -98,11 +98,6 @@ final class LinePieces {
         return offset;
     }
 
-    /** Whether a line begins here. */
-    boolean isBegin() {
-        return isBegin;
-    }
-
     /** Whether the line ends here. */
     boolean isEnd() {
         return buffer[from + length - 1] == '\n';

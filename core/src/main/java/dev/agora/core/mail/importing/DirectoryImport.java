@@ -63,12 +63,7 @@ public final class DirectoryImport {
     private boolean isAgain;
     private long accounts;
 
-    /** Into {@code target}, by {@code writer}; large messages go by {@code bodies}. */
-    public DirectoryImport(Store target, OperationWriter writer, Bodies bodies) {
-        this(new MessageImport.Target(target, writer, bodies), Progress.NONE);
-    }
-
-    /** The same with somebody who hears of each message. */
+    /** Imports into a cluster; {@code progress} hears of each message. */
     public DirectoryImport(MessageImport.Target into, Progress progress) {
         this.target = into.store();
         this.writer = into.writer();

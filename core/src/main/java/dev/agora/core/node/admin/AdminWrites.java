@@ -3,8 +3,9 @@ package dev.agora.core.node.admin;
 import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.StateCheck;
 import dev.agora.core.mail.WriteResult;
+import java.io.IOException;
 
-/** Maps the result of an administrator's write to an answer or an error. Pure. */
+/** Maps the result of an administrator's write to an answer or an error. Stateless. */
 final class AdminWrites {
     private AdminWrites() {}
 
@@ -22,5 +23,22 @@ final class AdminWrites {
             case WriteResult.Unknown<T>(String text) ->
                 throw new AdminException(text + "; it may have been done: " + check);
         };
+    }
+
+    /** Changes the Raft group; the reason of a failure becomes the error. */
+    static void changeGroup(GroupChange change) throws AdminException {
+        try {
+            change.run();
+        } catch (IOException refused) {
+            throw new AdminException(String.valueOf(refused.getMessage()), refused);
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new AdminException("the node stops", interrupted);
+        }
+    }
+
+    /** A change of the Raft group, which waits for other nodes. */
+    interface GroupChange {
+        void run() throws IOException, InterruptedException;
     }
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.AdminHandler;
 import dev.agora.core.admin.AdminServer;
+import dev.agora.core.admin.AdminStream;
 import dev.agora.core.admin.AdminTransfer;
 import dev.agora.core.admin.ArgumentCheck;
 import dev.agora.core.admin.web.AdminApi;
@@ -101,39 +102,57 @@ public final class Administration {
     }
 
     private AdminServer.Commands commands(AuditTrail trail, SignIn signIn, Sources sources) throws IOException {
-        Replication replication = parts.replication;
-        AdminCommands commands = new AdminCommands(
-                parts.accounts,
-                parts.security.tokens(),
-                signIn,
-                parts.coordinator,
-                parts.tail,
-                new Departure(replication.membership(), replication.raft(), parts.stop),
-                this::url);
         Imports imports = imports();
-        RecoveryAdmin recovery = new RecoveryAdmin(replication.raft().recovery());
-        Map<String, AdminHandler> handlers = commands.with(parts.security.handlers());
-        handlers.put("x:Cluster/get", this::status);
-        handlers.put("x:Happening/get", _ -> parts.status.happenings().json());
-        handlers.put("x:Setting/get", _ -> settings());
+        Map<String, AdminHandler> handlers = new HashMap<>(parts.security.handlers());
+        handlers.putAll(accountHandlers(signIn, sources));
+        handlers.putAll(clusterHandlers());
         handlers.put("x:Audit/get", trail::get);
         handlers.put("x:Replica/import", imports::byHand);
+        Map<String, AdminStream> streams = Map.of(
+                "x:Coordinator/set", parts.coordinator::set,
+                "x:Event/tail", parts.tail::stream,
+                "x:Cluster/verify", verification(sources));
+        Map<String, AdminTransfer> transfers = transfers(imports);
+        parts.replication.rows().refuse(handlers, transfers);
+        return ArgumentCheck.guard(new AdminServer.Commands(handlers, streams, transfers));
+    }
+
+    private Map<String, AdminHandler> accountHandlers(SignIn signIn, Sources sources) {
+        TokenAdmin tokens = new TokenAdmin(parts.accounts, parts.security.tokens(), signIn, this::url);
+        AppPasswords passwords = new AppPasswords(parts.replication.served(), parts.writer, sources);
+        Map<String, AdminHandler> handlers = new HashMap<>(new AccountAdmin(parts.accounts).handlers());
+        handlers.putAll(new AppPasswordAdmin(passwords).handlers());
+        handlers.put("x:Account/get", new AccountList(parts.accounts)::get);
+        handlers.put("x:Account/issueToken", tokens::token);
+        handlers.put("x:Account/signIn", tokens::link);
+        return handlers;
+    }
+
+    private Map<String, AdminHandler> clusterHandlers() {
+        Replication replication = parts.replication;
+        ClusterKeyAdmin keys = new ClusterKeyAdmin(
+                replication.secret(),
+                replication.served(),
+                parts.writer::write,
+                replication.membership(),
+                () -> replication.raft().status().replicas(),
+                Ticker.system());
+        Departure departure = new Departure(replication.membership(), replication.raft(), parts.stop);
+        RecoveryAdmin recovery = new RecoveryAdmin(replication.raft().recovery());
+        Map<String, AdminHandler> handlers = new HashMap<>(keys.handlers());
+        handlers.put("x:Cluster/get", this::status);
+        handlers.put("x:Cluster/leave", departure::leave);
+        handlers.put("x:Cluster/remove", departure::remove);
         handlers.put("x:Recovery/get", recovery::list);
         handlers.put("x:Recovery/choose", recovery::choose);
-        handlers.put("x:Task/get", new TaskAdmin(parts.roles::status)::get);
+        handlers.put("x:Coordinator/list", _ -> parts.coordinator.list());
+        handlers.put("x:Coordinator/get", _ -> parts.coordinator.get());
+        handlers.put("x:Coordinator/test", parts.coordinator::test);
+        handlers.put("x:Happening/get", _ -> parts.status.happenings().json());
         handlers.put("x:History/get", parts.history::get);
-        handlers.putAll(new AppPasswordAdmin(new AppPasswords(replication.served(), parts.writer, sources)).handlers());
-        handlers.putAll(new ClusterKeyAdmin(
-                        replication.secret(),
-                        replication.served(),
-                        parts.writer::write,
-                        replication.membership(),
-                        () -> replication.raft().status().replicas(),
-                        Ticker.system())
-                .handlers());
-        Map<String, AdminTransfer> transfers = transfers(imports);
-        replication.rows().refuse(handlers, transfers);
-        return ArgumentCheck.guard(commands.all(handlers, verification(sources), transfers));
+        handlers.put("x:Setting/get", _ -> settings());
+        handlers.put("x:Task/get", new TaskAdmin(parts.roles::status)::get);
+        return handlers;
     }
 
     /** Lets other nodes verify this node's replica; returns the command that verifies all replicas. */

@@ -10,7 +10,6 @@ import dev.agora.core.membership.MembershipView;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.RaftNode;
 import dev.agora.core.raft.log.LogStatus;
-import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -26,7 +25,7 @@ record Departure(GossipMembership membership, RaftNode raft, Runnable stop) {
 
     JsonNode leave(JsonNode arguments) throws AdminException {
         NodeId self = membership.view().self().id();
-        depart(() -> raft.leave(LIMIT));
+        AdminWrites.changeGroup(() -> raft.leave(LIMIT));
         membership.leave();
         CompletableFuture.delayedExecutor(STOP_DELAY_MILLIS, TimeUnit.MILLISECONDS)
                 .execute(stop);
@@ -39,7 +38,7 @@ record Departure(GossipMembership membership, RaftNode raft, Runnable stop) {
             throw new AdminException("node " + gone + " is this node itself; use 'agora cluster leave'");
         }
         requireKnown(gone, membership.view(), raft.status());
-        depart(() -> raft.remove(gone, LIMIT));
+        AdminWrites.changeGroup(() -> raft.remove(gone, LIMIT));
         membership.remove(gone);
         return JsonNodeFactory.instance.objectNode().put("node", gone.value());
     }
@@ -66,21 +65,5 @@ record Departure(GossipMembership membership, RaftNode raft, Runnable stop) {
         } catch (IllegalArgumentException wrong) {
             throw new AdminException("'" + text + "' is no node id; 'agora cluster status' shows them", wrong);
         }
-    }
-
-    private static void depart(Step step) throws AdminException {
-        try {
-            step.run();
-        } catch (IOException refused) {
-            throw new AdminException(String.valueOf(refused.getMessage()), refused);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new AdminException("the node stops", interrupted);
-        }
-    }
-
-    /** A change of the group. */
-    private interface Step {
-        void run() throws IOException, InterruptedException;
     }
 }

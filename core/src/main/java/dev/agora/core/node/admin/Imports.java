@@ -46,7 +46,7 @@ final class Imports implements AutoCloseable {
     private final RocksStore store;
     private final OperationWriter writer;
     private final ReplicatedLog replicated;
-    private final Bodies bodies;
+    private final MessageImport.Target target;
     private final Lane lane = new Lane("imports");
     private String told = "";
 
@@ -55,7 +55,7 @@ final class Imports implements AutoCloseable {
         this.store = store;
         this.writer = writer;
         this.replicated = replicated;
-        this.bodies = bodies;
+        this.target = new MessageImport.Target(store, writer, bodies);
     }
 
     /** Begins to look for replicas that were set aside. */
@@ -88,7 +88,7 @@ final class Imports implements AutoCloseable {
         LogStatus status = replicated.status();
         boolean isOwn = status.cluster().filter(replica.cluster()::equals).isPresent();
         Optional<History> own = isOwn ? Optional.of(store.history()) : Optional.empty();
-        return new DirectoryImport(new MessageImport.Target(store, writer, bodies), progress).run(replica, own);
+        return new DirectoryImport(target, progress).run(replica, own);
     }
 
     /** Whether a backup of {@code cluster} gives this one everything: it has no accounts, or a restore of that backup has begun. */
@@ -103,7 +103,6 @@ final class Imports implements AutoCloseable {
     /** Gives an empty cluster all that a backup in {@code folder} holds, its own if {@code isOwn}; returns what it came to. */
     synchronized String restore(Path folder, ClusterId cluster, boolean isOwn, Progress progress) throws IOException {
         UnusedReplica replica = new UnusedReplica(folder, cluster, Optional.empty());
-        MessageImport.Target target = new MessageImport.Target(store, writer, bodies);
         note(cluster.toString());
         DirectoryImport whole = new DirectoryImport(target, progress).whole();
         return (isOwn ? whole.again() : whole).run(replica, Optional.empty());

@@ -9,7 +9,6 @@ import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.Recovery;
 import dev.agora.core.raft.recovery.Standing;
-import java.io.IOException;
 import java.util.Locale;
 
 /** {@code cluster recover}: lists what each node in sight holds, and carries out an operator's choice. Needs no leader. Safe for all threads. */
@@ -31,14 +30,7 @@ record RecoveryAdmin(Recovery recovery) {
 
     JsonNode choose(JsonNode arguments) throws AdminException {
         NodeId chosen = Departure.node(AdminHandler.required(arguments, "node"));
-        try {
-            recovery.choose(chosen);
-        } catch (IOException refused) {
-            throw new AdminException(String.valueOf(refused.getMessage()), refused);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new AdminException("the node stops", interrupted);
-        }
+        AdminWrites.changeGroup(() -> recovery.choose(chosen));
         return JsonNodeFactory.instance.objectNode().put("node", chosen.value());
     }
 }

@@ -12,11 +12,12 @@ import dev.agora.core.mail.query.EmailQuery;
 import dev.agora.core.membership.Membership;
 import dev.agora.core.node.metrics.Deliveries;
 import dev.agora.core.node.replica.ChangeRelay;
-import dev.agora.core.node.replica.ServedRows;
+import dev.agora.core.node.replica.Replication;
 import dev.agora.core.push.PushClient;
 import dev.agora.core.push.Pushers;
 import dev.agora.core.runtime.Closing;
 import dev.agora.core.runtime.Sources;
+import dev.agora.core.search.MessageSource;
 import dev.agora.core.search.WordSearch;
 import dev.agora.core.security.AddressRanges;
 import dev.agora.core.security.Authenticator;
@@ -29,8 +30,6 @@ import dev.agora.core.submission.Smarthost;
 import dev.agora.core.wire.jmap.push.PushMethods;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Optional;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** The mail services of one node: mailboxes, objects, search, delivery, submission and push. */
@@ -48,42 +47,43 @@ public record MailServices(
 
     /** Wires them. */
     public static MailServices start(AgoraConfig config, Closing closing, Parts parts) throws IOException {
-        Store store = parts.rows.store();
-        MailObjects objects = new MailObjects(store, parts.writer, parts.bodies, parts.noSpace);
-        WordSearch search = parts.rows.search(
-                config,
-                closing,
-                email -> parts.bodies
-                        .read(new MessageRow.Source(
-                                email.content().blob(), email.content().header()))
-                        .found(),
-                parts.around.relay);
-        DeliveryService delivery = new ReplicatedDelivery(store, parts.writer, parts.bodies, parts.noSpace);
+        Replication replication = parts.replication;
+        Store store = replication.served();
+        WebPushKey pushKey = replication.secret().pushKey(store);
+        MailObjects objects = new MailObjects(store, parts.writer, parts.bodies, replication::noSpace);
+        MessageSource source = email -> parts.bodies
+                .read(new MessageRow.Source(
+                        email.content().blob(), email.content().header()))
+                .found();
+        WordSearch search = replication.rows().search(config, closing, source, parts.relay);
+        DeliveryService delivery = new ReplicatedDelivery(store, parts.writer, parts.bodies, replication::noSpace);
         Outgoing outgoing = config.smarthost()
                 .<Outgoing>map(host -> new Smarthost(host, config.cluster().advertiseAddr()))
                 .orElseGet(() -> new OwnUsers(delivery));
         return new MailServices(
-                new ReplicatedMail(store, parts.writer, parts.bodies, parts.noSpace),
+                new ReplicatedMail(store, parts.writer, parts.bodies, replication::noSpace),
                 objects,
                 search,
                 new EmailQuery(objects, search, SEARCH_WAIT),
                 new Deliveries(
                         new AnsweringDelivery(delivery, objects, outgoing, parts.sources), parts.sources.ticker()),
                 outgoing,
-                pushers(config, closing, objects, parts),
-                parts.around.pushKey);
+                pushers(config, closing, objects, pushKey, parts),
+                pushKey);
     }
 
-    private static Pushers pushers(AgoraConfig config, Closing closing, MailObjects objects, Parts parts)
+    private static Pushers pushers(
+            AgoraConfig config, Closing closing, MailObjects objects, WebPushKey pushKey, Parts parts)
             throws IOException {
+        Membership membership = parts.replication.membership();
         PushClient client = new PushClient(
                 new PushClient.Reach(
                         AddressRanges.parse(config.jmap().push().allow()),
-                        () -> parts.around.membership.view().members().stream()
+                        () -> membership.view().members().stream()
                                 .map(member -> member.metadata().rpc().host())
                                 .collect(Collectors.toSet()),
                         config.jmap().push().trust()),
-                parts.around.pushKey,
+                pushKey,
                 parts.sources);
         Pushers pushers = closing.add(
                 "push",
@@ -91,26 +91,21 @@ public record MailServices(
                         objects,
                         client,
                         new Pushers.Parts(
-                                parts.around.membership,
-                                parts.around.authenticator,
+                                membership,
+                                parts.authenticator,
                                 config.jmap().pushThrottle(),
                                 PushMethods.words(objects),
                                 parts.sources)));
-        parts.around.relay.tellOfMail(pushers);
+        parts.relay.tellOfMail(pushers);
         return pushers;
     }
 
-    /** The further dependencies of push notifications. */
-    public record Around(Membership membership, Authenticator authenticator, ChangeRelay relay, WebPushKey pushKey) {}
-
-    /**
-     * The dependencies of the mail services. {@code noSpace} gives the reason if the disks have no room for new mail.
-     */
+    /** The dependencies of the mail services. */
     public record Parts(
-            ServedRows rows,
+            Replication replication,
             OperationWriter writer,
             Bodies bodies,
-            Supplier<Optional<String>> noSpace,
-            Sources sources,
-            Around around) {}
+            Authenticator authenticator,
+            ChangeRelay relay,
+            Sources sources) {}
 }

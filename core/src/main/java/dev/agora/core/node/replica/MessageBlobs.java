@@ -2,15 +2,12 @@ package dev.agora.core.node.replica;
 
 import dev.agora.core.config.AgoraConfig;
 import dev.agora.core.mail.Bodies;
-import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.RaftNode;
 import dev.agora.core.runtime.Closing;
 import dev.agora.core.runtime.Sources;
-import dev.agora.core.store.Store;
 import dev.agora.core.store.blob.BlobFiles;
 import dev.agora.core.store.blob.BlobSettings;
 import dev.agora.core.store.blob.Blobs;
-import dev.agora.core.store.rocks.RocksStore;
 import dev.agora.core.store.write.OperationWriter;
 import java.io.IOException;
 import java.time.Duration;
@@ -23,26 +20,19 @@ public final class MessageBlobs {
     private MessageBlobs() {}
 
     /** Opens the blob files, serves them to other nodes, and returns what takes in bodies. */
-    public static Bodies start(AgoraConfig config, Closing closing, Parts parts, Sources sources) throws IOException {
+    public static Bodies start(
+            AgoraConfig config, Closing closing, Replication replication, OperationWriter writer, Sources sources)
+            throws IOException {
         Duration timeout = config.rpc().timeout();
         BlobFiles files = BlobFiles.open(config.dataPath().resolve(BlobFiles.FOLDER), sources.ticker());
-        Blobs blobs = closing.add(
-                "blobs",
-                new Blobs(
-                        files,
-                        new Blobs.Replica(
-                                parts.node, parts.own, parts.served, parts.raft.log(), parts.raft.rpc(), parts.writer),
-                        BlobSettings.standard(timeout, timeout.multipliedBy(SILENT_CALLS)),
-                        sources));
-        parts.own.onBlobs(blobs);
+        RaftNode raft = replication.raft();
+        Blobs.Replica replica = new Blobs.Replica(
+                replication.node(), replication.store(), replication.served(), raft.log(), raft.rpc(), writer);
+        BlobSettings settings = BlobSettings.standard(timeout, timeout.multipliedBy(SILENT_CALLS));
+        Blobs blobs = closing.add("blobs", new Blobs(files, replica, settings, sources));
+        replication.store().onBlobs(blobs);
         blobs.start();
-        parts.raft.prepareJoin(blobs::prefetch);
-        return new Bodies(parts.served, blobs);
+        raft.prepareJoin(blobs::prefetch);
+        return new Bodies(replication.served(), blobs);
     }
-
-    /**
-     * The dependencies of the blob store. The node's own rows say which blobs it keeps; the served rows say which
-     * exist.
-     */
-    public record Parts(NodeId node, RocksStore own, Store served, RaftNode raft, OperationWriter writer) {}
 }

@@ -24,7 +24,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * {@code x:Cluster/verify}: tells each replica of a marker, writes the marker into the log, and collects the digests that the replicas make at that entry. Sends
@@ -46,9 +45,7 @@ public record Verification(
 
     @Override
     public JsonNode stream(JsonNode arguments, AdminSink items) throws AdminException, InterruptedException {
-        LogStatus log = status.get();
-        List<NodeId> replicas =
-                Stream.concat(log.voters().stream(), log.listeners().stream()).toList();
+        List<NodeId> replicas = status.get().replicas();
         if (replicas.isEmpty()) {
             throw new AdminException("this node knows no replicas yet; 'agora cluster status' says why");
         }

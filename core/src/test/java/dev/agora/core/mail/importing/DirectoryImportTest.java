@@ -59,7 +59,8 @@ class DirectoryImportTest {
     }
 
     private static String run(SingleNodeMail kept, UnusedReplica source, Optional<History> own) throws IOException {
-        return new DirectoryImport(kept.store, kept.writer, kept.bodies).run(source, own);
+        return new DirectoryImport(new MessageImport.Target(kept.store, kept.writer, kept.bodies), Progress.NONE)
+                .run(source, own);
     }
 
     private static void deliver(SingleNodeMail node, String text) {

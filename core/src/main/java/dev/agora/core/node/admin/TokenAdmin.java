@@ -4,87 +4,25 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.AdminHandler;
-import dev.agora.core.admin.AdminServer;
-import dev.agora.core.admin.AdminStream;
-import dev.agora.core.admin.AdminTransfer;
 import dev.agora.core.admin.web.SignIn;
 import dev.agora.core.security.AccessTokens;
 import dev.agora.core.security.AccountService;
 import dev.agora.core.security.AdminRole;
 import dev.agora.core.security.Authenticator.LoginOutcome;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The handlers of the commands that an administrator may send to a running node. Safe for all threads; may block on a
- * commit.
+ * The administration's methods that make tokens and sign-in links. Safe for all threads; may wait for the other nodes.
+ *
+ * @param webUrl where the web interface is, once it listens
  */
-public final class AdminCommands {
+public record TokenAdmin(
+        AccountService accounts, AccessTokens tokens, SignIn signIn, Supplier<Optional<String>> webUrl) {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
     private static final Duration LONGEST_TOKEN = Duration.ofDays(3650);
-
-    private final AccountService accounts;
-    private final AccessTokens tokens;
-    private final SignIn signIn;
-    private final CoordinatorAdmin coordinator;
-    private final EventsTail tail;
-    private final Departure departure;
-    /** Where the web interface is, once it listens. */
-    private final Supplier<Optional<String>> webUrl;
-
-    AdminCommands(
-            AccountService accounts,
-            AccessTokens tokens,
-            SignIn signIn,
-            CoordinatorAdmin coordinator,
-            EventsTail tail,
-            Departure departure,
-            Supplier<Optional<String>> webUrl) {
-        this.accounts = accounts;
-        this.tokens = tokens;
-        this.signIn = signIn;
-        this.coordinator = coordinator;
-        this.tail = tail;
-        this.departure = departure;
-        this.webUrl = webUrl;
-    }
-
-    private Map<String, AdminHandler> handlers() {
-        return Map.of(
-                "x:Account/get",
-                new AccountList(accounts)::get,
-                "x:Cluster/leave",
-                departure::leave,
-                "x:Cluster/remove",
-                departure::remove,
-                "x:Coordinator/list",
-                arguments -> coordinator.list(),
-                "x:Coordinator/get",
-                arguments -> coordinator.get(),
-                "x:Coordinator/test",
-                coordinator::test);
-    }
-
-    /** All handlers, these of other parts included. */
-    Map<String, AdminHandler> with(Map<String, AdminHandler> others) {
-        Map<String, AdminHandler> all = new HashMap<>(handlers());
-        all.putAll(others);
-        all.putAll(new AccountAdmin(accounts).handlers());
-        all.put("x:Account/issueToken", this::token);
-        all.put("x:Account/signIn", this::signIn);
-        return all;
-    }
-
-    /** All that may be asked: these handlers, the streams of this part, the verification, and commands that carry bytes. */
-    AdminServer.Commands all(Map<String, AdminHandler> all, AdminStream verify, Map<String, AdminTransfer> transfers) {
-        Map<String, AdminStream> streams =
-                Map.of("x:Coordinator/set", coordinator::set, "x:Event/tail", tail::stream, "x:Cluster/verify", verify);
-        return new AdminServer.Commands(all, streams, transfers);
-    }
 
     /** How long a token is good. */
     public static Duration validity(JsonNode arguments) throws AdminException {
@@ -93,14 +31,14 @@ public final class AdminCommands {
                         new AdminException("a token is good for 1 to " + LONGEST_TOKEN.toDays() + " whole days")));
     }
 
-    private JsonNode token(JsonNode arguments) throws AdminException {
+    JsonNode token(JsonNode arguments) throws AdminException {
         Duration validity = validity(arguments);
         LoginOutcome.Accepted user = vouch(AdminHandler.required(arguments, "address"));
         return JSON.textNode(tokens.issue(user.account(), user.credential(), AccessTokens.Use.PROGRAM, validity));
     }
 
     /** A link that signs in to the web interface once: the account that is named, else the first administrator. */
-    private JsonNode signIn(JsonNode arguments) throws AdminException {
+    JsonNode link(JsonNode arguments) throws AdminException {
         String url = webUrl.get()
                 .orElseThrow(
                         () -> new AdminException("this node has no web interface: the port of admin.port was taken when"
