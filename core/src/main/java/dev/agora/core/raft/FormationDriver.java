@@ -1,6 +1,6 @@
 package dev.agora.core.raft;
 
-import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Empty;
 import dev.agora.core.membership.MembershipView;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.directory.DataDirectory;
@@ -24,7 +24,6 @@ import dev.agora.core.wireformat.raft.PrepareRequest;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -70,21 +69,12 @@ final class FormationDriver {
 
     /** Serves the acceptor's methods. */
     void serve() {
-        rpc.serve(PREPARE, (caller, request) -> {
-            PrepareRequest prepare = parse(() -> PrepareRequest.parseFrom(request));
-            return Records.write(prepare(Records.read(prepare.getBallot()), prepare.getData()))
-                    .toByteArray();
-        });
-        rpc.serve(ACCEPT, (caller, request) -> {
-            AcceptRequest accept = parse(() -> AcceptRequest.parseFrom(request));
-            Founding founding = Records.read(accept.getFounding());
-            return Records.write(accept(Records.read(accept.getBallot()), founding, accept.getData()))
-                    .toByteArray();
-        });
-        rpc.serve(FORMED, (caller, request) -> {
-            Founding founding = Records.read(parse(() -> FoundingRecord.parseFrom(request)));
+        rpc.serveRecords(PREPARE, PrepareRequest.parser(), (_, request) -> Records.write(prepare(request)));
+        rpc.serveRecords(ACCEPT, AcceptRequest.parser(), (_, request) -> Records.write(accept(request)));
+        rpc.serveRecords(FORMED, FoundingRecord.parser(), (_, notice) -> {
+            Founding founding = Records.read(notice);
             lane.execute(() -> onFormed.accept(founding));
-            return new byte[0];
+            return Empty.getDefaultInstance();
         });
     }
 
@@ -143,17 +133,17 @@ final class FormationDriver {
         if (!proposer.awaits(ballot)) {
             return;
         }
-        CompletionStage<byte[]> answer = rpc.call(to.node(), method, request, timeout);
-        answer.whenComplete((bytes, failure) -> {
-            if (failure != null) {
-                log.debug("formation: node {} did not answer {}: {}", to.node(), method, failure.getMessage());
-                lane.execute(() -> {
-                    var _ = lane.after(RETRY, () -> ask(ballot, to, method, request, then));
+        rpc.callForRecord(to.node(), method, request, BallotAnswer.parser(), timeout)
+                .whenComplete((answer, failure) -> {
+                    if (failure != null) {
+                        log.debug("formation: node {} did not answer {}: {}", to.node(), method, failure.getMessage());
+                        lane.execute(() -> {
+                            var _ = lane.after(RETRY, () -> ask(ballot, to, method, request, then));
+                        });
+                        return;
+                    }
+                    lane.execute(() -> then.accept(Records.read(answer)));
                 });
-                return;
-            }
-            lane.execute(() -> then.accept(Records.read(parse(() -> BallotAnswer.parseFrom(bytes)))));
-        });
     }
 
     private void formed(Founding founding) {
@@ -168,13 +158,16 @@ final class FormationDriver {
         onFormed.accept(founding);
     }
 
-    private AcceptorState.Answer prepare(Ballot ballot, Id128 data) {
+    private AcceptorState.Answer prepare(PrepareRequest request) {
+        Ballot ballot = Records.read(request.getBallot());
         lane.execute(() -> proposer.heard(ballot));
-        return answer(data, state -> state.prepare(ballot));
+        return answer(request.getData(), state -> state.prepare(ballot));
     }
 
-    private AcceptorState.Answer accept(Ballot ballot, Founding founding, Id128 data) {
-        return answer(data, state -> state.accept(ballot, founding));
+    private AcceptorState.Answer accept(AcceptRequest request) {
+        Ballot ballot = Records.read(request.getBallot());
+        Founding founding = Records.read(request.getFounding());
+        return answer(request.getData(), state -> state.accept(ballot, founding));
     }
 
     /** Asks the acceptor. A node that has a cluster refuses, and so does one for a data directory that it no longer has. */
@@ -192,20 +185,5 @@ final class FormationDriver {
             return identity.withAcceptor(next.state());
         });
         return answer.get();
-    }
-
-    private static <T> T parse(Parsing<T> parsing) {
-        try {
-            return parsing.get();
-        } catch (InvalidProtocolBufferException garbage) {
-            throw new IllegalArgumentException(
-                    "unreadable message of " + PREPARE + ", " + ACCEPT + " or " + FORMED, garbage);
-        }
-    }
-
-    /** Reads a message. */
-    @FunctionalInterface
-    private interface Parsing<T> {
-        T get() throws InvalidProtocolBufferException;
     }
 }

@@ -1,6 +1,5 @@
 package dev.agora.core.raft;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import dev.agora.core.config.RaftConfig;
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.Membership;
@@ -133,25 +132,14 @@ final class GroupKeeper {
     }
 
     /** Answers {@code raft-join}; called on a handler's thread, decided on the lane. */
-    byte[] join(NodeId caller, byte[] bytes) {
-        JoinRequest request;
-        try {
-            request = JoinRequest.parseFrom(bytes);
-        } catch (InvalidProtocolBufferException garbage) {
-            throw new IllegalArgumentException("unreadable " + JOIN + " of node " + caller, garbage);
-        }
-        return answers.of(() -> answer(new Founder(caller, Records.data(request.getData())), request)
-                .toByteArray());
+    JoinAnswer join(NodeId caller, JoinRequest request) {
+        return answers.of(() -> answer(new Founder(caller, Records.data(request.getData())), request));
     }
 
     /** Answers {@code raft-remove}: an operator's wish that a node leaves the group. */
-    byte[] remove(NodeId caller, byte[] bytes) {
-        try {
-            NodeId node = new NodeId(RemoveRequest.parseFrom(bytes).getNode());
-            return answers.of(() -> removeNow(node).toByteArray());
-        } catch (InvalidProtocolBufferException garbage) {
-            throw new IllegalArgumentException("unreadable " + REMOVE + " of node " + caller, garbage);
-        }
+    JoinAnswer remove(NodeId caller, RemoveRequest request) {
+        NodeId node = new NodeId(request.getNode());
+        return answers.of(() -> removeNow(node));
     }
 
     private JoinAnswer answer(Founder joiner, JoinRequest request) {

@@ -25,6 +25,7 @@ import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.wireformat.raft.JoinAnswer;
+import dev.agora.core.wireformat.raft.JoinRequest;
 import dev.agora.core.wireformat.raft.RemoveRequest;
 import dev.agora.spi.TlsMaterial;
 import java.io.IOException;
@@ -125,8 +126,8 @@ public final class RaftNode implements AutoCloseable {
     }
 
     private void begin(RaftNodeSettings node) throws IOException {
-        rpc.serve(GroupKeeper.JOIN, keeper::join);
-        rpc.serve(GroupKeeper.REMOVE, keeper::remove);
+        rpc.serveRecords(GroupKeeper.JOIN, JoinRequest.parser(), keeper::join);
+        rpc.serveRecords(GroupKeeper.REMOVE, RemoveRequest.parser(), keeper::remove);
         driver.serve();
         recovery.serve();
         reads.serve();

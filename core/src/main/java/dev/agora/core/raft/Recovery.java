@@ -1,6 +1,5 @@
 package dev.agora.core.raft;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.directory.Records;
@@ -38,16 +37,10 @@ public final class Recovery {
     }
 
     void serve() {
-        rpc.serve(METHOD, (caller, bytes) -> {
-            try {
-                RecoverRequest request = RecoverRequest.parseFrom(bytes);
-                return answers.of(() -> RecoverAnswer.newBuilder()
-                        .setRefusal(obey(new NodeId(request.getNode()), Records.cluster(request.getCluster())))
-                        .build()
-                        .toByteArray());
-            } catch (InvalidProtocolBufferException garbage) {
-                throw new IllegalArgumentException("unreadable " + METHOD + " of node " + caller, garbage);
-            }
+        rpc.serveRecords(METHOD, RecoverRequest.parser(), (_, request) -> {
+            String refusal =
+                    answers.of(() -> obey(new NodeId(request.getNode()), Records.cluster(request.getCluster())));
+            return RecoverAnswer.newBuilder().setRefusal(refusal).build();
         });
     }
 

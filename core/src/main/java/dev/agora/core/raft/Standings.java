@@ -70,15 +70,7 @@ final class Standings {
     /** Answers the other nodes from now on. */
     void serve() {
         LaneAnswers answering = new LaneAnswers(lane);
-        rpc.serve(METHOD, (caller, bytes) -> {
-            StandingRequest request;
-            try {
-                request = StandingRequest.parseFrom(bytes);
-            } catch (InvalidProtocolBufferException garbage) {
-                throw new IllegalArgumentException("unreadable " + METHOD + " of node " + caller, garbage);
-            }
-            return answering.of(() -> answer(request).toByteArray());
-        });
+        rpc.serveRecords(METHOD, StandingRequest.parser(), (_, request) -> answering.of(() -> answer(request)));
     }
 
     private StandingAnswer answer(StandingRequest request) {

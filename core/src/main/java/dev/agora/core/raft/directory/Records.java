@@ -4,6 +4,7 @@ import dev.agora.core.model.BootId;
 import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.DataId;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.model.RandomId;
 import dev.agora.core.raft.formation.AcceptorState;
 import dev.agora.core.raft.formation.Ballot;
 import dev.agora.core.raft.formation.Founder;
@@ -21,18 +22,8 @@ import java.util.Optional;
 public final class Records {
     private Records() {}
 
-    /** Encodes a cluster id. */
-    public static Id128 write(ClusterId id) {
-        return Id128.newBuilder().setHigh(id.high()).setLow(id.low()).build();
-    }
-
-    /** Encodes a data id. */
-    public static Id128 write(DataId id) {
-        return Id128.newBuilder().setHigh(id.high()).setLow(id.low()).build();
-    }
-
-    /** Encodes a boot id. */
-    public static Id128 write(BootId id) {
+    /** Encodes the id of a cluster, a data directory or a boot. */
+    public static Id128 write(RandomId<?> id) {
         return Id128.newBuilder().setHigh(id.high()).setLow(id.low()).build();
     }
 

@@ -6,13 +6,13 @@ import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.directory.ClusterEpoch;
 import dev.agora.core.raft.peer.PeerNames;
+import dev.agora.core.runtime.Stages;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -117,11 +117,8 @@ public final class RatisLog {
     }
 
     private static Throwable cause(@Nullable RaftClientReply reply, @Nullable Throwable failure) {
-        if (failure instanceof CompletionException wrapper && wrapper.getCause() != null) {
-            return wrapper.getCause();
-        }
         if (failure != null) {
-            return failure;
+            return Stages.cause(failure);
         }
         Throwable refused = reply == null ? null : reply.getException();
         return refused == null ? new IOException("Ratis gave neither an answer nor a reason") : refused;

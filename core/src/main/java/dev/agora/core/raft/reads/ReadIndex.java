@@ -1,7 +1,6 @@
 package dev.agora.core.raft.reads;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.peer.PeerNames;
 import dev.agora.core.rpc.NodeRpc;
@@ -93,8 +92,8 @@ public final class ReadIndex {
             if (division != null && voter.equals(division.getId())) {
                 count.take(own().orElse(null));
             } else if (node.isPresent()) {
-                rpc.call(node.get(), TERM, new byte[0], timeout)
-                        .whenComplete((bytes, failure) -> count.take(failure == null ? read(bytes) : null));
+                rpc.callForRecord(node.get(), TERM, new byte[0], TermAnswer.parser(), timeout)
+                        .whenComplete((answer, _) -> count.take(answer));
             } else {
                 count.take(null);
             }
@@ -122,14 +121,6 @@ public final class ReadIndex {
                     .setCommitted(division.getRaftLog().getLastCommittedIndex());
         }
         return Optional.of(answer.build());
-    }
-
-    private static @Nullable TermAnswer read(byte[] bytes) {
-        try {
-            return TermAnswer.parseFrom(bytes);
-        } catch (InvalidProtocolBufferException garbage) {
-            return null;
-        }
     }
 
     private static List<String> names(Collection<RaftPeer> peers) {

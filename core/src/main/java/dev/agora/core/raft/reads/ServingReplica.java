@@ -1,6 +1,5 @@
 package dev.agora.core.raft.reads;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.MembershipView;
 import dev.agora.core.model.ClusterId;
@@ -143,11 +142,11 @@ public final class ServingReplica {
         for (NodeId replica :
                 isOthersTurn || serving == null || serving.isLeaderless() ? replicas : List.of(serving.node)) {
             long asked = ticker.nanos();
-            rpc.call(replica, GROUP, new byte[0], timeout).whenComplete((bytes, failure) -> {
-                long nanos = ticker.nanos() - asked;
-                GroupAnswer group = failure == null ? read(bytes) : null;
-                lane.execute(() -> hear(replica, group, nanos));
-            });
+            rpc.callForRecord(replica, GROUP, new byte[0], GroupAnswer.parser(), timeout)
+                    .whenComplete((group, _) -> {
+                        long nanos = ticker.nanos() - asked;
+                        lane.execute(() -> hear(replica, group, nanos));
+                    });
         }
     }
 
@@ -193,14 +192,6 @@ public final class ServingReplica {
                         .isPresent())
                 .findFirst()
                 .or(() -> best);
-    }
-
-    private static @Nullable GroupAnswer read(byte[] bytes) {
-        try {
-            return GroupAnswer.parseFrom(bytes);
-        } catch (InvalidProtocolBufferException garbage) {
-            return null;
-        }
     }
 
     /** The last answer of a replica, and its usual round trip. */

@@ -1,6 +1,5 @@
 package dev.agora.core.store.remote;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.Position;
@@ -40,12 +39,11 @@ public final class ReadServer implements AutoCloseable {
     public ReadServer(Store store, NodeRpc rpc, Duration patience) {
         this.store = store;
         this.patience = patience;
-        rpc.serve(READ, (caller, request) -> read(caller, request).toByteArray());
-        rpc.serve(AWAIT, (caller, request) -> await(request).toByteArray());
+        rpc.serveRecords(READ, ReadRequest.parser(), this::read);
+        rpc.serveRecords(AWAIT, AwaitRequest.parser(), (_, request) -> await(request));
     }
 
-    private ReadAnswer read(NodeId caller, byte[] bytes) {
-        ReadRequest request = parse(() -> ReadRequest.parseFrom(bytes));
+    private ReadAnswer read(NodeId caller, ReadRequest request) {
         request.getEndedList().forEach(ended -> end(new Name(caller, ended)));
         Name name = new Name(caller, request.getRead());
         if (!request.hasLeast()) {
@@ -94,8 +92,7 @@ public final class ReadServer implements AutoCloseable {
         }
     }
 
-    private AwaitAnswer await(byte[] bytes) {
-        AwaitRequest request = parse(() -> AwaitRequest.parseFrom(bytes));
+    private AwaitAnswer await(AwaitRequest request) {
         CompletableFuture<Boolean> reached = new CompletableFuture<>();
         store.whenApplied(
                 new AccountId(request.getAccount()), new Position(request.getPosition()), () -> reached.complete(true));
@@ -127,24 +124,10 @@ public final class ReadServer implements AutoCloseable {
         }
     }
 
-    private static <T> T parse(Parsing<T> parsing) {
-        try {
-            return parsing.parse();
-        } catch (InvalidProtocolBufferException garbage) {
-            throw new IllegalArgumentException(
-                    "a question about rows is unreadable: the nodes run different versions", garbage);
-        }
-    }
-
     /** Ends the reads under way. Idempotent. */
     @Override
     public void close() {
         threads.shutdownNow();
-    }
-
-    /** Reads a message. */
-    private interface Parsing<T> {
-        T parse() throws InvalidProtocolBufferException;
     }
 
     /** Identifies a read by its caller and the caller's number for it. */
