@@ -4,16 +4,15 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Writes files so that a power failure leaves them whole. Each call waits for the disk, and an interrupt does not break it off. Stateless. */
 public final class DurableFiles {
@@ -65,25 +64,16 @@ public final class DurableFiles {
         });
     }
 
-    /** Makes a directory last with all that is in it. It may be named by a link; links in it are not followed. */
-    public static void syncTree(Path directory) throws IOException {
-        Path real = directory.toRealPath();
-        Files.walkFileTree(real, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
-                if (attributes.isRegularFile()) {
-                    sync(file);
+    /** Deletes a file, or a directory with all that is below it; nothing happens when there is none. Follows no link, and does not wait for the disk. */
+    public static void deleteTree(Path tree) throws IOException {
+        if (Files.isDirectory(tree, LinkOption.NOFOLLOW_LINKS)) {
+            try (Stream<Path> entries = Files.list(tree)) {
+                for (Path entry : entries.toList()) {
+                    deleteTree(entry);
                 }
-                return FileVisitResult.CONTINUE;
             }
-
-            @Override
-            public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) throws IOException {
-                sync(folder);
-                return FileVisitResult.CONTINUE;
-            }
-        });
-        syncParent(real);
+        }
+        Files.deleteIfExists(tree);
     }
 
     /** Makes it last that a file or directory was made, renamed or removed. */

@@ -36,4 +36,19 @@ class DurableFilesTest {
         assertThat(file).hasBinaryContent(new byte[] {1, 2, 3});
         assertThat(DurableFiles.fresh(file)).doesNotExist();
     }
+
+    @Test
+    void deletesATreeWithoutFollowingItsLinks() throws IOException {
+        Path kept =
+                Files.createFile(Files.createDirectory(folder.resolve("other")).resolve("kept"));
+        Path deep = Files.createDirectories(folder.resolve("tree/deep"));
+        Files.createFile(deep.resolve("file"));
+        Files.createSymbolicLink(deep.resolve("link"), folder.resolve("other"));
+
+        DurableFiles.deleteTree(folder.resolve("tree"));
+        DurableFiles.deleteTree(folder.resolve("absent"));
+
+        assertThat(folder.resolve("tree")).doesNotExist();
+        assertThat(kept).exists();
+    }
 }

@@ -14,6 +14,7 @@ import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.RandomId;
 import dev.agora.core.node.keys.StoreSecret;
 import dev.agora.core.raft.directory.DataDirectory;
+import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.store.Store;
@@ -67,7 +68,7 @@ final class Backups {
     Backups(Path data, Parts parts) throws IOException {
         this.scratch = data.resolve("backup.tmp");
         this.parts = parts;
-        delete(scratch);
+        DurableFiles.deleteTree(scratch);
     }
 
     /**
@@ -134,7 +135,7 @@ final class Backups {
 
     private void end() throws IOException {
         try {
-            delete(scratch);
+            DurableFiles.deleteTree(scratch);
         } finally {
             isBusy.set(false);
         }
@@ -300,21 +301,8 @@ final class Backups {
         }
         Path file = scratch.resolve(name.replaceFirst("^store/", "store/db-1/"));
         Files.createDirectories(file.getParent());
-        byte[] chunk = new byte[CHUNK_BYTES];
         try (OutputStream output = Files.newOutputStream(file)) {
-            for (int count = client.read(chunk); count >= 0; count = client.read(chunk)) {
-                output.write(chunk, 0, count);
-            }
+            client.readTo(output);
         }
-    }
-
-    /** Removes a directory, one folder's names in memory at a time. */
-    private static void delete(Path tree) throws IOException {
-        if (Files.isDirectory(tree)) {
-            for (Path entry : sorted(tree)) {
-                delete(entry);
-            }
-        }
-        Files.deleteIfExists(tree);
     }
 }

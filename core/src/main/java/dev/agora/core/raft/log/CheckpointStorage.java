@@ -3,7 +3,6 @@ package dev.agora.core.raft.log;
 import dev.agora.core.runtime.DurableFiles;
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -28,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CheckpointStorage implements StateMachineStorage {
     /** Name of a snapshot: term, index. */
-    static final Pattern NAME = Pattern.compile("snapshot\\.(\\d+)_(\\d+)");
+    private static final Pattern NAME = Pattern.compile("snapshot\\.(\\d+)_(\\d+)");
 
     private static final String MD5 = ".md5";
 
@@ -62,14 +61,14 @@ public final class CheckpointStorage implements StateMachineStorage {
     /** An absent directory to write a checkpoint into before {@link #publish}. */
     Path scratch() throws IOException {
         Path scratch = home().resolve("checkpoint.tmp");
-        delete(scratch);
+        DurableFiles.deleteTree(scratch);
         return scratch;
     }
 
     /** Makes a written checkpoint the latest snapshot. */
     void publish(Path scratch, TermIndex at) throws IOException {
         Path target = path(at);
-        delete(target);
+        DurableFiles.deleteTree(target);
         Files.move(scratch, target);
         DurableFiles.syncParent(target); // Ratis purges the log behind it.
         reload();
@@ -100,7 +99,7 @@ public final class CheckpointStorage implements StateMachineStorage {
         newestFirst.sort(Comparator.comparing(CheckpointStorage::at).reversed());
         int keep = Math.max(1, policy.getNumSnapshotsRetained());
         for (Path old : newestFirst.subList(Math.min(keep, newestFirst.size()), newestFirst.size())) {
-            delete(old);
+            DurableFiles.deleteTree(old);
         }
     }
 
@@ -155,24 +154,6 @@ public final class CheckpointStorage implements StateMachineStorage {
                     .sorted()
                     .map(path -> new FileInfo(path, null))
                     .toList();
-        }
-    }
-
-    /** Removes a directory with all that is in it; an absent one is fine. */
-    public static void delete(Path tree) throws IOException {
-        if (!Files.exists(tree)) {
-            return;
-        }
-        try (Stream<Path> paths = Files.walk(tree)) {
-            paths.sorted(Comparator.reverseOrder()).forEach(path -> {
-                try {
-                    Files.delete(path);
-                } catch (IOException failure) {
-                    throw new UncheckedIOException(failure);
-                }
-            });
-        } catch (UncheckedIOException failure) {
-            throw failure.getCause();
         }
     }
 }

@@ -36,13 +36,13 @@ public final class EpochOpening {
         LogReplay.run(old, applier);
         applier.beginEpoch(epoch, now);
         Path group = directory.group(begun);
-        CheckpointStorage.delete(group);
+        DurableFiles.deleteTree(group);
         AppliedEntry at = snapshot(group);
         RaftMeta.write(group, at.term()); // Terms go on rising: entries of two epochs are never taken for the same.
         DurableFiles.sync(group);
         DurableFiles.syncParent(group);
         directory.change(identity -> identity.alone(begun));
-        CheckpointStorage.delete(old);
+        DurableFiles.deleteTree(old);
         log.warn(
                 "cluster {} goes on from this node's data alone, behind entry {}: epoch {}",
                 begun.cluster(),

@@ -60,7 +60,9 @@ public final class LogInspection {
         LogInspection inspection = new LogInspection(group, reader);
         inspection.readConfiguration();
         Optional<String> damage = inspection.readSegments();
-        TermIndex snapshot = inspection.snapshot();
+        TermIndex snapshot = CheckpointStorage.newest(group.resolve("sm"))
+                .map(CheckpointStorage::at)
+                .orElse(inspection.last);
         TermIndex last = snapshot.getIndex() > inspection.last.getIndex() ? snapshot : inspection.last;
         return new Finding(last, inspection.voters, damage);
     }
@@ -146,24 +148,6 @@ public final class LogInspection {
         last = TermIndex.valueOf(entry.getTerm(), entry.getIndex());
         noteVoters(entry);
         reader.accept(entry);
-    }
-
-    private TermIndex snapshot() throws IOException {
-        Path machine = group.resolve("sm");
-        TermIndex newest = TermIndex.valueOf(0, -1);
-        if (!Files.isDirectory(machine)) {
-            return newest;
-        }
-        try (Stream<Path> entries = Files.list(machine)) {
-            for (Path entry : entries.toList()) {
-                Matcher matcher =
-                        CheckpointStorage.NAME.matcher(entry.getFileName().toString());
-                if (matcher.matches() && Long.parseLong(matcher.group(2)) > newest.getIndex()) {
-                    newest = TermIndex.valueOf(Long.parseLong(matcher.group(1)), Long.parseLong(matcher.group(2)));
-                }
-            }
-        }
-        return newest;
     }
 
     /** A file of the log; one without end is still written to. */

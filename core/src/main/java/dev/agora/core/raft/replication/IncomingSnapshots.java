@@ -1,6 +1,5 @@
 package dev.agora.core.raft.replication;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import dev.agora.core.raft.log.CheckpointStorage;
 import dev.agora.core.raft.log.RatisLog;
 import dev.agora.core.rpc.NodeRpc;
@@ -59,15 +58,10 @@ public final class IncomingSnapshots {
 
     /** Answers the offers of leaders from now on. */
     public void serve(NodeRpc rpc, RatisLog ratis) {
-        rpc.serve(OFFER, (caller, bytes) -> {
+        rpc.serveRecords(OFFER, SnapshotOffer.parser(), (_, offer) -> {
             RaftServer.Division division = ratis.division();
-            try {
-                List<String> kept =
-                        division == null ? List.of() : answer(folder(division), SnapshotOffer.parseFrom(bytes));
-                return KeptFiles.newBuilder().addAllNames(kept).build().toByteArray();
-            } catch (InvalidProtocolBufferException garbage) {
-                throw new IllegalArgumentException("unreadable " + OFFER + " of node " + caller, garbage);
-            }
+            List<String> kept = division == null ? List.of() : answer(folder(division), offer);
+            return KeptFiles.newBuilder().addAllNames(kept).build();
         });
     }
 
@@ -147,14 +141,14 @@ public final class IncomingSnapshots {
 
     private void discard(Path folder) throws IOException {
         current = "";
-        CheckpointStorage.delete(folder);
+        DurableFiles.deleteTree(folder);
     }
 
     private static void deleteAllBut(Path folder, Set<String> names) throws IOException {
         try (Stream<Path> entries = Files.list(folder)) {
             for (Path entry : entries.toList()) {
                 if (!names.contains(String.valueOf(entry.getFileName()))) {
-                    CheckpointStorage.delete(entry);
+                    DurableFiles.deleteTree(entry);
                 }
             }
         }

@@ -7,7 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -69,13 +68,13 @@ final class StoreDirectory implements AutoCloseable {
     void replaceBy(Path source) throws IOException {
         String next = "db-" + (Integer.parseInt(active.substring("db-".length())) + 1);
         Path target = root.resolve(next);
-        delete(target);
+        DurableFiles.deleteTree(target);
         Files.createDirectories(target);
         try {
             copy(source, target);
             DurableFiles.sync(target);
         } catch (IOException failed) {
-            delete(target); // It may hold the space that lacked.
+            DurableFiles.deleteTree(target); // It may hold the space that lacked.
             throw failed;
         }
         write(ACTIVE, next);
@@ -128,23 +127,12 @@ final class StoreDirectory implements AutoCloseable {
                     .toList();
         }
         for (Path other : others) {
-            delete(other);
+            DurableFiles.deleteTree(other);
         }
     }
 
     @Override
     public void close() throws IOException {
         channel.close(); // This releases the lock.
-    }
-
-    private static void delete(Path tree) throws IOException {
-        if (!Files.exists(tree)) {
-            return;
-        }
-        try (Stream<Path> paths = Files.walk(tree)) {
-            for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(path);
-            }
-        }
     }
 }
