@@ -4,6 +4,7 @@ import dev.agora.core.crypto.ClusterKey;
 import dev.agora.core.crypto.KeyRing;
 import dev.agora.core.crypto.SecretSealer;
 import dev.agora.core.crypto.WebPushKey;
+import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.store.Store;
 import java.io.IOException;
@@ -12,8 +13,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -164,15 +163,7 @@ public final class StoreSecret {
 
     private static ClusterKey create(Path file, RandomSource random) throws IOException {
         String secret = ClusterKey.generate(random.bytes(ClusterKey.BYTES));
-        try (var channel = Files.newByteChannel(
-                file,
-                Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")))) {
-            var bytes = ByteBuffer.wrap((secret + "\n").getBytes(StandardCharsets.US_ASCII));
-            while (bytes.hasRemaining()) {
-                channel.write(bytes);
-            }
-        }
+        DurableFiles.replace(file, (secret + "\n").getBytes(StandardCharsets.US_ASCII));
         return ClusterKey.ofSecret(secret);
     }
 }
