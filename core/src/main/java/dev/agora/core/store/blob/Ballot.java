@@ -1,16 +1,14 @@
 package dev.agora.core.store.blob;
 
-import java.util.concurrent.locks.Condition;
-import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.CountDownLatch;
 
 /**
  * Counts the nodes that stored a blob or failed to, until enough have stored it or too many have failed. Safe for all
  * threads.
  */
 final class Ballot {
-    private final ReentrantLock lock = new ReentrantLock();
-    private final Condition changed = lock.newCondition();
     private final int needed;
+    private final CountDownLatch decided = new CountDownLatch(1);
     private int open;
     private int stored;
 
@@ -20,36 +18,21 @@ final class Ballot {
         this.needed = needed;
     }
 
-    void answered(boolean hasIt) {
-        lock.lock();
-        try {
-            open--;
-            stored += hasIt ? 1 : 0;
-            changed.signalAll();
-        } finally {
-            lock.unlock();
+    synchronized void answered(boolean hasIt) {
+        open--;
+        stored += hasIt ? 1 : 0;
+        if (isWon() || stored + open < needed) {
+            decided.countDown();
         }
     }
 
-    boolean isWon() {
-        lock.lock();
-        try {
-            return stored >= needed;
-        } finally {
-            lock.unlock();
-        }
+    synchronized boolean isWon() {
+        return stored >= needed;
     }
 
     /** Waits for the end; whether enough have it. Every voter asked must answer in bounded time. */
     boolean await() throws InterruptedException {
-        lock.lock();
-        try {
-            while (stored < needed && stored + open >= needed) {
-                changed.await();
-            }
-            return stored >= needed;
-        } finally {
-            lock.unlock();
-        }
+        decided.await();
+        return isWon();
     }
 }

@@ -4,10 +4,8 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.NodeId;
-import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Sources;
-import dev.agora.core.store.Store;
 import dev.agora.core.store.row.LargeBlob;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -50,10 +48,8 @@ final class BlobFetcher {
     private static final int MOST_WAITS = 10;
     private static final Logger log = LoggerFactory.getLogger(BlobFetcher.class);
 
-    private final NodeId self;
     private final BlobFiles files;
-    private final Store store;
-    private final BlobUpload.Peers peers;
+    private final Blobs.Replica replica;
     private final Sources sources;
     private final BlobSettings settings;
     private final ExecutorService threads;
@@ -66,21 +62,18 @@ final class BlobFetcher {
             Caffeine.newBuilder().expireAfterWrite(Duration.ofMinutes(5)).build();
 
     BlobFetcher(
-            NodeId self,
             BlobFiles files,
-            Store store,
-            BlobUpload.Peers peers,
+            Blobs.Replica replica,
             Sources sources,
             BlobSettings settings,
-            Workers workers) {
-        this.self = self;
+            ExecutorService threads,
+            Lane lane) {
         this.files = files;
-        this.store = store;
-        this.peers = peers;
+        this.replica = replica;
         this.sources = sources;
         this.settings = settings;
-        this.threads = workers.threads();
-        this.lane = workers.lane();
+        this.threads = threads;
+        this.lane = lane;
     }
 
     /** Number of blobs that are missing. */
@@ -121,11 +114,7 @@ final class BlobFetcher {
     }
 
     private void later(Missing wanted, int millis) {
-        try {
-            var _ = lane.after(Duration.ofMillis(millis), () -> attempt(wanted));
-        } catch (RejectedExecutionException closed) {
-            log.debug("blob {} is not fetched, the node stops", wanted.blob.blob());
-        }
+        var _ = lane.after(Duration.ofMillis(millis), () -> attempt(wanted));
     }
 
     /** Begins a try unless one runs. */
@@ -183,7 +172,7 @@ final class BlobFetcher {
     private boolean isOver(Missing wanted) {
         BlobId blob = wanted.blob.blob();
         return files.has(blob, wanted.blob.octets())
-                || store.read(reads -> reads.largeBlob(blob)).isEmpty();
+                || replica.served().read(reads -> reads.largeBlob(blob)).isEmpty();
     }
 
     private boolean fetch(Missing wanted) {
@@ -241,10 +230,8 @@ final class BlobFetcher {
     }
 
     private List<NodeId> holders() {
-        LogStatus status = peers.log().status();
-        List<NodeId> holders = new ArrayList<>(status.voters());
-        holders.addAll(status.listeners());
-        holders.remove(self);
+        List<NodeId> holders = new ArrayList<>(replica.log().status().replicas());
+        holders.remove(replica.self());
         // Not all ask the same one first.
         Collections.rotate(holders, holders.isEmpty() ? 0 : sources.random().below(holders.size()));
         return holders;
@@ -299,7 +286,7 @@ final class BlobFetcher {
     private @Nullable Answer read(NodeId holder, BlobCodec.Wanted wanted) {
         Duration timeout = wanted.offset() == 0 ? settings.callTimeout() : settings.silence();
         try {
-            byte[] answer = peers.rpc()
+            byte[] answer = replica.rpc()
                     .call(holder, BlobServer.READ, BlobCodec.read(wanted), timeout)
                     .toCompletableFuture()
                     .get(2 * timeout.toNanos(), TimeUnit.NANOSECONDS);
@@ -317,9 +304,6 @@ final class BlobFetcher {
             throw new UncheckedIOException(new IOException("the node stops", interrupted));
         }
     }
-
-    /** The threads for calls, and the lane that times the retries. */
-    record Workers(ExecutorService threads, Lane lane) {}
 
     /** An answer to a read: a chunk, or empty when that node lacks the blob. */
     private record Answer(Optional<ByteBuffer> data) {}

@@ -49,12 +49,11 @@ final class BlobUpload {
     private final Semaphore uploads = new Semaphore(MOST_UPLOADS, true);
     private final Semaphore late = new Semaphore(MOST_LATE);
 
-    BlobUpload(
-            NodeId self, BlobFiles files, Peers peers, Ticker ticker, BlobSettings settings, ExecutorService threads) {
-        this.self = self;
+    BlobUpload(BlobFiles files, Blobs.Replica replica, Ticker ticker, BlobSettings settings, ExecutorService threads) {
+        this.self = replica.self();
         this.files = files;
-        this.replicated = peers.log();
-        this.rpc = peers.rpc();
+        this.replicated = replica.log();
+        this.rpc = replica.rpc();
         this.ticker = ticker;
         this.settings = settings;
         this.threads = threads;
@@ -209,7 +208,4 @@ final class BlobUpload {
 
     /** A chunk on its way. */
     private record Call(Chunk chunk, CompletableFuture<byte[]> answer) {}
-
-    /** The log, which lists the voters, and the RPC that reaches them. */
-    record Peers(ReplicatedLog log, NodeRpc rpc) {}
 }

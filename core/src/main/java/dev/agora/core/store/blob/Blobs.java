@@ -51,10 +51,8 @@ public final class Blobs implements BlobListener, AutoCloseable {
         this.files = files;
         this.store = replica.own;
         this.settings = settings;
-        BlobUpload.Peers peers = new BlobUpload.Peers(replica.log, replica.rpc);
-        this.upload = new BlobUpload(replica.self, files, peers, sources.ticker(), settings, threads);
-        this.fetcher = new BlobFetcher(
-                replica.self, files, replica.served, peers, sources, settings, new BlobFetcher.Workers(threads, lane));
+        this.upload = new BlobUpload(files, replica, sources.ticker(), settings, threads);
+        this.fetcher = new BlobFetcher(files, replica, sources, settings, threads, lane);
         this.sweeper = new BlobSweeper(files, store, replica.log, replica.writer, sources.clock(), settings);
         new BlobServer(files, settings.callTimeout()).serve(replica.rpc);
         this.prefetch = new BlobPrefetch(files, fetcher, replica.rpc, settings.callTimeout());
