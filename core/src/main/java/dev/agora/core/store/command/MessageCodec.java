@@ -78,9 +78,7 @@ final class MessageCodec {
                 record.getRecipientsList().stream()
                         .map(target -> new Command.Deliver.Target(
                                 new AccountId(target.getAccount()),
-                                target.getMailbox() == 0
-                                        ? Optional.empty()
-                                        : Optional.of(new MailboxId(target.getMailbox())),
+                                MailboxId.ofStored(target.getMailbox()),
                                 target.getHeader().toByteArray(),
                                 target.getFingerprint().toByteArray()))
                         .toList());

@@ -31,16 +31,12 @@ public final class MetadataCodec {
     static Command setMetadata(SetMetadataRecord record) {
         return new Command.SetMetadata(
                 new AccountId(record.getAccount()),
-                mailbox(record.getMailbox()),
+                MailboxId.ofStored(record.getMailbox()),
                 record.getEntriesList().stream()
                         .map(entry -> new Command.SetMetadata.Entry(
                                 entry.getName(),
                                 entry.hasValue() ? Optional.of(entry.getValue().toByteArray()) : Optional.empty()))
                         .toList());
-    }
-
-    private static Optional<MailboxId> mailbox(long number) {
-        return number == 0 ? Optional.empty() : Optional.of(new MailboxId(number));
     }
 
     /** The row of an entry. */
@@ -55,7 +51,7 @@ public final class MetadataCodec {
     public static StoredMetadata decode(byte[] key, byte[] bytes) {
         MetadataRow row = RowCodec.open(MetadataRow.parser(), bytes);
         return new StoredMetadata(
-                mailbox(Keys.numberAfterAccount(key)),
+                MailboxId.ofStored(Keys.numberAfterAccount(key)),
                 Keys.nameIn(key),
                 new Position(row.getChanged()),
                 row.hasValue() ? Optional.of(row.getValue().toByteArray()) : Optional.empty());

@@ -95,7 +95,7 @@ public final class ObjectCodec {
     static Command changeMailbox(ChangeMailboxRecord record) {
         return new Command.ChangeMailbox(
                 new AccountId(record.getAccount()),
-                record.getMailbox() == 0 ? Optional.empty() : Optional.of(new MailboxId(record.getMailbox())),
+                MailboxId.ofStored(record.getMailbox()),
                 new MailboxFields(
                         when(record.hasParent(), record.getParent()),
                         when(record.hasName(), record.getName()),

@@ -155,21 +155,12 @@ public final class Keys {
 
     /** A name below a mailbox, or at the top; of metadata a name that belongs to a mailbox, or to the account. */
     public static byte[] name(AccountId account, Optional<MailboxId> parent, String name) {
-        byte[] text = text(name);
-        return ByteBuffer.allocate(2 * Long.BYTES + text.length)
-                .putLong(account.value())
-                .putLong(parent.map(MailboxId::value).orElse(0L))
-                .put(text)
-                .array();
+        return join(numbers(account.value(), parent.map(MailboxId::value).orElse(0L)), text(name));
     }
 
     /** The full name of a mailbox that need not exist. */
     public static byte[] subscription(AccountId account, String name) {
-        byte[] text = text(name);
-        return ByteBuffer.allocate(Long.BYTES + text.length)
-                .putLong(account.value())
-                .put(text)
-                .array();
+        return join(account(account), text(name));
     }
 
     /** The name in a key that {@link #subscription} made. */
@@ -189,11 +180,7 @@ public final class Keys {
 
     /** A UID of a mailbox, or the number of a block of them. */
     public static byte[] uid(AccountId account, MailboxId mailbox, long uid) {
-        return ByteBuffer.allocate(2 * Long.BYTES + Integer.BYTES)
-                .putLong(account.value())
-                .putLong(mailbox.value())
-                .putInt((int) uid)
-                .array();
+        return join(mailbox(account, mailbox), fourBytes(uid));
     }
 
     /** The number in a key that {@link #uid} made. */
@@ -227,12 +214,7 @@ public final class Keys {
 
     /** A message as part of a thread. */
     public static byte[] threadEmail(AccountId account, ThreadId thread, EmailId email) {
-        return ByteBuffer.allocate(3 * Long.BYTES + 1)
-                .putLong(account.value())
-                .putLong(thread.value())
-                .put((byte) 0)
-                .putLong(email.value())
-                .array();
+        return join(thread(account, thread), oneByte(0), number(email.value()));
     }
 
     /** The message in a part that {@link #threadEmail} made. */
@@ -242,12 +224,7 @@ public final class Keys {
 
     /** A thread key as part of a thread. */
     public static byte[] threadKeyPart(AccountId account, ThreadId thread, byte[] key) {
-        return ByteBuffer.allocate(2 * Long.BYTES + 1 + key.length)
-                .putLong(account.value())
-                .putLong(thread.value())
-                .put((byte) 1)
-                .put(key)
-                .array();
+        return join(thread(account, thread), oneByte(1), key);
     }
 
     /** The thread key in a part that {@link #threadKeyPart} made; empty when the part is a message. */
@@ -258,20 +235,12 @@ public final class Keys {
 
     /** A thread key in an account. */
     public static byte[] threadKey(AccountId account, byte[] key) {
-        return ByteBuffer.allocate(Long.BYTES + key.length)
-                .putLong(account.value())
-                .put(key)
-                .array();
+        return join(account(account), key);
     }
 
     /** An object in the log of changes; {@link Position#NONE} and 0 for the first place of a type. */
     public static byte[] change(AccountId account, ChangeType type, Position position, long object) {
-        return ByteBuffer.allocate(3 * Long.BYTES + 1)
-                .putLong(account.value())
-                .put((byte) type.ordinal())
-                .putLong(position.value())
-                .putLong(object)
-                .array();
+        return join(account(account), oneByte(type.ordinal()), numbers(position.value(), object));
     }
 
     /** The position in a key that {@link #change} made. */
@@ -286,12 +255,7 @@ public final class Keys {
 
     /** A UID that left a mailbox. */
     public static byte[] vanished(AccountId account, MailboxId mailbox, Position position, long uid) {
-        return ByteBuffer.allocate(3 * Long.BYTES + Integer.BYTES)
-                .putLong(account.value())
-                .putLong(mailbox.value())
-                .putLong(position.value())
-                .putInt((int) uid)
-                .array();
+        return join(numbers(account.value(), mailbox.value(), position.value()), fourBytes(uid));
     }
 
     /** The position in a key that {@link #vanished} made. */
@@ -306,16 +270,12 @@ public final class Keys {
 
     /** A use of a blob by a message, or by an upload for 0. */
     public static byte[] blobUse(BlobId blob, AccountId account, long email) {
-        return ByteBuffer.allocate(BlobId.BYTES + 2 * Long.BYTES)
-                .put(blob.toByteArray())
-                .putLong(account.value())
-                .putLong(email)
-                .array();
+        return join(blob(blob), numbers(account.value(), email));
     }
 
     /** All uses of a blob in an account. */
     public static byte[] blobUses(BlobId blob, AccountId account) {
-        return Arrays.copyOf(blobUse(blob, account, 0), BlobId.BYTES + Long.BYTES);
+        return join(blob(blob), account(account));
     }
 
     /** The message in a key that {@link #blobUse} made; 0 for an upload. */
@@ -325,20 +285,12 @@ public final class Keys {
 
     /** Bytes that a client gave at a command time. */
     public static byte[] upload(long millis, AccountId account, BlobId blob) {
-        return ByteBuffer.allocate(2 * Long.BYTES + BlobId.BYTES)
-                .putLong(millis)
-                .putLong(account.value())
-                .put(blob.toByteArray())
-                .array();
+        return join(numbers(millis, account.value()), blob(blob));
     }
 
     /** A small object of an account; 0 for the number of those of its kind. */
     public static byte[] object(AccountId account, ObjectKind kind, long id) {
-        return ByteBuffer.allocate(2 * Long.BYTES + 1)
-                .putLong(account.value())
-                .put((byte) kind.number())
-                .putLong(id)
-                .array();
+        return join(account(account), oneByte(kind.number()), number(id));
     }
 
     /** The id in a key that {@link #object} made. */
@@ -348,18 +300,33 @@ public final class Keys {
 
     /** A message that left a mailbox at a command time. */
     public static byte[] due(long millis, AccountId account, MailboxId mailbox, Uid uid) {
-        return ByteBuffer.allocate(3 * Long.BYTES + Integer.BYTES)
-                .putLong(millis)
-                .putLong(account.value())
-                .putLong(mailbox.value())
-                .putInt((int) uid.value())
-                .array();
+        return join(numbers(millis, account.value(), mailbox.value()), fourBytes(uid.value()));
     }
 
     private static byte[] numbers(long... numbers) {
         ByteBuffer key = ByteBuffer.allocate(numbers.length * Long.BYTES);
         for (long number : numbers) {
             key.putLong(number);
+        }
+        return key.array();
+    }
+
+    private static byte[] oneByte(int value) {
+        return new byte[] {(byte) value};
+    }
+
+    private static byte[] fourBytes(long value) {
+        return ByteBuffer.allocate(Integer.BYTES).putInt((int) value).array();
+    }
+
+    private static byte[] join(byte[]... parts) {
+        int length = 0;
+        for (byte[] part : parts) {
+            length += part.length;
+        }
+        ByteBuffer key = ByteBuffer.allocate(length);
+        for (byte[] part : parts) {
+            key.put(part);
         }
         return key.array();
     }
@@ -371,10 +338,7 @@ public final class Keys {
 
     /** An operation. */
     public static byte[] operation(OperationId id) {
-        return ByteBuffer.allocate(OperationId.BYTES)
-                .putLong(id.high())
-                .putLong(id.low())
-                .array();
+        return numbers(id.high(), id.low());
     }
 
     /** The operation in a key that {@link #operation} made. */
@@ -385,10 +349,7 @@ public final class Keys {
 
     /** A key at a time; the time sorts first. */
     public static byte[] timed(long millis, byte[] key) {
-        return ByteBuffer.allocate(Long.BYTES + key.length)
-                .putLong(millis)
-                .put(key)
-                .array();
+        return join(number(millis), key);
     }
 
     /** The key in what {@link #timed} made. */

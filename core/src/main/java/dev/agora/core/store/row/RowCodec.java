@@ -16,7 +16,6 @@ import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -149,7 +148,7 @@ public final class RowCodec {
     private static StoredMailbox mailbox(MailboxId id, MailboxRow row) {
         return new StoredMailbox(
                 id,
-                row.getParent() == 0 ? Optional.empty() : Optional.of(new MailboxId(row.getParent())),
+                MailboxId.ofStored(row.getParent()),
                 row.getName(),
                 row.getRole(),
                 row.getSortOrder(),

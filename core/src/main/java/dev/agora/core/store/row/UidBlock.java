@@ -3,6 +3,9 @@ package dev.agora.core.store.row;
 import dev.agora.core.model.Uid;
 import dev.agora.core.model.UidSet;
 import java.nio.ByteBuffer;
+import java.nio.LongBuffer;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.SortedSet;
 
 /**
@@ -48,14 +51,12 @@ public final class UidBlock {
         }
     }
 
-    /** Words for each bit; empty while no message has it. */
-    private final long[][] words = new long[BITS.length][];
+    /** One bitmap for each kind of bit. */
+    private final BitSet[] bitmaps = new BitSet[BITS.length];
 
     /** A block without messages. */
     public UidBlock() {
-        for (Bit bit : BITS) {
-            words[bit.ordinal()] = new long[0];
-        }
+        Arrays.setAll(bitmaps, _ -> new BitSet());
     }
 
     /** The number of the block that holds a UID. */
@@ -78,29 +79,17 @@ public final class UidBlock {
     }
 
     private void set(Bit bit, Uid uid, boolean value) {
-        long[] all = words[bit.ordinal()];
-        if (all.length == 0) {
-            if (!value) {
-                return;
-            }
-            all = new long[WORDS];
-            words[bit.ordinal()] = all;
-        }
-        int index = (int) (uid.value() % UIDS);
-        long mask = 1L << index;
-        all[index / Long.SIZE] = value ? all[index / Long.SIZE] | mask : all[index / Long.SIZE] & ~mask;
+        bitmaps[bit.ordinal()].set((int) (uid.value() % UIDS), value);
     }
 
     /** Whether a message has a bit. */
     public boolean has(Bit bit, Uid uid) {
-        long[] all = words[bit.ordinal()];
-        int index = (int) (uid.value() % UIDS);
-        return all.length > 0 && (all[index / Long.SIZE] & 1L << index) != 0;
+        return bitmaps[bit.ordinal()].get((int) (uid.value() % UIDS));
     }
 
     /** Adds the UIDs that have a bit, in ascending order. */
     public void addTo(UidSet.Builder uids, Bit bit, int number) {
-        long[] all = words[bit.ordinal()];
+        long[] all = bitmaps[bit.ordinal()].toLongArray();
         for (int word = 0; word < all.length; word++) {
             long first = (long) number * UIDS + (long) word * Long.SIZE;
             if (all[word] == -1L) {
@@ -115,39 +104,23 @@ public final class UidBlock {
 
     /** Whether it has no message. */
     public boolean isEmpty() {
-        return isEmpty(words[Bit.PRESENT.ordinal()]);
+        return bitmaps[Bit.PRESENT.ordinal()].isEmpty();
     }
 
-    private static boolean isEmpty(long[] all) {
-        for (long word : all) {
-            if (word != 0) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    /** The row's bytes: version 1, one byte with a bit for each kind that follows, then 128 bytes each. */
+    /** The row's bytes: the version byte, one byte with a bit for each kind that follows, then 128 bytes each. */
     public byte[] encode() {
         int kinds = 0;
-        int count = 0;
+        ByteBuffer row = ByteBuffer.allocate(2 + BITS.length * UIDS / Byte.SIZE).position(2);
         for (Bit bit : BITS) {
-            if (!isEmpty(words[bit.ordinal()])) {
+            if (!bitmaps[bit.ordinal()].isEmpty()) {
                 kinds |= 1 << bit.ordinal();
-                count++;
-            }
-        }
-        ByteBuffer row = ByteBuffer.allocate(2 + count * UIDS / Byte.SIZE)
-                .put(RowCodec.VERSION)
-                .put((byte) kinds);
-        for (Bit bit : BITS) {
-            if ((kinds & 1 << bit.ordinal()) != 0) {
-                for (long word : words[bit.ordinal()]) {
+                for (long word : Arrays.copyOf(bitmaps[bit.ordinal()].toLongArray(), WORDS)) {
                     row.putLong(word);
                 }
             }
         }
-        return row.array();
+        row.put(0, RowCodec.VERSION).put(1, (byte) kinds);
+        return Arrays.copyOf(row.array(), row.position());
     }
 
     /** Reads a row. @throws StoreFormatException when it is damaged or of another version */
@@ -158,13 +131,12 @@ public final class UidBlock {
             throw new StoreFormatException("a row of flags has " + row.length
                     + " bytes or another version: rebuild this node's data directory from the other nodes");
         }
-        ByteBuffer bytes = ByteBuffer.wrap(row, 2, row.length - 2);
+        LongBuffer words = ByteBuffer.wrap(row, 2, row.length - 2).asLongBuffer();
         for (Bit bit : BITS) {
             if ((kinds & 1 << bit.ordinal()) != 0) {
                 long[] all = new long[WORDS];
-                bytes.asLongBuffer().get(all);
-                bytes.position(bytes.position() + UIDS / Byte.SIZE);
-                block.words[bit.ordinal()] = all;
+                words.get(all);
+                block.bitmaps[bit.ordinal()] = BitSet.valueOf(all);
             }
         }
         return block;
