@@ -5,7 +5,6 @@ import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.Position;
 import dev.agora.core.runtime.UnavailableException;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -15,26 +14,26 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The notifier of all feeds. A position that no feed brought before is passed to the account's listeners once this node serves reads
- * of it. Nothing is held for accounts without listeners but a bounded count of who came first. Safe for all threads; each account's moves are
+ * Tells sessions of each account's new positions, once this node serves reads of them. A position only moves forward: the first feed to bring it
+ * wins, and the others are ignored. Nothing is held for accounts without listeners but a bounded count of who came first. Safe for all threads, and never blocks; each account's moves are
  * merged under its map entry, listeners run on the executor.
  */
-public final class PositionNotifier implements Notifier {
+public final class PositionNotifier {
     private static final Logger log = LoggerFactory.getLogger(PositionNotifier.class);
 
     private final AppliedPositions applied;
     private final Executor executor;
     private final FirstFeed firstFeed = new FirstFeed();
     private final Map<AccountId, List<Telling>> listeners = new ConcurrentHashMap<>();
-    private final Map<Feed, AtomicLong> first = new EnumMap<>(Feed.class);
-    private final Map<Feed, AtomicLong> late = new EnumMap<>(Feed.class);
+    private final AtomicLongArray first = new AtomicLongArray(Feed.values().length);
+    private final AtomicLongArray late = new AtomicLongArray(Feed.values().length);
     private final Set<Feed> cut = ConcurrentHashMap.newKeySet();
 
     /**
@@ -46,10 +45,6 @@ public final class PositionNotifier implements Notifier {
     public PositionNotifier(AppliedPositions applied, Executor executor) {
         this.applied = applied;
         this.executor = telling -> unlessStopping(executor, telling);
-        for (Feed feed : Feed.values()) {
-            first.put(feed, new AtomicLong());
-            late.put(feed, new AtomicLong());
-        }
     }
 
     /** Ignores a feed from now on; shows in tests that the other one suffices. */
@@ -58,24 +53,27 @@ public final class PositionNotifier implements Notifier {
         log.warn("the {} feed of notifications is cut", feed);
     }
 
-    @Override
+    /** An account's objects of these types moved to a position. */
     public void advance(AccountId account, Set<ChangeType> types, Position position, Feed feed) {
         if (types.isEmpty() || cut.contains(feed)) {
             return;
         }
         Set<ChangeType> news = firstFeed.advance(account, types, position);
         if (news.isEmpty()) {
-            count(late, feed);
+            late.incrementAndGet(feed.ordinal());
             return;
         }
-        count(first, feed);
+        first.incrementAndGet(feed.ordinal());
         List<Telling> told = listeners.get(account);
         if (told != null && !told.isEmpty()) {
             applied.whenApplied(account, position, () -> told.forEach(telling -> telling.tell(news, position)));
         }
     }
 
-    @Override
+    /**
+     * Calls {@code listener} when the account moves, once this node can serve a read of that position. Calls of one listener never overlap;
+     * several moves may be told as one.
+     */
     public Registration listen(AccountId account, Listener listener) {
         Telling telling = new Telling(listener, executor);
         listeners.compute(account, (id, present) -> {
@@ -109,14 +107,17 @@ public final class PositionNotifier implements Notifier {
         });
     }
 
-    @Override
+    /** The last position of an account that any feed has brought; this node may not serve it yet. {@link Position#NONE} when none is remembered. */
     public Position heard(AccountId account) {
         return firstFeed.positions(account).values().stream()
                 .max(Comparator.naturalOrder())
                 .orElse(Position.NONE);
     }
 
-    @Override
+    /**
+     * Events may have been lost: compares the last position brought for each type of each account that somebody listens to with what this node serves, and
+     * tells where that is further. Returns at once.
+     */
     public void reread() {
         executor.execute(() -> {
             for (Map.Entry<AccountId, List<Telling>> listening : listeners.entrySet()) {
@@ -149,22 +150,29 @@ public final class PositionNotifier implements Notifier {
         }
     }
 
-    @Override
+    /** Whether the log or the bus came first, counted since start. */
     public FeedCounts counts() {
-        return new FeedCounts(of(first, Feed.LOG), of(first, Feed.BUS), of(late, Feed.LOG), of(late, Feed.BUS));
+        int ofLog = Feed.LOG.ordinal();
+        int ofBus = Feed.BUS.ordinal();
+        return new FeedCounts(first.get(ofLog), first.get(ofBus), late.get(ofLog), late.get(ofBus));
     }
 
-    private static void count(Map<Feed, AtomicLong> counters, Feed feed) {
-        AtomicLong counter = counters.get(feed);
-        if (counter != null) {
-            counter.incrementAndGet();
-        }
+    /** Takes moves of one account; must not block. */
+    @FunctionalInterface
+    public interface Listener {
+        /** The account moved: objects of these types changed up to this position. */
+        void moved(Set<ChangeType> types, Position position);
     }
 
-    private static long of(Map<Feed, AtomicLong> counters, Feed feed) {
-        AtomicLong counter = counters.get(feed);
-        return counter == null ? 0 : counter.get();
+    /** A listener's registration. */
+    public interface Registration extends AutoCloseable {
+        /** Ends it; idempotent. */
+        @Override
+        void close();
     }
+
+    /** How many positions each feed brought first, and how many it brought late. */
+    public record FeedCounts(long logFirst, long busFirst, long logLate, long busLate) {}
 
     /** A listener and its pending changes, which merge while the listener is busy. */
     private static final class Telling {

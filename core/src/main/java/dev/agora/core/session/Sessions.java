@@ -3,7 +3,7 @@ package dev.agora.core.session;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.Position;
-import dev.agora.core.notify.Notifier;
+import dev.agora.core.notify.PositionNotifier;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
@@ -18,11 +18,11 @@ public final class Sessions {
     /** The usual reason for which a session must end. */
     public static final String REVOKED = "The credential you logged in with was revoked";
 
-    private final Notifier notifier;
+    private final PositionNotifier notifier;
     private final Set<Session> open = ConcurrentHashMap.newKeySet();
 
     /** No sessions yet; they hear of changes from {@code notifier}. */
-    public Sessions(Notifier notifier) {
+    public Sessions(PositionNotifier notifier) {
         this.notifier = notifier;
     }
 
@@ -110,7 +110,7 @@ public final class Sessions {
     /** A subscription to an account's changes. After one notification, further changes wait until {@link #rearm}. */
     public final class Watch implements AutoCloseable {
         private final AtomicBoolean isDirty = new AtomicBoolean();
-        private final Notifier.Registration registration;
+        private final PositionNotifier.Registration registration;
 
         private Watch(AccountId account, Set<ChangeType> wanted, Runnable changed) {
             registration = notifier.listen(account, (types, position) -> {

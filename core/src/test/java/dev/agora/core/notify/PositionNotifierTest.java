@@ -39,7 +39,7 @@ class PositionNotifierTest {
         run();
 
         assertThat(told).containsExactly("[EMAIL]@10");
-        assertThat(notifier.counts()).isEqualTo(new Notifier.FeedCounts(0, 1, 2, 0));
+        assertThat(notifier.counts()).isEqualTo(new PositionNotifier.FeedCounts(0, 1, 2, 0));
     }
 
     @Test
@@ -167,13 +167,13 @@ class PositionNotifierTest {
         run();
 
         assertThat(told).containsExactly("[EMAIL]@10");
-        assertThat(notifier.counts()).isEqualTo(new Notifier.FeedCounts(0, 1, 0, 0));
+        assertThat(notifier.counts()).isEqualTo(new PositionNotifier.FeedCounts(0, 1, 0, 0));
     }
 
     @Test
     void tellsNothingAfterTheEndOfARegistration() {
         store.apply(20);
-        Notifier.Registration registration = listen();
+        PositionNotifier.Registration registration = listen();
         notifier.advance(ACCOUNT, EMAIL, new Position(10), Feed.LOG);
 
         registration.close();
@@ -185,10 +185,10 @@ class PositionNotifierTest {
     @Test
     void goesOnAfterAListenerThatThrows() {
         store.apply(20);
-        try (Notifier.Registration failing = notifier.listen(ACCOUNT, (types, position) -> {
+        try (PositionNotifier.Registration failing = notifier.listen(ACCOUNT, (types, position) -> {
                     throw new IllegalStateException("broken listener");
                 });
-                Notifier.Registration sound = listen()) {
+                PositionNotifier.Registration sound = listen()) {
             assertThat(failing).isNotSameAs(sound);
 
             notifier.advance(ACCOUNT, EMAIL, new Position(10), Feed.LOG);
@@ -198,7 +198,7 @@ class PositionNotifierTest {
         assertThat(told).containsExactly("[EMAIL]@10");
     }
 
-    private Notifier.Registration listen() {
+    private PositionNotifier.Registration listen() {
         return notifier.listen(ACCOUNT, (types, position) -> told.add(types + "@" + position));
     }
 

@@ -12,17 +12,17 @@ import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.Position;
 import dev.agora.core.notify.Feed;
-import dev.agora.core.notify.Notifier;
+import dev.agora.core.notify.PositionNotifier;
 import dev.agora.core.security.ReplicatedAccounts;
 import dev.agora.core.store.ChangeListener;
 import dev.agora.core.store.row.BlockChange;
 import dev.agora.core.store.write.CommittedChange;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,14 +33,8 @@ import org.slf4j.LoggerFactory;
 public final class ChangeRelay implements ChangeListener, BusListener {
     private static final Logger log = LoggerFactory.getLogger(ChangeRelay.class);
 
-    /** Published to the applying thread; null while the node starts, when nobody listens yet. */
-    private volatile @Nullable Notifier notifier;
-
-    /** Published to the writing threads; null while the node starts. */
-    private volatile @Nullable ClusterBus bus;
-
-    /** Published to the bus lane; null while the node starts. */
-    private volatile @Nullable ReplicatedAccounts accounts;
+    /** Published to all threads; empty while the node starts, when nobody listens yet. */
+    private volatile Optional<Parts> parts = Optional.empty();
 
     /** Published to the applying thread: who hears of what is no mail. */
     private volatile ChangeListener others = (account, types, position) -> {};
@@ -51,11 +45,11 @@ public final class ChangeRelay implements ChangeListener, BusListener {
     /** Published to the writing threads. */
     private volatile Consumer<ClusterEvent> published = event -> {};
 
+    private record Parts(PositionNotifier notifier, ClusterBus bus, ReplicatedAccounts accounts) {}
+
     /** Names the parts that hear of changes; they are made after the store. */
-    public void connect(Notifier toNotify, ClusterBus toPublish, ReplicatedAccounts cached) {
-        notifier = toNotify;
-        bus = toPublish;
-        accounts = cached;
+    public void connect(PositionNotifier notifier, ClusterBus bus, ReplicatedAccounts accounts) {
+        parts = Optional.of(new Parts(notifier, bus, accounts));
     }
 
     @Override
@@ -96,53 +90,45 @@ public final class ChangeRelay implements ChangeListener, BusListener {
     @Override
     public void replaced() {
         others.replaced();
-        ClusterBus target = bus;
-        if (target != null) {
-            target.truthReplaced("a snapshot was installed, or a front end has found its replica");
-        }
+        parts.ifPresent(to -> to.bus.truthReplaced("a snapshot was installed, or a front end has found its replica"));
     }
 
     /** Tells the other nodes; dropped while the node starts and has no bus. */
     public void publish(ClusterEvent event) {
-        ClusterBus target = bus;
-        if (target != null) {
-            publish(target, event);
-        }
+        parts.ifPresent(to -> {
+            to.bus.publish(event);
+            published.accept(event);
+        });
     }
 
     /** A write that this node accepted is committed: tells the other nodes, and the sessions of this one. */
     public void committed(CommittedChange change) {
-        ClusterBus target = bus;
-        if (target == null) {
+        if (parts.isEmpty()) {
             return;
         }
+        ClusterBus bus = parts.orElseThrow().bus;
         change.positions().forEach((account, position) -> {
             Map<ChangeType, Position> positions = new EnumMap<>(ChangeType.class);
             change.types().forEach(type -> positions.put(type, position));
             if (!positions.isEmpty()) {
                 StateChanged event = new StateChanged(account, positions);
-                target.publishSoon(event);
+                bus.publishSoon(event);
                 published.accept(event);
                 advance(account, change.types(), position, Feed.OWN);
             }
         });
         for (AccountId account : change.revoked()) {
             forgetVerified();
-            publish(target, new CredentialRevoked(account));
+            publish(new CredentialRevoked(account));
         }
         if (!change.settings().isEmpty()) {
-            publish(target, new SettingsChanged(change.settings()));
+            publish(new SettingsChanged(change.settings()));
         }
     }
 
     /** Calls {@code tap} with each event that this node publishes; on the publishing thread, must not block. To be called while the node starts. */
     public void onPublished(Consumer<ClusterEvent> tap) {
         published = published.andThen(tap);
-    }
-
-    private void publish(ClusterBus target, ClusterEvent event) {
-        target.publish(event);
-        published.accept(event);
     }
 
     @Override
@@ -157,31 +143,19 @@ public final class ChangeRelay implements ChangeListener, BusListener {
     @Override
     public void resync(NodeId origin, String reason) {
         log.info("verified logins are confirmed again and sessions are compared with this replica: {}", reason);
-        ReplicatedAccounts cached = accounts;
-        if (cached != null) {
-            cached.doubtVerified();
-        }
+        parts.ifPresent(to -> to.accounts.doubtVerified());
     }
 
     @Override
     public void reread(long generation, SortedSet<NodeId> origins) {
-        Notifier target = notifier;
-        if (target != null) {
-            target.reread();
-        }
+        parts.ifPresent(to -> to.notifier.reread());
     }
 
     private void advance(AccountId account, Set<ChangeType> types, Position position, Feed feed) {
-        Notifier target = notifier;
-        if (target != null) {
-            target.advance(account, types, position, feed);
-        }
+        parts.ifPresent(to -> to.notifier.advance(account, types, position, feed));
     }
 
     private void forgetVerified() {
-        ReplicatedAccounts cached = accounts;
-        if (cached != null) {
-            cached.forgetVerified();
-        }
+        parts.ifPresent(to -> to.accounts.forgetVerified());
     }
 }

@@ -12,7 +12,7 @@ import dev.agora.core.membership.GossipMembership;
 import dev.agora.core.membership.Member;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.ReplicaKind;
-import dev.agora.core.notify.Notifier;
+import dev.agora.core.notify.PositionNotifier;
 import dev.agora.core.raft.RaftNode;
 import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.session.Sessions;
@@ -30,7 +30,7 @@ public record NodeStatus(
         GossipMembership membership,
         RaftNode raft,
         ClusterBus bus,
-        Notifier notifier,
+        PositionNotifier notifier,
         Sessions sessions,
         ServiceStatus service,
         Vitals vitals,
@@ -203,7 +203,7 @@ public record NodeStatus(
     }
 
     private ObjectNode feeds() {
-        Notifier.FeedCounts counts = notifier.counts();
+        PositionNotifier.FeedCounts counts = notifier.counts();
         ObjectNode entry = JsonNodeFactory.instance.objectNode();
         entry.put("logFirst", counts.logFirst());
         entry.put("busFirst", counts.busFirst());

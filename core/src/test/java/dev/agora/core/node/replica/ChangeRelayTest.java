@@ -7,7 +7,7 @@ import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.Position;
-import dev.agora.core.notify.Notifier;
+import dev.agora.core.notify.PositionNotifier;
 import dev.agora.core.store.write.CommittedChange;
 import java.nio.file.Path;
 import java.util.List;
@@ -32,7 +32,7 @@ class ChangeRelayTest {
                     new CommittedChange(Map.of(ACCOUNT, position), Set.of(ChangeType.EMAIL), List.of(), List.of()));
 
             assertThat(node.notifier.heard(ACCOUNT)).isEqualTo(position);
-            assertThat(node.notifier.counts()).isEqualTo(new Notifier.FeedCounts(0, 0, 0, 0));
+            assertThat(node.notifier.counts()).isEqualTo(new PositionNotifier.FeedCounts(0, 0, 0, 0));
         }
     }
 }
