@@ -16,7 +16,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Reads commands (RFC 9051 §9, RFC 3501 §9). Never throws for what a client sent; safe for all threads. */
@@ -54,46 +53,15 @@ public final class ImapParser {
         String name = tokens.word();
         ImapCommand command = bare(name);
         if (command == null) {
+            Tokens.Item<ImapCommand> arguments = argued(name);
             if (!tokens.skip(' ')) {
-                throw new BadSyntax(KNOWN.contains(name) ? name + " needs arguments" : "Unknown command");
+                throw new BadSyntax(name + " needs arguments");
             }
-            command = argued(name);
+            command = arguments.read();
         }
         tokens.end();
         return command;
     }
-
-    private static final Set<String> KNOWN = Set.of(
-            "AUTHENTICATE",
-            "LOGIN",
-            "ENABLE",
-            "COMPRESS",
-            "GETQUOTA",
-            "GETQUOTAROOT",
-            "ID",
-            "SELECT",
-            "EXAMINE",
-            "CREATE",
-            "DELETE",
-            "RENAME",
-            "SUBSCRIBE",
-            "UNSUBSCRIBE",
-            "LIST",
-            "LSUB",
-            "STATUS",
-            "APPEND",
-            "REPLACE",
-            "GETMETADATA",
-            "SETMETADATA",
-            "NOTIFY",
-            "SEARCH",
-            "SORT",
-            "THREAD",
-            "FETCH",
-            "STORE",
-            "COPY",
-            "MOVE",
-            "UID");
 
     private @Nullable ImapCommand bare(String name) {
         return switch (name) {
@@ -111,30 +79,31 @@ public final class ImapParser {
         };
     }
 
-    private ImapCommand argued(String name) throws BadSyntax {
+    /** What reads the arguments of a command. @throws BadSyntax when there is no such command */
+    private Tokens.Item<ImapCommand> argued(String name) throws BadSyntax {
         return switch (name) {
-            case "AUTHENTICATE" -> authenticate();
-            case "LOGIN" -> login();
-            case "ENABLE" -> enable();
-            case "GETQUOTA" -> new ImapCommand.GetQuota(tag, tokens.text());
-            case "GETQUOTAROOT" -> new ImapCommand.GetQuotaRoot(tag, tokens.mailbox());
-            case "COMPRESS" -> new ImapCommand.Compress(tag, tokens.word());
-            case "ID" -> id();
-            case "SELECT" -> MailboxRead.select(tag, false, tokens);
-            case "EXAMINE" -> MailboxRead.select(tag, true, tokens);
-            case "CREATE" -> MailboxRead.create(tag, tokens);
-            case "DELETE" -> new ImapCommand.Delete(tag, tokens.mailbox());
-            case "RENAME" -> rename();
-            case "SUBSCRIBE" -> new ImapCommand.Subscribe(tag, tokens.mailbox());
-            case "UNSUBSCRIBE" -> new ImapCommand.Unsubscribe(tag, tokens.mailbox());
-            case "LIST" -> MailboxRead.list(tag, tokens);
-            case "LSUB" -> lsub();
-            case "STATUS" -> MailboxRead.status(tag, tokens);
-            case "APPEND" -> AppendRead.append(tag, tokens);
-            case "GETMETADATA" -> MetadataRead.get(tag, tokens);
-            case "SETMETADATA" -> MetadataRead.set(tag, tokens);
-            case "NOTIFY" -> NotifyRead.notify(tag, tokens);
-            case "UID" -> uid();
+            case "AUTHENTICATE" -> this::authenticate;
+            case "LOGIN" -> this::login;
+            case "ENABLE" -> this::enable;
+            case "GETQUOTA" -> () -> new ImapCommand.GetQuota(tag, tokens.text());
+            case "GETQUOTAROOT" -> () -> new ImapCommand.GetQuotaRoot(tag, tokens.mailbox());
+            case "COMPRESS" -> () -> new ImapCommand.Compress(tag, tokens.word());
+            case "ID" -> this::id;
+            case "SELECT" -> () -> MailboxRead.select(tag, false, tokens);
+            case "EXAMINE" -> () -> MailboxRead.select(tag, true, tokens);
+            case "CREATE" -> () -> MailboxRead.create(tag, tokens);
+            case "DELETE" -> () -> new ImapCommand.Delete(tag, tokens.mailbox());
+            case "RENAME" -> this::rename;
+            case "SUBSCRIBE" -> () -> new ImapCommand.Subscribe(tag, tokens.mailbox());
+            case "UNSUBSCRIBE" -> () -> new ImapCommand.Unsubscribe(tag, tokens.mailbox());
+            case "LIST" -> () -> MailboxRead.list(tag, tokens);
+            case "LSUB" -> this::lsub;
+            case "STATUS" -> () -> MailboxRead.status(tag, tokens);
+            case "APPEND" -> () -> AppendRead.append(tag, tokens);
+            case "GETMETADATA" -> () -> MetadataRead.get(tag, tokens);
+            case "SETMETADATA" -> () -> MetadataRead.set(tag, tokens);
+            case "NOTIFY" -> () -> NotifyRead.notify(tag, tokens);
+            case "UID" -> this::uid;
             default -> messages(name, false);
         };
     }
@@ -144,19 +113,19 @@ public final class ImapParser {
         tokens.space();
         return name.equals("EXPUNGE")
                 ? new ImapCommand.Expunge(tag, Optional.of(tokens.messageSet()))
-                : messages(name, true);
+                : messages(name, true).read();
     }
 
-    private ImapCommand messages(String name, boolean uid) throws BadSyntax {
+    private Tokens.Item<ImapCommand> messages(String name, boolean uid) throws BadSyntax {
         return switch (name) {
-            case "SEARCH" -> SearchRead.search(tag, uid, tokens);
-            case "SORT" -> SearchRead.sort(tag, uid, tokens);
-            case "THREAD" -> SearchRead.thread(tag, uid, tokens);
-            case "FETCH" -> FetchRead.fetch(tag, uid, tokens);
-            case "STORE" -> store(uid);
-            case "REPLACE" -> AppendRead.replace(tag, uid, tokens);
-            case "COPY" -> new ImapCommand.Copy(tag, uid, set(), tokens.mailbox());
-            case "MOVE" -> new ImapCommand.Move(tag, uid, set(), tokens.mailbox());
+            case "SEARCH" -> () -> SearchRead.search(tag, uid, tokens);
+            case "SORT" -> () -> SearchRead.sort(tag, uid, tokens);
+            case "THREAD" -> () -> SearchRead.thread(tag, uid, tokens);
+            case "FETCH" -> () -> FetchRead.fetch(tag, uid, tokens);
+            case "STORE" -> () -> store(uid);
+            case "REPLACE" -> () -> AppendRead.replace(tag, uid, tokens);
+            case "COPY" -> () -> new ImapCommand.Copy(tag, uid, set(), tokens.mailbox());
+            case "MOVE" -> () -> new ImapCommand.Move(tag, uid, set(), tokens.mailbox());
             default -> throw new BadSyntax("Unknown command");
         };
     }

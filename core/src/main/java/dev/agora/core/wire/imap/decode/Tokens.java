@@ -345,7 +345,7 @@ final class Tokens {
         return items;
     }
 
-    /** Reads one item of a list. */
+    /** Reads one item of a list, or the arguments of a command. */
     interface Item<T> {
         T read() throws BadSyntax;
     }
