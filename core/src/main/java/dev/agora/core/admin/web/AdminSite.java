@@ -47,7 +47,7 @@ public final class AdminSite implements HttpService {
         }
         switch (path) {
             case "/api" -> {
-                require(exchange, "POST");
+                RequestError.requireMethod(exchange.request(), "POST");
                 Administrator who = signIn.require(exchange);
                 return body(exchange, MOST_OCTETS, request -> {
                     JmapRequest calls = JmapRequest.of(request);
@@ -67,12 +67,12 @@ public final class AdminSite implements HttpService {
                 return session(exchange);
             }
             case "/events" -> {
-                require(exchange, "GET");
+                RequestError.requireMethod(exchange.request(), "GET");
                 Administrator who = signIn.require(exchange);
                 EventFeed.begin(exchange, events, () -> signIn.isCurrent(who));
             }
             default -> {
-                require(exchange, "GET");
+                RequestError.requireMethod(exchange.request(), "GET");
                 files.send(exchange);
             }
         }
@@ -87,7 +87,7 @@ public final class AdminSite implements HttpService {
             }
             case "DELETE" -> signIn.end(exchange);
             default -> {
-                require(exchange, "GET");
+                RequestError.requireMethod(exchange.request(), "GET");
                 AdminReplies.json(exchange, signIn.require(exchange).json());
             }
         }
@@ -99,12 +99,5 @@ public final class AdminSite implements HttpService {
             throw RequestError.of("notJSON", "the content type must be application/json");
         }
         return new JsonBody(mostOctets, Allowance.UNBOUNDED, error -> AdminReplies.problem(exchange, error), taker);
-    }
-
-    private static void require(HttpExchange exchange, String method) throws RequestError {
-        String used = exchange.request().method();
-        if (!used.equals(method) && !(method.equals("GET") && used.equals("HEAD"))) {
-            throw RequestError.http(405, "the method here is " + method);
-        }
     }
 }

@@ -25,8 +25,7 @@ public final class HealthService implements HttpService {
 
     @Override
     public HttpBody begin(HttpExchange exchange) {
-        String method = exchange.request().method();
-        if (!method.equals("GET") && !method.equals("HEAD")) {
+        if (!exchange.request().is("GET")) {
             answer(exchange, 405, JsonNodeFactory.instance.objectNode().put("error", "the method here is GET"));
             return HttpBody.IGNORED;
         }

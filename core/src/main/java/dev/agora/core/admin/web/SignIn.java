@@ -72,9 +72,7 @@ public final class SignIn {
         if (session.isEmpty() || exchange.request().field("Authorization").isPresent()) {
             return administrator(login.user(exchange));
         }
-        boolean isReading = exchange.request().method().equals("GET")
-                || exchange.request().method().equals("HEAD");
-        if (!isReading) {
+        if (!exchange.request().is("GET")) {
             requireOwnPage(exchange);
         }
         return administrator(

@@ -5,17 +5,7 @@ import java.nio.ByteBuffer;
 /** Takes the body of a request. Called on the connection's serial thread, so it may block; the client waits meanwhile. */
 public interface HttpBody {
     /** Drops what comes: the answer was given already. */
-    HttpBody IGNORED = new HttpBody() {
-        @Override
-        public void data(ByteBuffer piece) {
-            // The answer was given already.
-        }
-
-        @Override
-        public void end() {
-            // The answer was given already.
-        }
-    };
+    HttpBody IGNORED = unread(() -> {});
 
     /** Drops what comes; {@code answer} is given once all has come. */
     static HttpBody unread(Runnable answer) {

@@ -2,6 +2,7 @@ package dev.agora.core.wire.http;
 
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.wire.net.Connection;
+import io.netty.handler.codec.http.HttpResponseStatus;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -98,7 +99,7 @@ public final class HttpExchange {
                 .append("HTTP/1.1 ")
                 .append(status)
                 .append(' ')
-                .append(HttpStatus.reason(status))
+                .append(HttpResponseStatus.valueOf(status).reasonPhrase())
                 .append("\r\nDate: ")
                 .append(DateTimeFormatter.RFC_1123_DATE_TIME.format(
                         clock.instant().atOffset(ZoneOffset.UTC)))

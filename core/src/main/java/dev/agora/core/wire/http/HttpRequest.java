@@ -27,6 +27,11 @@ public record HttpRequest(
         fields = Collections.unmodifiableSortedMap(copy);
     }
 
+    /** Whether it has this method; HEAD counts as GET (RFC 9110 §9.3.2). */
+    public boolean is(String wanted) {
+        return method.equals(wanted) || (wanted.equals("GET") && method.equals("HEAD"));
+    }
+
     /** The first value of a header field. */
     public Optional<String> field(String name) {
         List<String> values = fields.get(name);

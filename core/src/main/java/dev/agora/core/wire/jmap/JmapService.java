@@ -154,7 +154,7 @@ public final class JmapService implements HttpService {
             }
             case "jmap/continue" -> {
                 if (!exchange.request().method().equals("POST")) {
-                    require(exchange, "GET");
+                    RequestError.requireMethod(exchange.request(), "GET");
                 }
                 if (!exchange.request().method().equals("HEAD")) {
                     return fetch(exchange, path.length > 3 ? path[3] : "");
@@ -215,21 +215,14 @@ public final class JmapService implements HttpService {
 
     /** Who asks, by a method that there is. */
     private User user(HttpExchange exchange, String method) throws RequestError {
-        require(exchange, method);
+        RequestError.requireMethod(exchange.request(), method);
         return login.user(exchange);
     }
 
     /** The same where browsers come by a URL alone. */
     private User linked(HttpExchange exchange) throws RequestError {
-        require(exchange, "GET");
+        RequestError.requireMethod(exchange.request(), "GET");
         return login.linked(exchange);
-    }
-
-    private static void require(HttpExchange exchange, String method) throws RequestError {
-        String used = exchange.request().method();
-        if (!used.equals(method) && !(method.equals("GET") && used.equals("HEAD"))) {
-            throw RequestError.http(405, "the method here is " + method);
-        }
     }
 
     private AccountId account(User user, String[] path, boolean isChanged) throws RequestError {

@@ -51,6 +51,7 @@ final class HttpServerTest {
         HttpRequest request = exchange.request();
         switch (request.path()) {
             case "/early" -> exchange.send(403, Map.of(), "no".getBytes(StandardCharsets.UTF_8));
+            case "/conflict" -> exchange.send(409, Map.of(), new byte[0]);
             case "/fault" -> throw new IllegalStateException("a fault of the service");
             case "/pieces" -> {
                 exchange.begin(200, Map.of("X-Given", "a\r\nb: c"), OptionalLong.empty());
@@ -112,6 +113,11 @@ final class HttpServerTest {
             socket.getOutputStream().flush();
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }
+    }
+
+    @Test
+    void givesAConflictItsReasonPhrase() throws IOException {
+        assertThat(talk("GET /conflict HTTP/1.0\r\n\r\n")).startsWith("HTTP/1.1 409 Conflict\r\n");
     }
 
     @Test

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.mail.objects.AccountAccess;
 import dev.agora.core.model.AccountId;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -101,15 +100,11 @@ public final class Arguments {
         if (value.isNull()) {
             return Optional.empty();
         }
-        List<String> texts = new ArrayList<>();
-        for (JsonNode element : value) {
-            texts.add(element.asText());
-        }
-        boolean isList = value.isArray() && texts.size() == value.size();
-        if (!isList || value.valueStream().anyMatch(element -> !element.isTextual())) {
+        if (!value.isArray() || value.valueStream().anyMatch(element -> !element.isTextual())) {
             throw MethodError.invalid(name + " must be a list of strings");
         }
-        return Optional.of(texts.stream().distinct().toList());
+        return Optional.of(
+                value.valueStream().map(JsonNode::textValue).distinct().toList());
     }
 
     /** An object; an empty one when it is absent or null. */

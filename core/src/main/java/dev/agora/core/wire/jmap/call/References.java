@@ -70,7 +70,7 @@ final class References {
             }
             return all;
         }
-        String key = step.replace("~1", "/").replace("~0", "~");
+        String key = Patch.name(step);
         JsonNode next =
                 value.isArray() && key.matches("0|[1-9][0-9]{0,8}") ? value.get(Integer.parseInt(key)) : value.get(key);
         if (next == null) {

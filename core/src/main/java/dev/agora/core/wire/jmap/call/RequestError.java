@@ -1,6 +1,7 @@
 package dev.agora.core.wire.jmap.call;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.wire.http.HttpRequest;
 import java.io.IOException;
 
 /** A request fails as a whole: problem details for an HTTP answer (RFC 8620 §3.6.1, RFC 7807). */
@@ -39,6 +40,13 @@ public final class RequestError extends Exception {
     /** An error that HTTP has a status for. */
     public static RequestError http(int status, String detail) {
         return new RequestError(status, "about:blank", detail);
+    }
+
+    /** Refuses a request that has another HTTP method than this one. */
+    public static void requireMethod(HttpRequest request, String method) throws RequestError {
+        if (!request.is(method)) {
+            throw http(405, "the method here is " + method);
+        }
     }
 
     /** The status of the answer. */
