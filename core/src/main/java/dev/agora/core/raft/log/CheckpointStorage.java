@@ -5,7 +5,6 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -94,11 +93,16 @@ public final class CheckpointStorage implements StateMachineStorage {
     }
 
     @Override
-    public void cleanupOldSnapshots(SnapshotRetentionPolicy policy) throws IOException {
-        List<Path> newestFirst = new ArrayList<>(snapshots(home()));
-        newestFirst.sort(Comparator.comparing(CheckpointStorage::at).reversed());
-        int keep = Math.max(1, policy.getNumSnapshotsRetained());
-        for (Path old : newestFirst.subList(Math.min(keep, newestFirst.size()), newestFirst.size())) {
+    public void cleanupOldSnapshots(SnapshotRetentionPolicy policy) {
+        // Ratis calls this between two entries, and to delete a large store takes long. LogCompaction has it done.
+    }
+
+    /** Deletes all snapshots in a state machine directory but the newest. May take a second for each gigabyte that the store has let go of. */
+    public static void deleteOld(Path home) throws IOException {
+        for (Path old : snapshots(home).stream()
+                .sorted(Comparator.comparing(CheckpointStorage::at).reversed())
+                .skip(1)
+                .toList()) {
             DurableFiles.deleteTree(old);
         }
     }

@@ -1,5 +1,6 @@
 package dev.agora.core.raft.replication;
 
+import dev.agora.core.raft.log.CheckpointStorage;
 import dev.agora.core.raft.log.LogApplier;
 import dev.agora.core.raft.log.LogInspection;
 import dev.agora.core.raft.log.RatisGroup;
@@ -20,7 +21,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Has a snapshot taken when the log has grown by many bytes; Ratis counts only entries. The log holds each small message a second time, and a start reads all of it.
  * Also has one taken when the state wants it, so that deleted mail leaves the log and the last snapshot.
- * Postpones snapshots while a follower catches up, since each one deletes what that follower is being sent. Runs on a lane of its own. Source: Raft thesis §5.1.2.
+ * Postpones snapshots while a follower catches up, since each one deletes what that follower is being sent. Deletes the old snapshots.
+ * Runs on a lane of its own. Source: Raft thesis §5.1.2.
  */
 public final class LogCompaction implements AutoCloseable {
     /** Bytes of log behind the last snapshot that call for the next one. */
@@ -65,12 +67,17 @@ public final class LogCompaction implements AutoCloseable {
 
     private void look() {
         RaftServer.Division division = ratis.division();
-        if (division == null
-                || !division.getInfo().isAlive()
-                || division.getInfo().getLeaderId() == null) {
+        if (division == null || !division.getInfo().isAlive()) {
             return;
         }
         try {
+            CheckpointStorage.deleteOld(division.getRaftStorage()
+                    .getStorageDir()
+                    .getStateMachineDir()
+                    .toPath());
+            if (division.getInfo().getLeaderId() == null) {
+                return;
+            }
             incoming.expire(IncomingSnapshots.folder(division));
             long slowest = division.getCommitInfos().stream()
                     .mapToLong(CommitInfoProto::getCommitIndex)
