@@ -67,7 +67,14 @@ public final class MimePart {
     public Optional<Slice> decoded() {
         return isMultipart()
                 ? Optional.of(body())
-                : TransferEncoding.decodeAll(structure.labels().encoding(), body(), structure.decodedOctets());
+                : TransferEncoding.decodeAll(structure.labels().encoding(), body(), decodedOctets());
+    }
+
+    /** Earlier versions stored the encoded size of an enclosed message, and their summaries stay (ADR 68). */
+    private int decodedOctets() {
+        return structure.embedded().isPresent()
+                ? TransferEncoding.decodedOctets(structure.labels().encoding(), body())
+                : structure.decodedOctets();
     }
 
     /** The first {@code most} octets of the body with its transfer encoding removed; empty when that is unknown. */

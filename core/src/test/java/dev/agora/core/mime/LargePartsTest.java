@@ -29,6 +29,21 @@ final class LargePartsTest {
     }
 
     @Test
+    void decodesAnEnclosedMessageThatAnEarlierVersionStored() {
+        byte[] bytes = ("Content-Type: message/rfc822\r\nContent-Transfer-Encoding: base64\r\n\r\n"
+                        + "QUJD\r\n".repeat(50_000))
+                .getBytes(StandardCharsets.US_ASCII);
+        PartStructure now = MimePart.of(MessageBytes.of(bytes)).structure();
+        PartStructure stored = new PartStructure(
+                now.place(), now.lines(), now.octets(), now.type(), now.labels(), now.children(), now.embedded());
+
+        Slice decoded = new MimePart(MessageBytes.of(bytes), stored).decoded().orElseThrow();
+
+        assertThat(decoded.size()).isEqualTo(150_000);
+        assertThat(decoded).hasToString("ABC".repeat(50_000));
+    }
+
+    @Test
     void readsABoundedNumberOfFields() {
         MimePart message = read("a: b\r\n".repeat(2 * HeaderBlock.MOST_FIELDS) + "\r\ntext");
 
