@@ -3,6 +3,7 @@ package dev.agora.distribution;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.model.Release;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -16,16 +17,25 @@ import org.junit.jupiter.params.provider.ValueSource;
 class LauncherIT {
     @Test
     void startsFromAFolderWithASpaceInItsName(@TempDir Path folder) throws Exception {
-        Path bin = Files.createDirectories(folder.resolve("my mail/bin"));
-        for (String script : List.of("agora", "find-java")) {
-            Files.copy(
-                    Archive.home().resolve("bin").resolve(script),
-                    bin.resolve(script),
-                    StandardCopyOption.COPY_ATTRIBUTES);
-        }
+        Path bin = copyScripts(folder.resolve("my mail"));
         Files.createSymbolicLink(bin.resolveSibling("lib"), Archive.home().resolve("lib"));
 
         assertThat(Tool.run(bin.resolve("agora").toString(), "--version")).contains(Release.VERSION);
+    }
+
+    @Test
+    void goesWithoutACacheThatWasMadeForOtherJars(@TempDir Path folder) throws Exception {
+        String agora = copyScripts(folder).resolve("agora").toString();
+        Path lib = folder.resolve("lib");
+        Tool.run("cp", "-Rs", Archive.home().toRealPath().resolve("lib").toString(), lib.toString());
+        String flags = "AGORA_JAVA_OPTIONS=-XX:+PrintCommandLineFlags";
+        assertThat(Tool.run("env", flags, agora, "--version")).contains("AOTCache=");
+
+        Files.copy(lib.resolve("agora-spi-" + Release.VERSION + ".jar"), lib.resolve("agora-other.jar"));
+
+        assertThat(Tool.run("env", flags, agora, "--version"))
+                .contains(Release.VERSION)
+                .doesNotContain("AOTCache=");
     }
 
     @ParameterizedTest
@@ -37,5 +47,16 @@ class LauncherIT {
         assertThat(Tool.run("env", collector, agora, "--version")).contains(Release.VERSION);
         assertThat(Tool.run("env", collector, agora, "cluster", "key", "generate"))
                 .isNotBlank();
+    }
+
+    private static Path copyScripts(Path home) throws IOException {
+        Path bin = Files.createDirectories(home.resolve("bin"));
+        for (String script : List.of("agora", "find-java")) {
+            Files.copy(
+                    Archive.home().resolve("bin").resolve(script),
+                    bin.resolve(script),
+                    StandardCopyOption.COPY_ATTRIBUTES);
+        }
+        return bin;
     }
 }
