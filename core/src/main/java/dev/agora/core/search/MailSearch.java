@@ -403,8 +403,8 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
     private WordIndex openOrRebuild() throws IOException {
         try {
             return WordIndex.open(folder);
-        } catch (IOException | IllegalArgumentException damaged) {
-            log.warn("the search index in {} is damaged ({}): it is made anew", folder, damaged.toString());
+        } catch (IOException | IllegalArgumentException unusable) {
+            log.warn("the search index in {} cannot be used ({}): it is made anew", folder, unusable.toString());
             deleteFolder();
             return WordIndex.open(folder);
         }
