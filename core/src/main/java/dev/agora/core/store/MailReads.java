@@ -279,7 +279,7 @@ public final class MailReads {
         return goesOn[0];
     }
 
-    /** Octets that an account uploaded lately, whether or not messages name them by now. */
+    /** Octets that an account uploaded lately and has not imported as messages. */
     public long uploaded(AccountId account) {
         byte[] octets = state.get(Table.META, Keys.uploaded(account));
         return octets == null ? 0 : Keys.number(octets);

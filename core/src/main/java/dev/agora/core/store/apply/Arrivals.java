@@ -49,6 +49,8 @@ final class Arrivals {
         for (Command.Append.Arrival arrival : command.messages()) {
             if (arrival.fingerprint().length == 0) {
                 requireLight(edit, command);
+                Uploads.imported(
+                        edit.writes(), edit.id(), arrival.message().body().blob());
             }
             StoredEmail.Content content = new StoredEmail.Content(
                     arrival.message().body().blob(),

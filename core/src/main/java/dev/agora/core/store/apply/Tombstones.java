@@ -22,8 +22,8 @@ final class Tombstones {
         MailReads reads = new MailReads(writes);
         if (reads.logFormat() >= LogFormats.BOUNDED_WORK
                 && reads.account(account).isEmpty()) {
-            return new OperationResult
-                    .Done(); // A mark could land among the rows that the removal of the account has passed.
+            // A mark could land among the rows that the removal of the account has passed.
+            return new OperationResult.Done();
         }
         for (Tombstone tombstone : command.tombstones()) {
             Position at = tombstone.at();

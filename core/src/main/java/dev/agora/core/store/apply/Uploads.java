@@ -66,13 +66,26 @@ final class Uploads {
         return due.size() == most;
     }
 
-    /** The row of an upload holds its octets, or nothing when an older format did not count it. */
+    /** Notes that a blob became a message. If it was uploaded, the account's quota counts it from now on, in place of the uploads. */
+    static void imported(WriteSet writes, AccountId account, BlobId blob) {
+        byte[] millis = writes.get(Table.BLOB_USES, Keys.blobUse(blob, account, 0));
+        if (millis != null) {
+            uncount(writes, account, Keys.upload(Keys.number(millis), account, blob));
+        }
+    }
+
     private static void remove(WriteSet writes, AccountId account, byte[] key) {
+        uncount(writes, account, key);
+        writes.delete(Table.UPLOADS, key);
+    }
+
+    /** The row of an upload holds its octets while it is counted. Older formats count none, so nothing is written for them. */
+    private static void uncount(WriteSet writes, AccountId account, byte[] key) {
         byte[] octets = writes.get(Table.UPLOADS, key);
         if (octets != null && octets.length > 0) {
             count(writes, account, -Keys.number(octets));
+            writes.put(Table.UPLOADS, key, new byte[0]);
         }
-        writes.delete(Table.UPLOADS, key);
     }
 
     private static void count(WriteSet writes, AccountId account, long more) {

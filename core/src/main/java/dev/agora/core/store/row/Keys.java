@@ -46,7 +46,7 @@ import java.util.Optional;
  * BLOBS            sha-256 32                                      the bytes as they are
  * BLOB_USES        sha-256 32, account 8, email 8 (0 = an upload)   empty | upload: millis 8
  * LARGE_BLOBS      sha-256 32                                      octets 8
- * UPLOADS          millis 8, account 8, sha-256 32                 octets 8, or empty before format 10; until they are purged
+ * UPLOADS          millis 8, account 8, sha-256 32                 octets 8, or empty when it is not counted; until they are purged
  * OBJECTS          account 8, kind 1, id 8 (0 = their number)      ObjectRow | number 8
  * JOBS             operation id 16                                 JobRow
  * JOB_PROGRESS     operation id 16                                 JobProgressRow | of a deleted account: place of the table 1, last key removed
@@ -113,7 +113,7 @@ public final class Keys {
         return text(TASK + name);
     }
 
-    /** The octets of an account's uploads that are not forgotten yet. */
+    /** The octets of an account's uploads that are neither imported nor forgotten yet. */
     public static byte[] uploaded(AccountId account) {
         return text("uploaded " + account);
     }

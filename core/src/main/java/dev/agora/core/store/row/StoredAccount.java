@@ -61,7 +61,7 @@ public record StoredAccount(
             return quota > 0 && octets + more > quota;
         }
 
-        /** Why an upload is refused after {@code uploaded} octets of recent ones. Together they may be as large as the quota (RFC 8620 §6.1). */
+        /** Why an upload is refused after {@code uploaded} octets of recent ones. Together they may be as large as the quota (ADR 70). */
         public Optional<String> problemOfUpload(long uploaded, long more) {
             return quota > 0 && uploaded + more > quota
                     ? Optional.of("the uploads of the last hour would exceed the account's quota of " + quota

@@ -236,6 +236,27 @@ final class BoundedWorkTest {
         assertThat(store.<Long>read(reads -> reads.uploaded(ANN))).isZero();
     }
 
+    /** Some clients save a draft by uploading and importing it, again and again. */
+    @Test
+    void countsNoUploadThatBecameAMessage() {
+        apply(new Command.SetQuota("ann", 100));
+        bound();
+        for (int draft = 1; draft <= 3; draft++) {
+            Body body = body(draft, 60);
+            var arrival = new Command.Append.Arrival(new NewMessage(body, new byte[1], List.of()), List.of(), now);
+
+            assertThat(refusal(apply(new Command.Upload(ANN, body)))).isEmpty();
+            apply(new Command.Append(ANN, List.of(DRAFTS), List.of(arrival)));
+            apply(new Command.ChangeEmails(ANN, List.of(new EmailChange.Destroy(new EmailId(draft)))));
+        }
+        now = now.plusSeconds(1);
+        apply(new Command.Purge(0));
+
+        assertThat(store.<Long>read(reads -> reads.uploaded(ANN))).isZero();
+        assertThat(List.of(Table.UPLOADS, Table.BLOBS))
+                .allMatch(table -> store.readState(state -> state.isEmpty(table, new byte[0])));
+    }
+
     private void bound() {
         apply(new Command.FormatVersion(LogFormats.BOUNDED_WORK));
     }
