@@ -19,11 +19,13 @@ final class MemberFacts {
         this.self = self;
     }
 
-    /** Keeps the reason of a conviction or a leaving. */
+    /** Keeps the reason of a conviction or a leaving, until the member is forgotten. */
     void note(MembershipEvent event) {
         Member member = event.member();
         if (event instanceof MembershipEvent.StateMoved moved && !member.state().isLive()) {
             reasons.put(member.id(), "is " + member.state() + ": " + moved.reason());
+        } else if (event instanceof MembershipEvent.Forgotten) {
+            reasons.remove(member.id());
         }
     }
 

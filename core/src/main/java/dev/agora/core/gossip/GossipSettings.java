@@ -1,10 +1,12 @@
 package dev.agora.core.gossip;
 
+import com.google.protobuf.ByteString;
 import dev.agora.core.gossip.engine.GossipConfig;
 import dev.agora.core.model.BootId;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * How one node takes part in gossip.
@@ -18,5 +20,10 @@ public record GossipSettings(
     /** Copies the list. */
     public GossipSettings {
         seeds = List.copyOf(seeds);
+    }
+
+    /** The same with a way to tell front ends from replicas by what they say of themselves. */
+    public GossipSettings withFrontEnds(Predicate<ByteString> isFrontEnd) {
+        return new GossipSettings(node, boot, bind, advertise, seeds, config.withFrontEnds(isFrontEnd));
     }
 }

@@ -11,6 +11,7 @@ import dev.agora.core.gossip.engine.PeerFact;
 import dev.agora.core.gossip.engine.Silence;
 import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Ticker;
 import java.util.List;
@@ -43,7 +44,13 @@ public final class GossipMembership implements Membership, AutoCloseable {
         this.alarms = alarms;
         Member own = new Member(settings.node(), settings.boot(), MemberState.ALIVE, metadata, settings.advertise());
         this.view = new MembershipView(own, List.of(own));
-        this.gossip = UdpGossip.start(settings, MetadataCodec.encode(metadata), sealer, ticker, random, this::changed);
+        this.gossip = UdpGossip.start(
+                settings.withFrontEnds(GossipMembership::isFrontEnd),
+                MetadataCodec.encode(metadata),
+                sealer,
+                ticker,
+                random,
+                this::changed);
     }
 
     /**
@@ -167,6 +174,10 @@ public final class GossipMembership implements Membership, AutoCloseable {
                                 member, moved.before(), moved.reason(), moved.accusation()));
             }
             case PeerChange.Redescribed described -> tell(described.fact(), MembershipEvent.Described::new);
+            case PeerChange.Forgot(var fact) -> {
+                log.info("member {} is forgotten: it is a front end, and {}", fact.id(), fact.status());
+                tell(fact, MembershipEvent.Forgotten::new);
+            }
             case PeerChange.SelfChanged changed -> {
                 log.debug("this node {}: {}", changed.fact().id(), changed.reason());
                 tell(changed.fact(), MembershipEvent.Described::new);
@@ -197,6 +208,12 @@ public final class GossipMembership implements Membership, AutoCloseable {
                 }
             }
         });
+    }
+
+    private static boolean isFrontEnd(ByteString description) {
+        return MetadataCodec.decode(description)
+                .filter(metadata -> metadata.replica() == ReplicaKind.NONE)
+                .isPresent();
     }
 
     private static Optional<Member> member(PeerFact fact) {

@@ -22,4 +22,7 @@ public sealed interface MembershipEvent {
 
     /** A member was seen for the first time, or for the first time in this start of its process. */
     record Joined(Member member) implements MembershipEvent {}
+
+    /** A front end that was not live is in the view no more; what is kept for it may go. It joins anew if it lives after all. */
+    record Forgotten(Member member) implements MembershipEvent {}
 }

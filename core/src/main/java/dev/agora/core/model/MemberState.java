@@ -9,7 +9,7 @@ public enum MemberState {
     ALIVE(0),
     /** Accused of silence; may refute. */
     SUSPECT(1),
-    /** Convicted of being dead; probed on at a falling rate, and may still refute when a partition heals. */
+    /** Convicted of being dead; a replica is probed on at a falling rate. It may still refute when a partition heals. */
     DOWN(2),
     /** Said that it stops; final for this start of its process. */
     STOPPED(3),

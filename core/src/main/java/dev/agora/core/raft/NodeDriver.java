@@ -381,7 +381,8 @@ final class NodeDriver implements Joining.Hears {
     }
 
     private static void publish(ClusterId cluster, MembershipView view) {
-        view.members()
+        view.members().stream()
+                .filter(member -> member.metadata().replica() != ReplicaKind.NONE)
                 .forEach(member -> PeerNames.publish(
                         cluster, member.id(), member.metadata().rpc()));
     }

@@ -86,11 +86,14 @@ final class Reconnection {
 
     /** Takes a change of membership; does not block. */
     void changed(MembershipEvent event) {
+        if (event instanceof MembershipEvent.Forgotten(var member)) {
+            rpc.forget(member.id());
+        }
         boolean isBack = switch (event) {
             case MembershipEvent.StateMoved moved ->
                 moved.before() != MemberState.ALIVE && moved.member().state() == MemberState.ALIVE;
             case MembershipEvent.Joined joined -> joined.member().state() == MemberState.ALIVE;
-            case MembershipEvent.Described _ -> false;
+            case MembershipEvent.Described _, MembershipEvent.Forgotten _ -> false;
         };
         Long renewed = renewedNanos.get(event.member().id());
         if (isBack && (renewed == null || ticker.nanos() - renewed > silence.toNanos())) {

@@ -68,7 +68,12 @@ public final class GrpcNodeRpc implements NodeRpc, AutoCloseable {
     /** Goes on with another certificate and other authorities: the next calls open new connections, calls under way end on the old ones. */
     public void renew(TlsMaterial changed) {
         tls = context(changed);
-        byNode.keySet().forEach(node -> retire(byNode.remove(node)));
+        byNode.keySet().forEach(this::forget);
+    }
+
+    /** Gives up the connection to {@code node}; calls under way end on it, and a later call opens a new one. */
+    public void forget(NodeId node) {
+        retire(byNode.remove(node));
     }
 
     private static void retire(@Nullable RpcChannel channel) {

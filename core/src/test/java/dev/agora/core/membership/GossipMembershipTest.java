@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -30,6 +31,9 @@ class GossipMembershipTest {
     private final List<GossipMembership> nodes = new ArrayList<>();
     private final List<Boolean> clashes = new CopyOnWriteArrayList<>();
     private final RandomSource random = RandomSource.secure();
+
+    private final AtomicLong skippedNanos = new AtomicLong();
+    private final Ticker ticker = () -> Ticker.system().nanos() + skippedNanos.get();
 
     @AfterEach
     void closeAll() {
@@ -100,6 +104,29 @@ class GossipMembershipTest {
     }
 
     @Test
+    void forgetsAStoppedFrontEndButNoStoppedReplica() {
+        GossipMembership one = start(1, KEY, List.of());
+        GossipMembership replica = start(2, KEY, seedOf(one));
+        GossipMembership frontEnd = start(3, KEY, seedOf(one), 0, ReplicaKind.NONE);
+        List<MembershipEvent> heard = new CopyOnWriteArrayList<>();
+        one.listen(heard::add);
+        for (GossipMembership node : List.of(replica, frontEnd)) {
+            int id = node.view().self().id().value();
+            awaitState(one, id, MemberState.ALIVE);
+            awaitState(node, 1, MemberState.ALIVE);
+            node.stop();
+            awaitState(one, id, MemberState.STOPPED);
+        }
+
+        skippedNanos.set(Duration.ofHours(1).toNanos());
+
+        await().atMost(LIMIT).until(() -> heard.stream().anyMatch(MembershipEvent.Forgotten.class::isInstance));
+        assertThat(one.view().members())
+                .extracting(member -> member.id().value())
+                .containsExactly(1, 2);
+    }
+
+    @Test
     void nodeWithAnotherKeySeesNobodyAndIsCounted() {
         GossipMembership one = start(1, KEY, List.of());
         GossipMembership stranger = start(2, KEY + 1, seedOf(one));
@@ -150,6 +177,10 @@ class GossipMembershipTest {
     }
 
     private GossipMembership start(int id, long key, List<HostPort> seeds, int port) {
+        return start(id, key, seeds, port, ReplicaKind.VOTER);
+    }
+
+    private GossipMembership start(int id, long key, List<HostPort> seeds, int port, ReplicaKind kind) {
         BootId boot = random.bootId();
         HostPort address = new HostPort("127.0.0.1", port);
         GossipSettings settings =
@@ -157,7 +188,7 @@ class GossipMembershipTest {
         NodeMetadata metadata = new NodeMetadata(
                 new HostPort("127.0.0.1", 7911),
                 new HostPort("127.0.0.1", 8911),
-                ReplicaKind.VOTER,
+                kind,
                 Optional.empty(),
                 random.dataId(),
                 List.of(),
@@ -166,7 +197,7 @@ class GossipMembershipTest {
                 0,
                 0);
         GossipMembership node = GossipMembership.start(
-                settings, metadata, new TestSealer(key, new NodeId(id), boot), Ticker.system(), random, alarms());
+                settings, metadata, new TestSealer(key, new NodeId(id), boot), ticker, random, alarms());
         nodes.add(node);
         return node;
     }

@@ -83,6 +83,13 @@ class NodeRpcSilenceIT {
     }
 
     @Test
+    void closesTheConnectionToAForgottenNode() {
+        rpc.forget(ONE);
+
+        await().atMost(LONG).until(() -> clients.stream().allMatch(Socket::isClosed));
+    }
+
+    @Test
     void closesAConnectionWhoseCallerIsNotHeard() {
         cut.addAll(clients);
 

@@ -15,6 +15,8 @@ import java.util.OptionalLong;
  */
 final class OriginRow {
     private static final int SILENT_HEARTBEATS = 10;
+    /** A front end needs longer than this to join, to change something and to end. */
+    private static final long LONG_PAUSE_NANOS = 5_000_000_000L;
 
     private final ReceivingParts parts;
     private final NodeId node;
@@ -89,6 +91,10 @@ final class OriginRow {
         } else if (doubtSinceNanos.isEmpty()) {
             doubtSinceNanos = OptionalLong.of(nowNanos);
             hellos.soon(nowNanos);
+        }
+        if (before.standing() == Standing.GONE && before.boot().equals(now.boot())) {
+            // Gossip does not tell of front ends that came and went on the other side of a partition (ADR 73).
+            resync("node " + node + " is back, and front ends may have come and gone meanwhile", nowNanos);
         }
         if (before.standing() != Standing.LIVE) {
             hellos.soon(nowNanos);
@@ -198,8 +204,11 @@ final class OriginRow {
     }
 
     /** This node stood still for a while. */
-    void postpone(long pauseNanos) {
+    void postpone(long pauseNanos, long nowNanos) {
         plan.postpone(pauseNanos);
+        if (isLive() && pauseNanos > LONG_PAUSE_NANOS) {
+            resync("this node stood still, and front ends may have come and gone meanwhile", nowNanos);
+        }
     }
 
     /** Time passed; this node has published up to {@code position}, and has so many peers. */

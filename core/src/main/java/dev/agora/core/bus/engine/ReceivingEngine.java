@@ -137,7 +137,7 @@ public final class ReceivingEngine {
         long pauseNanos = lastTickNanos == 0 ? 0 : nowNanos - lastTickNanos;
         lastTickNanos = nowNanos;
         if (pauseNanos > heartbeatNanos / 2) { // This node stood still: its repairs get the time that it did not run.
-            rows.values().forEach(row -> row.postpone(pauseNanos));
+            rows.values().forEach(row -> row.postpone(pauseNanos, nowNanos));
         }
         rows.values().forEach(row -> row.tick(position, rows.size(), nowNanos));
         resyncs.tick(nowNanos);

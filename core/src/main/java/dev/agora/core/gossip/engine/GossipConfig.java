@@ -1,6 +1,8 @@
 package dev.agora.core.gossip.engine;
 
+import com.google.protobuf.ByteString;
 import java.time.Duration;
+import java.util.function.Predicate;
 
 /**
  * Times and bounds of the protocol.
@@ -11,6 +13,7 @@ import java.time.Duration;
  * @param deadProbeLimit longest pause between probes of a dead member
  * @param phiSuspect phi at which a silence is suspicious
  * @param phiConvict phi at which the silence of a suspected member convicts it
+ * @param isFrontEnd tells from what a node says of itself whether it is a front end; the presets take no node for one
  */
 public record GossipConfig(
         Duration heartbeat,
@@ -18,7 +21,8 @@ public record GossipConfig(
         int packetBytes,
         Duration deadProbeLimit,
         double phiSuspect,
-        double phiConvict) {
+        double phiConvict,
+        Predicate<ByteString> isFrontEnd) {
     /** Largest sealed datagram. */
     public static final int MTU_BYTES = 1400;
 
@@ -53,22 +57,28 @@ public record GossipConfig(
 
     /** The same with another heartbeat. */
     public GossipConfig withHeartbeat(Duration period) {
-        return new GossipConfig(period, helpers, packetBytes, deadProbeLimit, phiSuspect, phiConvict);
+        return new GossipConfig(period, helpers, packetBytes, deadProbeLimit, phiSuspect, phiConvict, isFrontEnd);
     }
 
     /** The same for a seal that adds {@code overheadBytes}. */
     public GossipConfig withSealOverhead(int overheadBytes) {
-        return new GossipConfig(heartbeat, helpers, MTU_BYTES - overheadBytes, deadProbeLimit, phiSuspect, phiConvict);
+        return new GossipConfig(
+                heartbeat, helpers, MTU_BYTES - overheadBytes, deadProbeLimit, phiSuspect, phiConvict, isFrontEnd);
     }
 
     /** The same with other levels of doubt. */
     public GossipConfig withPhi(double suspect, double convict) {
-        return new GossipConfig(heartbeat, helpers, packetBytes, deadProbeLimit, suspect, convict);
+        return new GossipConfig(heartbeat, helpers, packetBytes, deadProbeLimit, suspect, convict, isFrontEnd);
+    }
+
+    /** The same with a way to tell front ends from replicas. */
+    public GossipConfig withFrontEnds(Predicate<ByteString> test) {
+        return new GossipConfig(heartbeat, helpers, packetBytes, deadProbeLimit, phiSuspect, phiConvict, test);
     }
 
     private static GossipConfig of(Duration heartbeat, Duration deadProbeLimit) {
         return new GossipConfig(
-                heartbeat, 3, MTU_BYTES - SEAL_ALLOWANCE_BYTES, deadProbeLimit, PHI_SUSPECT, PHI_CONVICT);
+                heartbeat, 3, MTU_BYTES - SEAL_ALLOWANCE_BYTES, deadProbeLimit, PHI_SUSPECT, PHI_CONVICT, _ -> false);
     }
 
     /** How often the driver gives a {@link GossipEvent.Tick}. */
@@ -113,6 +123,11 @@ public record GossipConfig(
     /** How long a peer whose port is closed has at least to answer the last ping. */
     long leastAnswerNanos() {
         return heartbeatNanos() / 20;
+    }
+
+    /** How long a front end that is not live stays in the view. */
+    long forgetNanos() {
+        return 300 * heartbeatNanos();
     }
 
     long syncNanos() {

@@ -171,6 +171,7 @@ public final class GossipEngine {
         if (nextHeartbeatNanos - nowNanos <= 0) {
             nextHeartbeatNanos = nowNanos + config.heartbeatNanos() - config.slackNanos();
             strangers.next();
+            table.forgetDeparted(nowNanos);
             prober.heartbeat(nowNanos);
             clash.heartbeat(prober, nowNanos);
             if (livePeers() == 0 || heartbeats % SEEDS_EVERY_HEARTBEATS == 0) {
@@ -371,6 +372,9 @@ public final class GossipEngine {
             if (fact.id().equals(self.id())) {
                 toldOfSelf(fact, teller, datagram.from(), nowNanos);
             } else {
+                table.objection(fact, teller)
+                        .ifPresent(
+                                last -> outbox.send(datagram.from(), new GossipMessage.News(List.of()), List.of(last)));
                 boolean wasAlive = isAlive(fact.id());
                 table.merge(fact, teller, nowNanos);
                 if (wasAlive && !isAlive(fact.id())) {

@@ -11,17 +11,21 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The peers known, this node not included, and the rules by which a fact moves them: (epoch, then incarnation, then status), and the
- * description's version by itself. Confined to the gossip lane.
+ * description's version by itself. Replicas stay for ever; a front end that is not live is forgotten (ADR 73). Confined to the gossip lane.
  */
 final class MemberTable {
-    /** Most peers remembered; facts of further ones are ignored. */
+    /** Most peers in the view. A departed front end gives way to a further peer; without one, the further peer is ignored. */
     static final int MAX_PEERS = 4096;
     /** How long the convictions by a node that was down count as suspicions only. */
     private static final int LATELY_HEARTBEATS = 10;
+
+    private static final NodeId FIRST = new NodeId(1);
+    private static final NodeId LAST = new NodeId(Integer.MAX_VALUE);
 
     private final GossipConfig config;
     private final Self self;
@@ -30,6 +34,7 @@ final class MemberTable {
     private final Rumours rumours;
     private final Outbox outbox;
     private final NavigableMap<NodeId, Peer> peers = new TreeMap<>();
+    private final Forgotten forgotten = new Forgotten();
     /** Null after a change, until it is asked for. */
     private @Nullable Summary summary;
 
@@ -56,20 +61,34 @@ final class MemberTable {
         return summary().live();
     }
 
-    /** Hash of all facts, this node's own included. */
+    /** Hash of the facts that push-pull compares. */
     long viewHash() {
         return peersHash + self.fact().hash();
     }
 
     /** All facts, this node's own included. */
     List<PeerFact> all() {
-        return all(new NodeId(1), new NodeId(Integer.MAX_VALUE));
+        return facts(FIRST, LAST, _ -> true);
     }
 
-    /** The facts of node ids from {@code first} to {@code last}, this node's own included, in ascending order. */
-    List<PeerFact> all(NodeId first, NodeId last) {
+    /** The facts that push-pull compares: all but those of departed front ends. */
+    List<PeerFact> shared() {
+        return shared(FIRST, LAST);
+    }
+
+    /** The same of node ids from {@code first} to {@code last}. */
+    List<PeerFact> shared(NodeId first, NodeId last) {
+        return facts(first, last, peer -> !peer.isDeparted());
+    }
+
+    /** In ascending order, this node's own fact included. */
+    private List<PeerFact> facts(NodeId first, NodeId last, Predicate<Peer> isMeant) {
         List<PeerFact> facts = new ArrayList<>();
-        peers.subMap(first, true, last, true).values().forEach(peer -> facts.add(peer.fact()));
+        for (Peer peer : peers.subMap(first, true, last, true).values()) {
+            if (isMeant.test(peer)) {
+                facts.add(peer.fact());
+            }
+        }
         if (first.compareTo(self.id()) <= 0 && self.id().compareTo(last) <= 0) {
             int place = Collections.binarySearch(facts, self.fact(), Comparator.comparing(PeerFact::id));
             facts.add(-1 - place, self.fact());
@@ -89,7 +108,7 @@ final class MemberTable {
             return;
         }
         PeerFact known = peer.fact();
-        if (!known.start().boot().equals(fact.start().boot())) {
+        if (!known.isOfSameStart(fact)) {
             if (fact.start().epoch() > known.start().epoch()) {
                 admit(fact, teller, nowNanos);
             }
@@ -101,6 +120,37 @@ final class MemberTable {
         }
         mergeDescription(peer, fact);
         mergeStatus(peer, fact, teller, nowNanos);
+    }
+
+    /**
+     * The answer to a node that calls a departed or forgotten front end alive; empty for any other fact. Push-pull does not carry
+     * such front ends, so only this answer corrects the teller.
+     */
+    Optional<PeerFact> objection(PeerFact claim, NodeId teller) {
+        if (claim.status() != MemberState.ALIVE) {
+            return Optional.empty(); // An objection is never objected to.
+        }
+        return Optional.ofNullable(peers.get(claim.id()))
+                .filter(Peer::isDeparted)
+                .map(peer -> Prober.brief(peer.fact()))
+                .or(() -> forgotten.find(claim.id()))
+                .filter(last -> last.overrules(claim))
+                .map(last -> {
+                    // Perhaps it was this node that was cut off, so a third node gives the front end the time to
+                    // refute.
+                    boolean mayLive = last.status() == MemberState.DOWN && last.isOfSameStart(claim);
+                    return mayLive && !teller.equals(claim.id())
+                            ? last.withStatus(MemberState.SUSPECT, self.id().value())
+                            : last;
+                });
+    }
+
+    /** Drops the front ends that departed long enough ago. */
+    void forgetDeparted(long nowNanos) {
+        peers.values().stream()
+                .filter(peer -> peer.isDeparted() && peer.deadForNanos(nowNanos) >= config.forgetNanos())
+                .toList()
+                .forEach(this::forget);
     }
 
     /** Whether this start of a peer is alive or suspected. */
@@ -177,8 +227,8 @@ final class MemberTable {
     }
 
     /**
-     * Dead and stopped peers whose probe is due. The living share this work: whoever comes back after a cut is found within about a heartbeat,
-     * however long the cut was and however many they are.
+     * Dead and stopped replicas whose probe is due. The living share this work: whoever comes back after a cut is found within about a heartbeat,
+     * however long the cut was and however many they are. A front end comes back by its own probes of the replicas.
      *
      * @param chance from 0 to 1; without it all would probe at the same moment, and then nobody for long
      */
@@ -186,6 +236,7 @@ final class MemberTable {
         long share = config.heartbeatNanos() * Math.max(1, live().size() / 2);
         long limit = (long) (Math.min(config.deadProbeLimit().toNanos(), share) * (1 - chance / 2));
         return peers.values().stream()
+                .filter(peer -> !peer.isFrontEnd())
                 .filter(peer ->
                         peer.fact().status() == MemberState.DOWN || peer.fact().status() == MemberState.STOPPED)
                 .filter(peer -> peer.deadProbeIsDue(limit, nowNanos))
@@ -205,11 +256,18 @@ final class MemberTable {
 
     private void admit(PeerFact fact, NodeId teller, long nowNanos) {
         Peer before = peers.get(fact.id());
-        if (!fact.description().isPresent() || (before == null && peers.size() >= MAX_PEERS)) {
+        if (!fact.description().isPresent()) {
             return; // A short rumour; push-pull brings the whole fact.
         }
-        Peer peer = new Peer(fact);
+        Peer peer = new Peer(fact, config.isFrontEnd().test(fact.description().bytes()));
+        if (before == null && (isOutdated(peer) || !makeRoom(nowNanos))) {
+            return;
+        }
         peers.put(fact.id(), peer);
+        forgotten.remove(fact.id());
+        if (peer.isFrontEnd()) {
+            peer.cameBack(nowNanos); // It may come from a long partition, with convictions of all others.
+        }
         String reason = teller.equals(fact.id()) ? "said so itself" : "told by " + teller;
         outbox.report(new PeerChange.Joined(fact, reason));
         if (fact.status() == MemberState.SUSPECT) {
@@ -217,8 +275,34 @@ final class MemberTable {
         } else if (!fact.status().isLive()) {
             peer.died(config.heartbeatNanos(), nowNanos);
         }
-        changed(before == null ? 0 : before.fact().hash(), peer);
+        changed(before == null ? 0 : before.hash(), peer);
         spread(fact, true);
+    }
+
+    /** Hearsay of a departed front end is not taken: else each new node would keep it for its own time, and pass it on to the next. */
+    private boolean isOutdated(Peer stranger) {
+        return stranger.isDeparted()
+                || forgotten
+                        .find(stranger.fact().id())
+                        .filter(last -> last.overrules(stranger.fact()))
+                        .isPresent();
+    }
+
+    /** Returns whether one more peer fits. In a full table the front end that departed first gives way. */
+    private boolean makeRoom(long nowNanos) {
+        if (peers.size() >= MAX_PEERS) {
+            peers.values().stream()
+                    .filter(Peer::isDeparted)
+                    .max(Comparator.comparingLong(peer -> peer.deadForNanos(nowNanos)))
+                    .ifPresent(this::forget);
+        }
+        return peers.size() < MAX_PEERS;
+    }
+
+    private void forget(Peer departed) {
+        peers.remove(departed.fact().id());
+        forgotten.add(departed.fact());
+        outbox.report(new PeerChange.Forgot(departed.fact()));
     }
 
     private void mergeDescription(Peer peer, PeerFact fact) {
@@ -285,13 +369,13 @@ final class MemberTable {
     }
 
     private void update(Peer peer, PeerFact fact) {
-        long before = peer.fact().hash();
+        long before = peer.hash();
         peer.update(fact);
         changed(before, peer);
     }
 
     private void changed(long hashBefore, Peer peer) {
-        peersHash += peer.fact().hash() - hashBefore;
+        peersHash += peer.hash() - hashBefore;
         summary = null;
     }
 
@@ -353,12 +437,13 @@ final class MemberTable {
                 : new Accusation(named, watches.silence(peer.fact().start(), nowNanos));
     }
 
-    /** What a convicted node finds silent is rather its own fault: a node that hears nothing accuses everybody. */
+    /** What a convicted node finds silent is rather its own fault: a node that hears nothing accuses everybody. An unknown node may be a forgotten one. */
     private boolean isDown(int node) {
         return node > 0
+                && node != self.id().value()
                 && find(new NodeId(node))
-                        .filter(fact -> fact.status() == MemberState.DOWN)
-                        .isPresent();
+                        .filter(fact -> fact.status() != MemberState.DOWN)
+                        .isEmpty();
     }
 
     private boolean wasDownLately(int node, long nowNanos) {

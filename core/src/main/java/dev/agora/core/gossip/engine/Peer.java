@@ -6,18 +6,40 @@ import org.jspecify.annotations.Nullable;
 
 /** A peer's fact and what runs for it. Confined to the gossip lane. */
 final class Peer {
+    private final boolean isFrontEnd;
     private PeerFact fact;
     private @Nullable Suspicion suspicion;
+    private long diedNanos;
     private long nextDeadProbeNanos;
     private long deadPauseNanos;
     private OptionalLong backNanos = OptionalLong.empty();
 
-    Peer(PeerFact fact) {
+    Peer(PeerFact fact, boolean isFrontEnd) {
         this.fact = fact;
+        this.isFrontEnd = isFrontEnd;
     }
 
     PeerFact fact() {
         return fact;
+    }
+
+    boolean isFrontEnd() {
+        return isFrontEnd;
+    }
+
+    /** Whether it is a front end that is not live. Such a peer is only shown for a while: it is neither probed nor part of push-pull. */
+    boolean isDeparted() {
+        return isFrontEnd && !fact.status().isLive();
+    }
+
+    /** What it adds to the hash of the view. */
+    long hash() {
+        return isDeparted() ? 0 : fact.hash();
+    }
+
+    /** For how long it has been down, stopped or left; has no meaning while it is live. */
+    long deadForNanos(long nowNanos) {
+        return nowNanos - diedNanos;
     }
 
     /** Null unless it is suspected. */
@@ -50,6 +72,7 @@ final class Peer {
 
     /** Begins to probe it at a falling rate. */
     void died(long pauseNanos, long nowNanos) {
+        diedNanos = nowNanos;
         deadPauseNanos = pauseNanos;
         nextDeadProbeNanos = nowNanos + pauseNanos;
     }

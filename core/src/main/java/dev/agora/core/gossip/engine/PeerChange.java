@@ -16,6 +16,9 @@ public sealed interface PeerChange {
     /** A peer said something new of itself. */
     record Redescribed(PeerFact fact) implements PeerChange {}
 
+    /** A front end that was not live is in the view no more. */
+    record Forgot(PeerFact fact) implements PeerChange {}
+
     /** This node's own fact changed: it refuted, claimed an epoch, described itself, stopped. */
     record SelfChanged(PeerFact fact, String reason) implements PeerChange {}
 

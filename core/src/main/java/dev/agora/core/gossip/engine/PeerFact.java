@@ -29,6 +29,17 @@ public record PeerFact(
         return new PeerFact(start, address, incarnation, status, accuser, changed);
     }
 
+    /** Whether this fact of a node that is not live holds against {@code claim}, which says that the node lives. */
+    boolean overrules(PeerFact claim) {
+        return isOfSameStart(claim)
+                ? status.isFinal() || incarnation >= claim.incarnation
+                : start.epoch() >= claim.start.epoch();
+    }
+
+    boolean isOfSameStart(PeerFact other) {
+        return start.boot().equals(other.start.boot());
+    }
+
     /** Position and status, not who accused: equal views hash equally. */
     long hash() {
         long hash = Mixing.mix(start.boot().high() ^ id().value());

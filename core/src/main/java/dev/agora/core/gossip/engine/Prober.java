@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Pings: of ring neighbours and one member in turn each heartbeat, of seeds and the dead, on behalf of others. Confined to the gossip lane.
+ * Pings: of ring neighbours and one member in turn each heartbeat, of seeds and dead replicas, on behalf of others. Confined to the gossip lane.
  * Source: SWIM §3.1, Lifeguard §4.
  */
 final class Prober {

@@ -59,7 +59,7 @@ final class Reconciliation {
     /** Sends what the list lacks and asks for what this node lacks. */
     void compared(HostPort from, GossipMessage.Inventory theirs) {
         Set<Long> unknown = new LinkedHashSet<>(theirs.entries());
-        List<PeerFact> news = table.all(new NodeId(theirs.first()), new NodeId(theirs.last())).stream()
+        List<PeerFact> news = table.shared(new NodeId(theirs.first()), new NodeId(theirs.last())).stream()
                 .filter(fact -> !unknown.remove(entry(fact)))
                 .toList();
         if (!unknown.isEmpty()) {
@@ -75,13 +75,13 @@ final class Reconciliation {
     void asked(HostPort from, List<NodeId> wanted) {
         if (!wanted.isEmpty()) {
             Set<NodeId> ids = Set.copyOf(wanted);
-            List<PeerFact> near = table.all(Collections.min(wanted), Collections.max(wanted));
+            List<PeerFact> near = table.shared(Collections.min(wanted), Collections.max(wanted));
             send(from, near.stream().filter(fact -> ids.contains(fact.id())).toList());
         }
     }
 
     private void sendList(HostPort to) {
-        List<PeerFact> facts = table.all();
+        List<PeerFact> facts = table.shared();
         int most = (config.packetBytes() - GossipEngine.MESSAGE_BYTES) / Long.BYTES;
         int first = 1;
         for (int from = 0; from < facts.size(); from += most) {

@@ -76,8 +76,8 @@ public final class Happenings implements BusListener, AutoCloseable {
                 }
             }
             case MembershipEvent.Joined(var member) -> add(member, "has joined", "it has joined");
-            case MembershipEvent.Described _ -> {
-                // What a member says of itself is shown, and nothing that happened.
+            case MembershipEvent.Described _, MembershipEvent.Forgotten _ -> {
+                // The table of members shows both; neither is something that happened to the member.
             }
         }
     }

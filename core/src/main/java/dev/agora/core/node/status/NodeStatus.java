@@ -10,6 +10,7 @@ import dev.agora.core.bus.PeerHealth;
 import dev.agora.core.membership.CoordinatorReport;
 import dev.agora.core.membership.GossipMembership;
 import dev.agora.core.membership.Member;
+import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.notify.Notifier;
@@ -117,17 +118,24 @@ public record NodeStatus(
                 .flatMap(Happenings.Happening::reason)
                 .map(": "::concat)
                 .orElse("");
-        String remedy = remedy(member.id());
-        return switch (member.state()) {
-            case ALIVE ->
-                vitals.of(member.id()).stream()
+        return member.state() == MemberState.ALIVE
+                ? vitals.of(member.id()).stream()
                         .flatMap(told -> told.path("troubles").valueStream())
                         .map(Trouble::of)
-                        .toList();
+                        .toList()
+                : silence(member, why);
+    }
+
+    /** The trouble with a member that is silent. Front ends come and go, so one that said that it stops is no trouble. */
+    static List<Trouble> silence(Member member, String why) {
+        boolean isFrontEnd = member.metadata().replica() == ReplicaKind.NONE;
+        String remedy = isFrontEnd ? "; it is a front end, and is forgotten unless it comes back" : remedy(member.id());
+        return switch (member.state()) {
             case SUSPECT -> List.of(new Trouble(Trouble.SILENT, true, "it does not answer" + why));
             case DOWN -> List.of(new Trouble(Trouble.SILENT, true, "it is down" + why + remedy));
-            case STOPPED -> List.of(new Trouble(Trouble.SILENT, true, "it was stopped" + remedy));
-            case LEFT -> List.of();
+            case STOPPED ->
+                isFrontEnd ? List.of() : List.of(new Trouble(Trouble.SILENT, true, "it was stopped" + remedy));
+            case ALIVE, LEFT -> List.of();
         };
     }
 

@@ -340,6 +340,36 @@ class ReceivingEngineTest {
     }
 
     @Test
+    void resyncsWhenAConvictedNodeIsBack() {
+        follow();
+        members(fact(ONE, BOOT, Standing.GONE));
+
+        assertThat(only(Resync.class, live(BOOT)).reason()).contains("front ends may have come and gone");
+    }
+
+    @Test
+    void resyncsOnlyAfterALongStandstill() {
+        follow();
+        tick();
+
+        nowNanos += 4 * HEARTBEAT;
+        assertThat(tick()).noneMatch(Resync.class::isInstance);
+        nowNanos += 6 * HEARTBEAT;
+        assertThat(only(Resync.class, tick()).reason()).startsWith("this node stood still");
+    }
+
+    @Test
+    void deliversNoRecordedFrameOfAForgottenNode() {
+        follow();
+        give(frame(BOOT, 1));
+        members();
+
+        assertThat(give(frame(BOOT, 1))).noneMatch(Deliver.class::isInstance);
+        assertThat(answer(only(Hello.class, live(BOOT)), BOOT, 1, 1)).noneMatch(Deliver.class::isInstance);
+        assertThat(give(frame(BOOT, 2))).anyMatch(Deliver.class::isInstance);
+    }
+
+    @Test
     void letsListenersRereadOnceForAllResyncsThatComeTogether() {
         follow();
         List<ReceiveEffect> effects = new ArrayList<>(members(fact(ONE, BOOT, Standing.GONE)));

@@ -9,8 +9,10 @@ import dev.agora.core.runtime.RandomSource;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.IntPredicate;
@@ -19,6 +21,8 @@ import java.util.function.ToDoubleBiFunction;
 /** A seeded network of engines with loss, delay (hence reordering), duplicates, cuts and paused nodes; checks invariants after every event. */
 final class SimNetwork {
     static final int PORT = 1179;
+    static final ByteString FRONT_END = ByteString.copyFromUtf8("front end");
+    private static final ByteString REPLICA = ByteString.copyFrom(new byte[150]);
     private static final int SEAL_BYTES = 60;
 
     final SimClock clock = new SimClock();
@@ -73,6 +77,8 @@ final class SimNetwork {
         final List<Runnable> held = new ArrayList<>();
         long counter;
         long incarnation;
+        /** The starts that this node has forgotten. */
+        final Set<BootId> forgotten = new HashSet<>();
 
         SimNode(int id, BootId boot, GossipEngine engine, List<HostPort> seeds) {
             this.id = id;
@@ -88,6 +94,10 @@ final class SimNetwork {
                             && moved.fact().status() == MemberState.DOWN
                             && nodes.test(moved.fact().id().value()))
                     .count();
+        }
+
+        List<Integer> members() {
+            return engine.facts().stream().map(fact -> fact.id().value()).toList();
         }
 
         MemberState sees(int other) {
@@ -125,12 +135,25 @@ final class SimNetwork {
     }
 
     SimNode start(int id, int... seeds) {
+        return start(id, REPLICA, config.withFrontEnds(FRONT_END::equals), seeds);
+    }
+
+    SimNode startFrontEnd(int id, int... seeds) {
+        return start(id, FRONT_END, config.withFrontEnds(FRONT_END::equals), seeds);
+    }
+
+    /** Starts a replica that takes no node for a front end, and so forgets nobody, as versions before ADR 73 do. */
+    SimNode startUnforgetting(int id, int... seeds) {
+        return start(id, REPLICA, config, seeds);
+    }
+
+    private SimNode start(int id, ByteString description, GossipConfig own, int... seeds) {
         BootId boot = random.bootId();
         GossipEngine engine = new GossipEngine(
-                config,
+                own,
                 new PeerStart(new NodeId(id), boot, 0),
                 address(id),
-                ByteString.copyFrom(new byte[150]),
+                description,
                 RandomSource.seeded(random.nextLong()),
                 new LocalHealth(worstHealth),
                 clock.nanos());
@@ -172,6 +195,7 @@ final class SimNetwork {
         }
         checkIncarnationsMonotone(node);
         checkLeftStaysLeft(node, effects.changes());
+        checkForgetting(node, effects.changes());
     }
 
     void resume(SimNode node) {
@@ -182,10 +206,17 @@ final class SimNetwork {
     }
 
     private static long viewHash(Collection<PeerFact> facts) {
-        return facts.stream().mapToLong(PeerFact::hash).sum();
+        return facts.stream()
+                .filter(fact -> fact.status().isLive() || !isFrontEnd(fact))
+                .mapToLong(PeerFact::hash)
+                .sum();
     }
 
-    /** Whether all living nodes see exactly the living as live, with equal facts. */
+    private static boolean isFrontEnd(PeerFact fact) {
+        return fact.description().bytes().equals(FRONT_END);
+    }
+
+    /** Whether all living nodes see exactly the living as live, with equal facts but for those of departed front ends. */
     boolean viewsConverge() {
         List<SimNode> living =
                 nodes.values().stream().filter(node -> !node.dead).toList();
@@ -261,6 +292,26 @@ final class SimNetwork {
             throw new AssertionError("IncarnationsMonotone violated on " + node.id + seedHint());
         }
         node.incarnation = incarnation;
+    }
+
+    private void checkForgetting(SimNode node, List<PeerChange> changes) {
+        for (PeerChange change : changes) {
+            if (change instanceof PeerChange.Forgot(var fact)) {
+                node.forgotten.add(fact.start().boot());
+                if (fact.status().isLive() || !isFrontEnd(fact)) {
+                    throw new AssertionError("OnlyDepartedFrontEndsAreForgotten violated on " + node.id + seedHint());
+                }
+            } else if (change instanceof PeerChange.Joined(var fact, var _)
+                    && node.forgotten.contains(fact.start().boot())
+                    && !runs(fact.start())) {
+                throw new AssertionError("ForgottenStaysForgotten violated on " + node.id + seedHint());
+            }
+        }
+    }
+
+    private boolean runs(PeerStart start) {
+        SimNode node = nodes.get(start.id().value());
+        return node != null && !node.dead && node.boot.equals(start.boot());
     }
 
     private void checkLeftStaysLeft(SimNode node, List<PeerChange> changes) {

@@ -4,7 +4,9 @@ import { callAll } from './api.js';
 import { capital, count, moment, named, nodeNames, number, plural, span } from './words.js';
 import { plot } from './plot.js';
 
-const isGone = member => member.state === 'down' || member.state === 'stopped';
+/** Front ends come and go: one that was stopped or has left is not missed. */
+const isRetired = member => member.replica === 'none' && (member.state === 'stopped' || member.state === 'left');
+const isGone = member => (member.state === 'down' || member.state === 'stopped') && !isRetired(member);
 
 /** One sentence that answers the question, or two. */
 export function headline(status) {
@@ -96,7 +98,7 @@ export default {
   load: () => callAll(['x:Cluster/get'], ['x:Happening/get'], ['x:History/get']),
   view([status, happenings, history]) {
     const names = nodeNames(status.members);
-    const members = status.members.toSorted((one, other) => names.get(one.id).localeCompare(names.get(other.id), 'en', { numeric: true }));
+    const members = status.members.filter(member => !isRetired(member)).toSorted((one, other) => names.get(one.id).localeCompare(names.get(other.id), 'en', { numeric: true }));
     return html`<h1>${headline(status)}</h1>
       <p class="lead">${details(status, names)}</p>
       ${status.warnings.map(warning => html`<p class="notice">${capital(named(warning, names))}.</p>`)}
