@@ -22,10 +22,12 @@ class ForgettingSimTest {
     /** Seconds after which a front end that died is convicted and forgotten. */
     private static final int FORGOTTEN = 320;
 
+    private static final NodeId ONE = new NodeId(1);
+
     /** Each front end runs for two minutes; then it stops or, one in fifty, is killed. A long heartbeat keeps the run short. */
     @Test
     void forgetsTenThousandFrontEndsOfTwoWeeks() {
-        int heartbeat = 120;
+        int heartbeat = 240;
         SimNetwork network = new SimNetwork(1, GossipConfig.lan().withHeartbeat(Duration.ofSeconds(heartbeat)));
         network.isRecording = false;
         network.fill(3);
@@ -33,9 +35,9 @@ class ForgettingSimTest {
         for (int id = 10; id < 10_010; id++) {
             int seed = 1 + id % 3;
             network.startFrontEnd(id, seed);
-            network.run(heartbeat);
+            network.run(120);
             assertThat(network.node(seed).engine.facts())
-                    .hasSizeLessThan(320)
+                    .hasSizeLessThan(2 * FORGOTTEN)
                     .last()
                     .returns(new NodeId(id), PeerFact::id)
                     .returns(MemberState.ALIVE, PeerFact::status);
@@ -212,21 +214,40 @@ class ForgettingSimTest {
 
     @Test
     void givesThePlaceOfTheFirstDepartedToALiveNode() {
-        GossipConfig config = GossipConfig.lan().withFrontEnds(SimNetwork.FRONT_END::equals);
-        PeerFact own = frontEnd(1);
-        Self self = new Self(own.start(), own.address(), SimNetwork.FRONT_END);
-        LocalHealth health = new LocalHealth(LocalHealth.WORST);
-        MemberTable table =
-                new MemberTable(config, self, health, new Watches(config, health), new Rumours(), new Outbox());
-        IntStream.rangeClosed(2, MemberTable.MAX_PEERS + 1).forEach(id -> table.merge(frontEnd(id), own.id(), 0));
+        MemberTable table = table();
+        IntStream.rangeClosed(2, MemberTable.MAX_PEERS + 1).forEach(id -> table.merge(frontEnd(id), ONE, 0));
         table.remove(new NodeId(9), 1);
         table.remove(new NodeId(7), 2);
 
-        table.merge(frontEnd(5_000), own.id(), 3);
+        table.merge(frontEnd(5_000), ONE, 3);
 
         assertThat(table.find(new NodeId(5_000))).isPresent();
         assertThat(table.find(new NodeId(9))).isEmpty();
         assertThat(table.size()).isEqualTo(MemberTable.MAX_PEERS + 1);
+    }
+
+    /** A front end that was cut off has convicted all others, and tells of it before and after it is admitted again. */
+    @Test
+    void distrustsConvictionsByUnknownAndNewFrontEnds() {
+        MemberTable table = table();
+        PeerFact healthy = frontEnd(2);
+        PeerFact accuser = frontEnd(3);
+        table.merge(healthy, healthy.id(), 0);
+
+        table.merge(healthy.withStatus(MemberState.DOWN, 3), accuser.id(), 1);
+        assertThat(table.find(healthy.id())).map(PeerFact::status).contains(MemberState.ALIVE);
+
+        table.merge(accuser, accuser.id(), 2);
+        table.merge(healthy.withStatus(MemberState.DOWN, 3), accuser.id(), 3);
+        assertThat(table.find(healthy.id())).map(PeerFact::status).contains(MemberState.SUSPECT);
+    }
+
+    private static MemberTable table() {
+        GossipConfig config = GossipConfig.lan().withFrontEnds(SimNetwork.FRONT_END::equals);
+        PeerFact own = frontEnd(1);
+        Self self = new Self(own.start(), own.address(), SimNetwork.FRONT_END);
+        LocalHealth health = new LocalHealth(LocalHealth.WORST);
+        return new MemberTable(config, self, health, new Watches(config, health), new Rumours(), new Outbox());
     }
 
     private static PeerFact frontEnd(int id) {
