@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 public final class SentDate {
     private static final List<String> MONTHS =
             List.of("jan", "feb", "mar", "apr", "may", "jun", "jul", "aug", "sep", "oct", "nov", "dec");
+    private static final String WEEKDAY = "aaa, ";
+    private static final String AFTER_DAY = " aaa 0000 00:00:00 +0000";
     private static final Pattern DAY = Pattern.compile("([0-9]{1,2})[\\s-]+([A-Za-z]{3})[a-z]*[\\s-]+([0-9]{2,4})");
     private static final Pattern TIME =
             Pattern.compile("(?<hour>[0-9]{1,2})\\s*+:\\s*+(?<minute>[0-9]{2})(?:\\s*+:\\s*+(?<second>[0-9]{2}))?\\s*+"
@@ -56,6 +58,54 @@ public final class SentDate {
 
     /** The same moment in the zone it was written in. */
     public static Optional<OffsetDateTime> dateTime(String field) {
+        return usual(field).or(() -> lenient(field));
+    }
+
+    /** Reads the form that nearly all programs write without a regular expression, which would take a third of the time of a sort by date. */
+    private static Optional<OffsetDateTime> usual(String field) {
+        int start = hasShape(field, 0, WEEKDAY) ? WEEKDAY.length() : 0;
+        int dayEnd = start + (hasShape(field, start, "00") ? 2 : 1);
+        if (!hasShape(field, start, "0") || !hasShape(field, dayEnd, AFTER_DAY)) {
+            return Optional.empty();
+        }
+        String rest = field.substring(dayEnd);
+        int sign = rest.charAt(19) == '-' ? -1 : 1;
+        try {
+            return Optional.of(OffsetDateTime.of(
+                            digits(rest, 5, 9),
+                            MONTHS.indexOf(rest.substring(1, 4).toLowerCase(Locale.ROOT)) + 1,
+                            digits(field, start, dayEnd),
+                            digits(rest, 10, 12),
+                            digits(rest, 13, 15),
+                            digits(rest, 16, 18),
+                            0,
+                            ZoneOffset.ofHoursMinutes(sign * digits(rest, 20, 22), sign * digits(rest, 22, 24))))
+                    .filter(date -> date.getYear() >= 1000);
+        } catch (DateTimeException outOfRange) {
+            return Optional.empty();
+        }
+    }
+
+    /** In a shape, {@code 0} is any digit, {@code a} any letter, and {@code +} either sign. */
+    private static boolean hasShape(String text, int from, String shape) {
+        boolean fits = from + shape.length() <= text.length();
+        for (int at = 0; fits && at < shape.length(); at++) {
+            char found = text.charAt(from + at);
+            fits = switch (shape.charAt(at)) {
+                case '0' -> found >= '0' && found <= '9';
+                case 'a' -> (found >= 'a' && found <= 'z') || (found >= 'A' && found <= 'Z');
+                case '+' -> found == '+' || found == '-';
+                default -> found == shape.charAt(at);
+            };
+        }
+        return fits;
+    }
+
+    private static int digits(String text, int from, int to) {
+        return Integer.parseInt(text, from, to, 10);
+    }
+
+    private static Optional<OffsetDateTime> lenient(String field) {
         String text = withoutComments(field);
         Matcher matcher = DAY.matcher(text);
         return day(matcher).map(day -> {
