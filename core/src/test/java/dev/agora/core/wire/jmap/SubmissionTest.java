@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -84,7 +85,37 @@ final class SubmissionTest {
                 .contains(35);
     }
 
+    @Test
+    void keepsASubmissionToManyRecipientsWithoutItsStatus() throws IOException {
+        JsonNode answer = send(FROM, ANNA, subAddresses(500, ""));
+
+        assertThat(answer.at("/created/s/deliveryStatus")).hasSize(500);
+        JsonNode kept = node.call(Json.read("[[\"EmailSubmission/get\", {}, \"0\"]]".getBytes(StandardCharsets.UTF_8)))
+                .at("/0/1/list/0");
+        assertThat(kept.at("/envelope/rcptTo")).hasSize(500);
+        assertThat(kept.path("deliveryStatus").isNull()).isTrue();
+    }
+
+    @Test
+    void sendsNothingWhenTheEnvelopeCouldNotBeKept() throws IOException {
+        JsonNode refusal = send(FROM, ANNA, subAddresses(900, "x".repeat(40))).at("/notCreated/s");
+
+        assertThat(refusal.path("type").asText()).isEqualTo("tooManyRecipients");
+        assertThat(refusal.path("maxRecipients").asInt()).isBetween(600, 720);
+        assertThat(node.node.inbox(node.account).messages()).isEqualTo(1);
+    }
+
+    private static List<String> subAddresses(int count, String padding) {
+        return IntStream.range(0, count)
+                .mapToObj(number -> "anna+" + padding + number + "@example.org")
+                .toList();
+    }
+
     private JsonNode send(String header, String sender) throws IOException {
+        return send(header, sender, List.of(ANNA));
+    }
+
+    private JsonNode send(String header, String sender, List<String> recipients) throws IOException {
         try (Spool spool = node.node.spool((header + "\r\ntext\r\n").getBytes(StandardCharsets.UTF_8))) {
             var _ = node.node.mail.append(
                     node.account, new MailboxId(1), List.of(new MailService.NewMail(spool, Set.of(), Instant.EPOCH)));
@@ -100,7 +131,7 @@ final class SubmissionTest {
                 .putObject("envelope");
         calls.withArray("/0").add("0");
         envelope.putObject("mailFrom").put("email", sender);
-        envelope.putArray("rcptTo").addObject().put("email", ANNA);
+        recipients.forEach(recipient -> envelope.withArray("rcptTo").addObject().put("email", recipient));
         return node.call(calls).at("/0/1");
     }
 }

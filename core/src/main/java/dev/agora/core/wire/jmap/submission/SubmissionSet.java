@@ -41,6 +41,8 @@ import java.util.stream.Stream;
  */
 record SubmissionSet(Outgoing outgoing, WallClock clock, JmapMethod emailSet) implements JmapMethod {
     private static final String UNDO = "undoStatus";
+    private static final String STATUS = "deliveryStatus";
+    private static final int OCTETS_BESIDE_RECIPIENTS = 1024;
     /** Of an account's submissions, some thousand ordinary ones: they are read together, and no quota counts them. */
     private static final int MOST_OCTETS = 2 << 20;
 
@@ -145,7 +147,6 @@ record SubmissionSet(Outgoing outgoing, WallClock clock, JmapMethod emailSet) im
                         () -> MethodError.invalidProperties("there is no identity '" + identityId + "'", "identityId"));
         EmailObject email = email(call, call.context().id(object.path("emailId").asText()));
         OutgoingMessage message = OutgoingMessage.of(call, email, identity, envelope);
-        Sent.Accepted accepted = accepted(outgoing.send(message.letter()));
         ObjectNode submission = Json.object()
                 .put("identityId", identityId)
                 .put("emailId", Ids.of(email.id()))
@@ -153,12 +154,27 @@ record SubmissionSet(Outgoing outgoing, WallClock clock, JmapMethod emailSet) im
                 .put("sendAt", Json.date(clock.instant()))
                 .put(UNDO, "final");
         submission.set("envelope", message.envelope());
-        submission.set("deliveryStatus", Submission.deliveryStatus(accepted));
+        submission.putNull(STATUS);
         submission.set("dsnBlobIds", Json.array());
         submission.set("mdnBlobIds", Json.array());
-        submission.put("id", Ids.SUBMISSION.of(record(call, submission)));
+        byte[] withoutStatus = Json.write(submission);
+        requireRoom(withoutStatus, message.letter().recipients().size());
+        submission.set(STATUS, Submission.deliveryStatus(accepted(outgoing.send(message.letter()))));
+        byte[] whole = Json.write(submission);
+        // RFC 8621 §7: the status may be null. The response tells it in any case.
+        long id = record(call, whole.length <= ObjectChange.MOST_OCTETS ? whole : withoutStatus);
+        submission.put("id", Ids.SUBMISSION.of(id));
         return submission.remove(
                 Stream.of("identityId", "emailId").filter(object::has).toList());
+    }
+
+    /** Refuses, before anything is sent, a submission that could not be kept. */
+    private static void requireRoom(byte[] submission, int recipients) {
+        if (submission.length > ObjectChange.MOST_OCTETS) {
+            long most = (long) recipients * (ObjectChange.MOST_OCTETS - OCTETS_BESIDE_RECIPIENTS) / submission.length;
+            throw new MethodError("tooManyRecipients", "the addresses of the envelope are too long together")
+                    .with("maxRecipients", Json.object().numberNode(most));
+        }
     }
 
     private static EmailObject email(SetCall call, String id) {
@@ -185,9 +201,9 @@ record SubmissionSet(Outgoing outgoing, WallClock clock, JmapMethod emailSet) im
     }
 
     /** Keeps the submission. The message is sent by now, so a failure must not look like an invitation to send it again. */
-    private static long record(SetCall call, ObjectNode submission) {
+    private static long record(SetCall call, byte[] submission) {
         List<ObjectChange> changes = new ArrayList<>(call.context().read(call.account(), SubmissionSet::oldest));
-        changes.add(new ObjectChange(0, Optional.of(Json.write(submission))));
+        changes.add(new ObjectChange(0, Optional.of(submission)));
         var result = call.context()
                 .mail()
                 .setObjects(call.account(), ObjectKind.EMAIL_SUBMISSION, changes, Optional.empty());
