@@ -53,6 +53,7 @@ public final class JmapService implements HttpService {
     private final ChangeFeed.Parts socketEvents;
     private final Room room = Room.ofUsers();
     private final UnderWay uploads = new UnderWay(JmapSettings.MOST_UPLOADS);
+    private final UnderWay downloads = new UnderWay(JmapSettings.MOST_DOWNLOADS);
 
     /** The services that JMAP depends on. */
     public record Services(
@@ -165,9 +166,7 @@ public final class JmapService implements HttpService {
                 AccountId account = account(user(exchange, "POST"), path, true);
                 return new UploadRequest(exchange, account, mail, settings.mostOctets(), uploads);
             }
-            case "jmap/download" -> {
-                download(exchange, account(user(exchange, "GET"), path, false), path);
-            }
+            case "jmap/download" -> download(exchange, user(exchange, "GET"), path);
             case "jmap/eventsource" -> EventStream.begin(exchange, linked(exchange), events);
             case "jmap/ws" -> {
                 User user = linked(exchange);
@@ -243,7 +242,20 @@ public final class JmapService implements HttpService {
         return found.account();
     }
 
-    private void download(HttpExchange exchange, AccountId account, String[] path) throws RequestError {
+    /** Counts for the user, not for the account of the blob: a guest must not use up the owner's downloads. */
+    private void download(HttpExchange exchange, User user, String[] path) throws RequestError {
+        AccountId account = account(user, path, false);
+        if (!downloads.begin(user.account())) {
+            throw RequestError.http(429, "a user has at most " + JmapSettings.MOST_DOWNLOADS + " downloads at once");
+        }
+        try {
+            sendBlob(exchange, account, path);
+        } finally {
+            downloads.end(user.account());
+        }
+    }
+
+    private void sendBlob(HttpExchange exchange, AccountId account, String[] path) throws RequestError {
         String id = path.length > 4 ? path[4] : "";
         Optional<Slice> blob;
         try {

@@ -16,6 +16,9 @@ public record JmapSettings(JmapConfig config, long mostOctets, boolean servesOld
     /** Requests that an account has under way at once. */
     static final int MOST_REQUESTS = 16;
 
+    /** Downloads that a user has under way at once. A browser opens six connections, and a slow one holds some hundred KiB. */
+    static final int MOST_DOWNLOADS = 32;
+
     /** Uploads that an account has under way at once. */
     static final int MOST_UPLOADS = 8;
 }

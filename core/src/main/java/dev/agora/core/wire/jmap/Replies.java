@@ -45,7 +45,7 @@ final class Replies {
     /** Tells why the whole request fails (RFC 7807). */
     private static void problem(HttpExchange exchange, Answer error) {
         Map<String, String> fields = fields(Map.of(TYPE, "application/problem+json"));
-        if (error.status() == 503) {
+        if (error.status() == 503 || error.status() == 429) {
             fields.put("Retry-After", "1");
         }
         if (error.status() == 401) {

@@ -1,6 +1,7 @@
 package dev.agora.core.wire.jmap;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agora.core.wire.jmap.call.Json;
@@ -8,6 +9,8 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -15,6 +18,8 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -140,6 +145,35 @@ final class JmapServiceTest {
                         .header("Content-Type", "text/x-mine; charset=utf-8")
                         .POST(HttpRequest.BodyPublishers.ofString(text)),
                 BodyHandlers.ofByteArray());
+    }
+
+    @Test
+    void refusesFurtherDownloadsUntilASlowOneEnds() throws IOException {
+        // Each client asks for more than the buffers of its connection hold, and reads nothing.
+        String blob = Json.read(upload("x".repeat((int) JmapNode.MOST_OCTETS)).body())
+                .path("blobId")
+                .asText();
+        String path = "/jmap/download/a1/" + blob + "/x";
+        String login =
+                node.request(path).build().headers().firstValue("Authorization").orElseThrow();
+        String request = "GET " + path + " HTTP/1.1\r\nHost: test\r\nAuthorization: " + login + "\r\n\r\n";
+        List<Socket> slow = new ArrayList<>();
+        try {
+            while (slow.size() < JmapSettings.MOST_DOWNLOADS) {
+                slow.add(new Socket(InetAddress.getLoopbackAddress(), node.port()));
+                slow.getLast().getOutputStream().write(request.repeat(30).getBytes(StandardCharsets.US_ASCII));
+                assertThat(slow.getLast().getInputStream().readNBytes(12))
+                        .asString()
+                        .isEqualTo("HTTP/1.1 200");
+            }
+
+            await().until(() -> get(path).statusCode() == 429);
+        } finally {
+            for (Socket socket : slow) {
+                socket.close();
+            }
+        }
+        await().until(() -> get(path).statusCode() == 200);
     }
 
     @Test
