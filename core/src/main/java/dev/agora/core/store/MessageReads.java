@@ -21,6 +21,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.PrimitiveIterator;
+import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -170,26 +171,14 @@ public final class MessageReads {
         boolean listed(EmailId email, ThreadId thread);
     }
 
-    /** The messages of a thread until they are purged, in ascending order of id. */
-    public List<EmailId> thread(ThreadId thread) {
-        List<EmailId> emails = new ArrayList<>();
+    /** Visits the messages of a thread until they are purged, in ascending order of id. */
+    public void thread(ThreadId thread, Consumer<EmailId> visitor) {
         byte[] any = Keys.threadEmail(account, thread, new EmailId(1));
         byte[] prefix = Arrays.copyOf(any, any.length - Long.BYTES);
-        state.scanPrefix(Table.THREAD_PARTS, prefix, (part, empty) -> emails.add(Keys.threadEmailIn(part)));
-        return emails;
-    }
-
-    /** The messages with these bytes, behind the lines that precede them. */
-    public List<StoredEmail> of(BlobId blob) {
-        List<StoredEmail> emails = new ArrayList<>();
-        state.scanPrefix(Table.BLOB_USES, Keys.blobUses(blob, account), (key, use) -> {
-            long email = Keys.usedBy(key);
-            if (email > 0) {
-                email(new EmailId(email)).ifPresent(emails::add);
-            }
+        state.scanPrefix(Table.THREAD_PARTS, prefix, (part, empty) -> {
+            visitor.accept(Keys.threadEmailIn(part));
             return true;
         });
-        return emails;
     }
 
     /** The first message with these bytes that passes a test; those behind it are not read. */

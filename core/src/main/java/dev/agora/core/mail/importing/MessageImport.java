@@ -136,9 +136,12 @@ public final class MessageImport implements AutoCloseable {
 
         private boolean isPresent(BlobId blob, byte[] fingerprint, boolean isDeleted) {
             return target.store.read(reads -> reads.isRemembered(fingerprint)
-                    || reads.messages(account).of(blob).stream()
-                            .anyMatch(email ->
-                                    email.mailboxes().keySet().containsAll(into) && (isDeleted || email.isVisible())));
+                    || reads.messages(account)
+                            .firstOf(
+                                    blob,
+                                    email -> email.mailboxes().keySet().containsAll(into)
+                                            && (isDeleted || email.isVisible()))
+                            .isPresent());
         }
 
         @Override

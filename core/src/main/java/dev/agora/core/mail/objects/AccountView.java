@@ -19,12 +19,13 @@ import dev.agora.core.store.row.StoredEmail;
 import dev.agora.core.store.row.StoredMailbox;
 import dev.agora.core.store.row.StoredObject;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -189,19 +190,23 @@ public final class AccountView {
         boolean visit(EmailId email, ThreadId thread);
     }
 
-    /** The messages of a thread, the oldest first; none when there is no such thread (RFC 8621 §3). */
-    public List<EmailObject> thread(ThreadId thread) {
-        List<EmailObject> emails = new ArrayList<>(emails(messages.thread(thread)));
-        emails.sort(Comparator.comparing(EmailObject::received).thenComparing(EmailObject::id));
-        return emails;
+    /** Visits the messages of a thread in ascending order of id; none when there is no such thread. Copies can make a thread as long as the account. */
+    public void thread(ThreadId thread, Consumer<EmailObject> visitor) {
+        List<EmailId> portion = new ArrayList<>();
+        messages.thread(thread, email -> {
+            portion.add(email);
+            if (portion.size() == PORTION) {
+                emails(portion).forEach(visitor);
+                portion.clear();
+            }
+        });
+        emails(portion).forEach(visitor);
     }
 
-    /** The messages with these bytes. */
-    public List<EmailObject> emailsOf(BlobId blob) {
-        return messages.of(blob).stream()
-                .filter(StoredEmail::isVisible)
-                .map(AccountView::email)
-                .toList();
+    /** The first message with these bytes that passes a test; those behind it are not read. */
+    public Optional<EmailObject> firstOf(BlobId blob, Predicate<EmailObject> test) {
+        return messages.firstOf(blob, email -> email.isVisible() && test.test(email(email)))
+                .map(AccountView::email);
     }
 
     /** Whether the account uploaded a blob lately, or one of its messages names it. */
@@ -221,7 +226,7 @@ public final class AccountView {
         return reads.forgotten(account.id(), type);
     }
 
-    /** All that changed after a state. */
+    /** All that changed after a state; for types of which an account has few objects. */
     public ObjectChanges changes(ChangeType type, Position since) {
         return changes(type, since, since, Integer.MAX_VALUE);
     }

@@ -7,16 +7,14 @@ import dev.agora.core.mime.DecodedText;
 import dev.agora.core.mime.Envelope;
 import dev.agora.core.mime.SentDate;
 import dev.agora.core.mime.Summary;
-import dev.agora.core.model.EmailId;
-import dev.agora.core.model.ThreadId;
-import java.util.ArrayList;
-import java.util.Comparator;
+import dev.agora.core.runtime.SortedRows;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 
 /** The order of a query's result. What decides is read once a message. Confined to its query. */
-final class EmailOrder implements Comparator<EmailOrder.Placed> {
+final class EmailOrder {
     private final List<EmailSort> rules;
     private final Function<EmailObject, Optional<Summary>> summaries;
     private final ThreadFlags threads;
@@ -27,18 +25,12 @@ final class EmailOrder implements Comparator<EmailOrder.Placed> {
         this.threads = threads;
     }
 
-    /** A message with its sort keys. */
-    record Placed(EmailId email, ThreadId thread, List<Object> keys) {}
-
-    Placed place(EmailObject email) {
+    /** Adds the keys of a message to the present row. */
+    void addKeys(SortedRows rows, EmailObject email) {
         Optional<Summary> summary = rules.stream().anyMatch(rule -> isInSummary(rule.property()))
                 ? summaries.apply(email)
                 : Optional.empty();
-        List<Object> keys = new ArrayList<>();
-        for (EmailSort rule : rules) {
-            keys.add(key(rule, email, summary));
-        }
-        return new Placed(email.id(), email.thread(), keys);
+        rules.forEach(rule -> addKey(rows, rule, email, summary.map(Summary::envelope)));
     }
 
     private static boolean isInSummary(EmailSort.Property property) {
@@ -48,26 +40,30 @@ final class EmailOrder implements Comparator<EmailOrder.Placed> {
         };
     }
 
-    private Object key(EmailSort rule, EmailObject email, Optional<Summary> summary) {
-        Optional<Envelope> envelope = summary.map(Summary::envelope);
-        return switch (rule.property()) {
-            case RECEIVED_AT -> email.received().toEpochMilli();
-            case SIZE -> email.octets();
-            case SENT_AT ->
-                envelope.flatMap(Envelope::date)
-                        .flatMap(SentDate::instant)
-                        .orElse(email.received())
-                        .toEpochMilli();
-            case FROM -> name(envelope.map(own -> own.participants().from()));
-            case TO -> name(envelope.map(own -> own.participants().to()));
-            case SUBJECT ->
-                Collation.key(BaseSubject.of(DecodedText.ofHeader(
-                                envelope.flatMap(Envelope::subject).orElse("")))
-                        .text());
-            case HAS_FLAG -> email.flags().contains(rule.flag()) ? 1L : 0L;
-            case ALL_IN_THREAD_HAVE_FLAG -> threads.allHave(email.thread(), rule.flag()) ? 1L : 0L;
-            case SOME_IN_THREAD_HAVE_FLAG -> threads.someHave(email.thread(), rule.flag()) ? 1L : 0L;
-        };
+    private void addKey(SortedRows rows, EmailSort rule, EmailObject email, Optional<Envelope> envelope) {
+        boolean isReversed = !rule.isAscending();
+        switch (rule.property()) {
+            case RECEIVED_AT -> rows.number(email.received().toEpochMilli(), isReversed);
+            case SIZE -> rows.number(email.octets(), isReversed);
+            case SENT_AT -> rows.number(sent(envelope).orElse(email.received()).toEpochMilli(), isReversed);
+            case FROM -> rows.text(name(envelope.map(own -> own.participants().from())), isReversed);
+            case TO -> rows.text(name(envelope.map(own -> own.participants().to())), isReversed);
+            case SUBJECT -> rows.text(subject(envelope), isReversed);
+            case HAS_FLAG -> rows.number(email.flags().contains(rule.flag()) ? 1 : 0, isReversed);
+            case ALL_IN_THREAD_HAVE_FLAG ->
+                rows.number(threads.allHave(email.thread(), rule.flag()) ? 1 : 0, isReversed);
+            case SOME_IN_THREAD_HAVE_FLAG ->
+                rows.number(threads.someHave(email.thread(), rule.flag()) ? 1 : 0, isReversed);
+        }
+    }
+
+    private static Optional<Instant> sent(Optional<Envelope> envelope) {
+        return envelope.flatMap(Envelope::date).flatMap(SentDate::instant);
+    }
+
+    private static String subject(Optional<Envelope> envelope) {
+        String field = envelope.flatMap(Envelope::subject).orElse("");
+        return Collation.key(BaseSubject.of(DecodedText.ofHeader(field)).text());
     }
 
     private static String name(Optional<List<Address>> addresses) {
@@ -79,22 +75,5 @@ final class EmailOrder implements Comparator<EmailOrder.Placed> {
                         .orElseGet(() ->
                                 first.mailbox().orElse("") + "@" + first.host().orElse("")))
                 .orElse(""));
-    }
-
-    @Override
-    public int compare(Placed one, Placed other) {
-        for (int index = 0; index < rules.size(); index++) {
-            int difference = compareKeys(one.keys().get(index), other.keys().get(index));
-            if (difference != 0) {
-                return rules.get(index).isAscending() ? difference : -difference;
-            }
-        }
-        return one.email().compareTo(other.email());
-    }
-
-    private static int compareKeys(Object one, Object other) {
-        return one instanceof Long number && other instanceof Long next
-                ? Long.compare(number, next)
-                : one.toString().compareTo(other.toString());
     }
 }

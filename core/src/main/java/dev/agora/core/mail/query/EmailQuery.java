@@ -13,15 +13,16 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.EmailId;
 import dev.agora.core.model.MailboxId;
-import dev.agora.core.model.ThreadId;
+import dev.agora.core.runtime.Longs;
+import dev.agora.core.runtime.SortedRows;
 import dev.agora.core.runtime.Turns;
+import dev.agora.core.runtime.Workspace;
 import dev.agora.core.search.FoundEmails;
 import dev.agora.core.search.WordSearch;
 import dev.agora.core.search.Words;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
@@ -30,6 +31,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /**
  * Runs queries over the messages of accounts. The list that clients ask for most, the latest of a mailbox, is read as it is stored and costs what is shown;
@@ -73,18 +75,24 @@ public final class EmailQuery {
         }
     }
 
-    /** Runs a query. @throws SearchNotReadyException when the index is still reading; a later try finds it further */
-    public Optional<Found> run(AccountId account, Question question) {
-        return run(account, question, (_, found) -> found);
+    /**
+     * Runs a query.
+     *
+     * @throws SearchNotReadyException when the index is still reading; a later try finds it further
+     * @throws NoRoomException when the result and its sort keys are too large for the workspace
+     */
+    public Optional<Found> run(AccountId account, Question question, Workspace workspace) {
+        return run(account, question, workspace, (_, found) -> found);
     }
 
     /** The same, and {@code then} reads on in the account as it was at that moment. */
-    public <T> Optional<T> run(AccountId account, Question question, BiFunction<AccountView, Found, T> then) {
+    public <T> Optional<T> run(
+            AccountId account, Question question, Workspace workspace, BiFunction<AccountView, Found, T> then) {
         Map<Words, FoundEmails> found = new HashMap<>();
         for (Words words : allWords(question.filter)) {
             found.put(words, search.find(account, words, searchWait).orElseThrow(SearchNotReadyException::new));
         }
-        return mail.read(account, view -> then.apply(view, new Run(view, question, found).run()));
+        return mail.read(account, view -> then.apply(view, new Run(view, question, found, workspace).run()));
     }
 
     private static List<Words> allWords(EmailFilter filter) {
@@ -116,16 +124,18 @@ public final class EmailQuery {
         private final AccountView view;
         private final Question question;
         private final Map<Words, FoundEmails> found;
+        private final Workspace workspace;
         private final ThreadFlags threads;
         private final Turns turns = new Turns();
         private final Map<EmailId, Optional<Summary>> summaries = new HashMap<>();
         private List<EmailObject> visited = List.of();
 
-        Run(AccountView view, Question question, Map<Words, FoundEmails> found) {
+        Run(AccountView view, Question question, Map<Words, FoundEmails> found, Workspace workspace) {
             this.view = view;
+            this.workspace = workspace;
             this.question = question;
             this.found = found;
-            this.threads = new ThreadFlags(view::thread);
+            this.threads = new ThreadFlags(view::thread, workspace);
         }
 
         Found run() {
@@ -150,21 +160,14 @@ public final class EmailQuery {
         }
 
         private Found stored(Optional<MailboxId> mailbox) {
-            List<EmailId> emails = new ArrayList<>();
-            Set<ThreadId> seen = new HashSet<>();
-            long[] total = {0};
+            Results results = new Results();
             Optional<Long> known = question.counts ? total(mailbox) : Optional.of(0L);
             view.list(mailbox, (email, thread) -> {
-                if (!question.collapsesThreads || seen.add(thread)) {
-                    total[0]++;
-                    if (emails.size() < question.most) {
-                        emails.add(email);
-                    }
-                }
-                return emails.size() < question.most || known.isEmpty();
+                turns.next();
+                results.add(email.value(), thread.value());
+                return !results.isFull() || known.isEmpty();
             });
-            boolean isWhole = emails.size() < question.most;
-            return new Found(view.state(ChangeType.EMAIL), emails, isWhole ? emails.size() : known.orElse(total[0]));
+            return results.found(results.isFull() ? known.orElse(results.total) : results.total);
         }
 
         /** How many a mailbox holds, as its row says. */
@@ -179,28 +182,29 @@ public final class EmailQuery {
             Results results = new Results();
             candidates(mailbox, email -> {
                 if (fits(question.filter, email)) {
-                    results.add(email.id(), email.thread());
+                    results.add(email.id().value(), email.thread().value());
                 }
-                return results.isOpen();
+                return question.counts || !results.isFull();
             });
-            return results.found();
+            return results.found(results.total);
         }
 
         private Found sorted(Optional<MailboxId> mailbox) {
             EmailOrder order = new EmailOrder(question.sort, this::summary, threads);
-            List<EmailOrder.Placed> all = new ArrayList<>();
+            SortedRows rows = new SortedRows(workspace);
             candidates(mailbox, email -> {
                 if (fits(question.filter, email)) {
-                    all.add(order.place(email));
+                    order.addKeys(rows, email);
+                    rows.number(email.id().value(), false);
+                    rows.end(email.thread().value());
                 }
                 return true;
             });
-            all.sort(order);
             Results results = new Results();
-            for (EmailOrder.Placed placed : all) {
-                results.add(placed.email(), placed.thread());
+            for (int row : rows.order()) {
+                results.add(rows.fromEnd(row, 1), rows.fromEnd(row, 0));
             }
-            return results.found();
+            return results.found(results.total);
         }
 
         /** Visits, the latest first, all messages that may fit: those with the words of the filter, or those of the list when it is shorter. */
@@ -312,25 +316,29 @@ public final class EmailQuery {
 
         /** Gathers the messages of the result in their order. */
         private final class Results {
-            private final List<EmailId> emails = new ArrayList<>();
-            private final Set<ThreadId> seen = new HashSet<>();
+            private final Longs emails = new Longs(workspace);
+            private final Roaring64Bitmap seen = new Roaring64Bitmap();
             private long total;
 
-            void add(EmailId email, ThreadId thread) {
-                if (!question.collapsesThreads || seen.add(thread)) {
-                    total++;
-                    if (emails.size() < question.most) {
-                        emails.add(email);
+            void add(long email, long thread) {
+                if (question.collapsesThreads) {
+                    if (seen.contains(thread)) {
+                        return;
                     }
+                    seen.addLong(thread);
+                }
+                total++;
+                if (!isFull()) {
+                    emails.add(email);
                 }
             }
 
-            boolean isOpen() {
-                return question.counts || emails.size() < question.most;
+            boolean isFull() {
+                return emails.size() >= question.most;
             }
 
-            Found found() {
-                return new Found(view.state(ChangeType.EMAIL), emails, total);
+            Found found(long all) {
+                return new Found(view.state(ChangeType.EMAIL), emails, all);
             }
         }
     }

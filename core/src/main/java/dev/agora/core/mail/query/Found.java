@@ -1,19 +1,20 @@
 package dev.agora.core.mail.query;
 
-import dev.agora.core.model.EmailId;
+import dev.agora.core.model.Ids;
 import dev.agora.core.model.Position;
+import dev.agora.core.runtime.Longs;
 import java.util.List;
 
 /**
  * Messages that a query found, in its order.
  *
  * @param state of the account's messages at that moment
- * @param emails the first of them, or all
+ * @param emails the ids of the first of them, or all
  * @param total number of all; only known when the query was to count, or these are all
  */
-public record Found(Position state, List<EmailId> emails, long total) {
-    /** Copies the list. */
-    public Found {
-        emails = List.copyOf(emails);
+public record Found(Position state, Longs emails, long total) {
+    /** The ids of the messages as clients know them. */
+    public List<String> ids() {
+        return emails.view(Ids.EMAIL::of);
     }
 }

@@ -156,8 +156,8 @@ final class ImapConnection implements ConnectionHandler, Transport {
     }
 
     @Override
-    public Allowance roomToNotify(AccountId account) {
-        return shared.notified().of(account);
+    public Allowance roomToKeep(AccountId account) {
+        return shared.kept().of(account);
     }
 
     @Override

@@ -7,11 +7,11 @@ import dev.agora.core.runtime.Room;
  *
  * @param strangers room for what clients send before they have logged in
  * @param users the same afterwards
- * @param notified room for the mailboxes that sessions remember for NOTIFY
+ * @param kept room for what sessions keep of each mailbox or message: for NOTIFY, and while they sort or list
  * @param places for the commands of each account
  */
-record Shared(Room strangers, Room users, Room notified, CommandPlaces places) {
-    Shared(Room notified) {
-        this(Room.ofStrangers(), Room.ofUsers(), notified, new CommandPlaces());
+record Shared(Room strangers, Room users, Room kept, CommandPlaces places) {
+    Shared(Room kept) {
+        this(Room.ofStrangers(), Room.ofUsers(), kept, new CommandPlaces());
     }
 }

@@ -7,9 +7,10 @@ import dev.agora.core.mail.objects.EmailObject;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.EmailId;
 import dev.agora.core.model.ThreadId;
+import dev.agora.core.runtime.Allowance;
+import dev.agora.core.runtime.Workspace;
 import dev.agora.core.store.row.Flags;
 import java.time.Instant;
-import java.util.AbstractList;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -23,19 +24,9 @@ class ThreadFlagsTest {
     void answersAllQuestionsFromOneLookAtEachMessage() {
         AtomicInteger looks = new AtomicInteger();
         List<EmailObject> emails = List.of(email("$Muted", "\\Seen"), email("$muted"));
-        ThreadFlags flags = new ThreadFlags(_ -> new AbstractList<>() {
-            @Override
-            public EmailObject get(int index) {
-                EmailObject email = emails.get(index);
-                looks.incrementAndGet();
-                return email;
-            }
-
-            @Override
-            public int size() {
-                return emails.size();
-            }
-        });
+        ThreadFlags flags = new ThreadFlags(
+                (_, visitor) -> emails.forEach(visitor.andThen(_ -> looks.incrementAndGet())),
+                new Workspace(Allowance.UNBOUNDED));
 
         assertThat(flags.allHave(THREAD, "$MUTED")).isTrue();
         assertThat(flags.allHave(THREAD, "\\Seen")).isFalse();

@@ -15,14 +15,16 @@ import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a session remembers is bounded, however many mailboxes and keywords its user makes. */
+/** What a session keeps is bounded, however many mailboxes and messages its user makes. */
 final class SessionRoomTest {
-    private final Room notified = Room.ofUsers(100_000);
+    private final Room kept = Room.ofUsers(100_000);
 
     private SingleNodeMail node;
     private ImapServer server;
@@ -40,7 +42,7 @@ final class SessionRoomTest {
                         new Sessions(node.notifier),
                         Sources.system()),
                 TlsContextSource.none(),
-                new Shared(notified));
+                new Shared(kept));
         server.start();
     }
 
@@ -66,7 +68,37 @@ final class SessionRoomTest {
 
         assertThat(transcript)
                 .containsSubsequence("b OK", "* OK [NOTIFICATIONOVERFLOW]", "f NO [NOTIFICATIONOVERFLOW]", "g OK");
-        assertThat(notified.taken()).isZero();
+        assertThat(kept.taken()).isZero();
+    }
+
+    @Test
+    void refusesToSortOrThreadMoreMessagesThanHaveRoom() throws IOException {
+        String transcript = talk(
+                "b APPEND INBOX {3+}\r\n\r\nx\r\nc SELECT INBOX\r\n" + "d COPY 1:* INBOX\r\n".repeat(14)
+                        + "e SORT (DATE) UTF-8 ALL\r\nf THREAD REFERENCES UTF-8 ALL\r\ng SORT (REVERSE SUBJECT) UTF-8 1:3\r\n");
+
+        assertThat(transcript)
+                .containsSubsequence("* 16384 EXISTS", "e NO [LIMIT]", "f NO [LIMIT]", "* SORT 1 2 3\r\ng OK");
+        assertThat(kept.taken()).isZero();
+    }
+
+    @Test
+    void refusesToListMoreMailboxesThanHaveRoom() throws IOException {
+        String creations = IntStream.range(0, 6)
+                .mapToObj(tree -> "b CREATE " + tree + "x".repeat(900) + "/x".repeat(30) + "\r\n")
+                .collect(Collectors.joining());
+
+        String transcript = talk("c LIST \"\" *\r\n" + creations + "d LIST \"\" *\r\n");
+
+        assertThat(transcript).containsSubsequence("c OK", "d NO [LIMIT]");
+        assertThat(kept.taken()).isZero();
+    }
+
+    private String talk(String commands) throws IOException {
+        try (Socket socket = connect()) {
+            send(socket, "a LOGIN anna secret\r\n" + commands + "z LOGOUT\r\n");
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+        }
     }
 
     private Socket connect() throws IOException {

@@ -10,6 +10,7 @@ import dev.agora.core.mail.WriteResult;
 import dev.agora.core.mail.query.EmailQuery;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.MailboxId;
+import dev.agora.core.model.UidSet;
 import dev.agora.core.runtime.Room;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.store.command.Command;
@@ -167,6 +168,32 @@ final class AnswerRoomTest {
 
         assertThat(answers.at("/0/1/updated")).hasSize(70);
         assertThat(node.inbox(ANNA).unseen()).isZero();
+    }
+
+    @Test
+    void refusesWhatTakesTooMuchForEachCopyOfAMessage() throws Exception {
+        append("Subject: " + "s".repeat(100) + "\r\nMessage-ID: <1@x>\r\n\r\n", 1, Set.of());
+        MailboxId inbox = new MailboxId(1);
+        for (int count = 1; count < 16_384; count *= 2) {
+            assertThat(node.mail.copy(ANNA, inbox, UidSet.range(1, count), inbox))
+                    .isInstanceOf(WriteResult.Done.class);
+        }
+        String blob = call("['Email/get', {'accountId': 'a1', 'ids': ['e1']}, '0']")
+                .at("/0/1/list/0/blobId")
+                .asText();
+
+        JsonNode answers =
+                call("['Email/query', {'accountId': 'a1', 'sort': [{'property': 'subject'}], 'limit': 1}, '0'],"
+                        + "['Thread/get', {'accountId': 'a1', 'ids': ['t1']}, '1'],"
+                        + "['Blob/lookup', {'accountId': 'a1', 'ids': ['" + blob + "'], 'typeNames': ['Email']}, '2'],"
+                        + "['Email/queryChanges', {'accountId': 'a1', 'sinceQueryState': '0'}, '3'],"
+                        + "['Email/query', {'accountId': 'a1', 'sort': [{'property': 'size'}], 'position': -1}, '4'],"
+                        + "['Email/changes', {'accountId': 'a1', 'sinceState': '0'}, '5']");
+
+        assertThat(answers.findValuesAsText("type"))
+                .containsExactly(TOO_LARGE, TOO_LARGE, TOO_LARGE, "cannotCalculateChanges");
+        assertThat(answers.at("/4/1/ids/0").asText()).isEqualTo("e16384");
+        assertThat(answers.at("/5/1/hasMoreChanges").asBoolean()).isTrue();
     }
 
     private void append(String message, int count, Set<String> flags) {

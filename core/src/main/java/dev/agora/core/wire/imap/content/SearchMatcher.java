@@ -36,7 +36,7 @@ public final class SearchMatcher {
      * Whether a message matches.
      *
      * @param sequence its message number
-     * @param content what is in it, of no bytes when it is gone; called at most once, and its bytes are asked for only when its summary is not enough
+     * @param content what is in it; called at most once, and its bytes are asked for only when its summary is not enough
      */
     public boolean matches(long sequence, MessageRow row, Supplier<MessageContent> content) {
         return test(key, new Candidate(sequence, row, content));

@@ -1,159 +1,165 @@
 package dev.agora.core.wire.imap.content;
 
+import static dev.agora.core.wire.imap.content.ThreadTree.NONE;
+
+import dev.agora.core.model.Sha256;
+import dev.agora.core.runtime.Longs;
+import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.runtime.SortedRows;
+import dev.agora.core.runtime.Workspace;
 import dev.agora.core.wire.imap.command.ThreadAlgorithm;
-import dev.agora.core.wire.imap.content.ThreadNode.Member;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
-import java.util.List;
-import java.util.Map;
-import java.util.Set;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.Arrays;
+import java.util.BitSet;
 
-/** Finds which messages belong together (RFC 5256 §3). Pure. */
+/**
+ * Finds which messages belong together (RFC 5256 §3). It keeps about 100 octets of a message: message-ids and subjects are only compared for equality, so
+ * fingerprints of 64 bits stand for them. Among a million, two different ones are equal in one of 30 million commands. Confined to one command.
+ */
 public final class Threading {
-    private final Map<String, ThreadNode> byId = new LinkedHashMap<>();
+    private static final long NO_SUBJECT = 0;
 
-    private Threading() {}
+    private final ThreadAlgorithm algorithm;
+    private final Workspace workspace;
+    private final MessageDigest digest = Sha256.begin();
+    private final byte[] salt;
+    private final ThreadTree tree;
+    private final NodeIndex byId;
 
-    /** The threads of these messages, the oldest first. */
-    public static List<ThreadNode> of(ThreadAlgorithm algorithm, List<Member> members) {
-        return switch (algorithm) {
-            case ORDEREDSUBJECT -> bySubject(members);
-            case REFERENCES -> new Threading().byReferences(members);
+    /** The date and number of each message, and its node. */
+    private final SortedRows dates;
+
+    /** By node, as far as the last message. */
+    private final Longs subjects;
+
+    private final BitSet replies = new BitSet();
+
+    /** No messages yet. Fingerprints depend on {@code random}, so that no sender can choose ids that crowd in the hash table. */
+    public Threading(ThreadAlgorithm algorithm, Workspace workspace, RandomSource random) {
+        this.algorithm = algorithm;
+        this.workspace = workspace;
+        this.salt = random.bytes(Long.BYTES);
+        this.tree = new ThreadTree(workspace);
+        this.byId = new NodeIndex(workspace);
+        this.dates = new SortedRows(workspace);
+        this.subjects = new Longs(workspace);
+    }
+
+    /** Takes the next message of the mailbox, by its number or UID. @throws NoRoomException when the workspace is full */
+    public void add(long number, SortFields fields) {
+        int node = switch (algorithm) {
+            case ORDEREDSUBJECT -> tree.add();
+            case REFERENCES -> link(fields);
         };
-    }
-
-    private static List<ThreadNode> bySubject(List<Member> members) {
-        Map<String, ThreadNode> roots = new LinkedHashMap<>();
-        members.stream()
-                .sorted(Comparator.comparing((Member member) -> member.fields().sent())
-                        .thenComparingLong(Member::number))
-                .forEach(member -> {
-                    ThreadNode node = new ThreadNode(member);
-                    ThreadNode root = roots.putIfAbsent(member.fields().subject(), node);
-                    if (root != null) {
-                        node.moveUnder(root);
-                    }
-                });
-        return new ArrayList<>(roots.values());
-    }
-
-    private List<ThreadNode> byReferences(List<Member> members) {
-        List<ThreadNode> nodes = new ArrayList<>();
-        for (Member member : members) {
-            nodes.add(link(member));
+        tree.fill(node, number);
+        dates.number(fields.sent().toEpochMilli(), false);
+        // The number decides between equal dates, and the lower half of the word is the node.
+        dates.end(((number + Integer.MIN_VALUE) << Integer.SIZE) | node);
+        while (subjects.size() <= node) {
+            subjects.add(NO_SUBJECT);
         }
-        ThreadNode.parentsFirst(rootsOf(nodes)).reversed().forEach(Threading::prune);
-        List<ThreadNode> roots = rootsOf(nodes);
-        ThreadNode.sort(roots);
-        List<ThreadNode> merged = mergeBySubject(roots);
-        ThreadNode.sort(merged);
-        return merged;
+        subjects.set(node, fields.subject().isEmpty() ? NO_SUBJECT : print(fields.subject()));
+        replies.set(node, fields.isReply());
+    }
+
+    /** The threads, the oldest first; to be called once. @throws NoRoomException when the workspace is full */
+    public ThreadTree threads() {
+        byId.clear();
+        int[] messages = dates.order();
+        Arrays.setAll(messages, index -> (int) dates.fromEnd(messages[index], 0));
+        switch (algorithm) {
+            case ORDEREDSUBJECT -> gatherBySubject(messages);
+            case REFERENCES -> {
+                tree.prune(messages);
+                tree.order(messages);
+                mergeBySubject();
+                tree.prune(messages);
+            }
+        }
+        tree.order(messages);
+        return tree;
+    }
+
+    private long print(String text) {
+        digest.update(salt);
+        return ByteBuffer.wrap(digest.digest(text.getBytes(StandardCharsets.UTF_8)))
+                .getLong();
+    }
+
+    private void gatherBySubject(int[] messages) {
+        NodeIndex roots = new NodeIndex(workspace);
+        for (int message : messages) {
+            int root = roots.get(subjects.get(message));
+            if (root == NONE) {
+                roots.put(subjects.get(message), message);
+            }
+            tree.move(message, root);
+        }
     }
 
     /** Step 1: the chain of references, then the message under the last of them. */
-    private ThreadNode link(Member member) {
-        ThreadNode above = null;
-        for (String reference : member.fields().references()) {
-            ThreadNode node = byId.computeIfAbsent(reference, _ -> new ThreadNode(null));
-            if (above != null && node.parent() == null && !node.isAtOrAbove(above)) {
-                node.moveUnder(above);
+    private int link(SortFields fields) {
+        int above = NONE;
+        for (String reference : fields.references()) {
+            int node = nodeOf(reference);
+            if (tree.parent(node) == NONE && !tree.isAtOrAbove(node, above)) {
+                tree.move(node, above);
             }
             above = node;
         }
-        ThreadNode own = new ThreadNode(member);
-        String id = member.fields().messageId();
-        ThreadNode known = id.isEmpty() ? null : byId.get(id);
-        if (!id.isEmpty() && (known == null || known.member().isEmpty())) {
-            byId.put(id, own);
-            if (known != null) {
-                known.moveUnder(null);
-                List.copyOf(known.children()).forEach(child -> child.moveUnder(own));
-            }
-            above = above == known ? null : above;
-        }
+        int named = fields.messageId().isEmpty() ? tree.add() : nodeOf(fields.messageId());
+        int own = tree.isMissing(named) ? named : tree.add();
         // What the message says itself is truer than what others said of it, also when it names nothing above it.
-        own.moveUnder(above == null || own.isAtOrAbove(above) ? null : above);
+        tree.move(own, tree.isAtOrAbove(own, above) ? NONE : above);
         return own;
     }
 
-    /** The highest nodes above these. */
-    private static List<ThreadNode> rootsOf(List<ThreadNode> nodes) {
-        Set<ThreadNode> seen = new HashSet<>();
-        List<ThreadNode> roots = new ArrayList<>();
-        for (ThreadNode start : nodes) {
-            ThreadNode node = start;
-            while (node != null && seen.add(node)) {
-                if (node.parent() == null) {
-                    roots.add(node);
-                }
-                node = node.parent();
-            }
+    private int nodeOf(String messageId) {
+        long print = print(messageId);
+        int node = byId.get(print);
+        if (node == NONE) {
+            node = tree.add();
+            byId.put(print, node);
         }
-        return roots;
-    }
-
-    /** Step 3: a missing message gives its place to those under it; a root keeps it when it holds several together. */
-    private static void prune(ThreadNode node) {
-        boolean holdsTogether = node.parent() == null && node.children().size() > 1;
-        if (node.member().isEmpty() && !holdsTogether) {
-            ThreadNode above = node.parent();
-            List.copyOf(node.children()).forEach(child -> child.moveUnder(above));
-            node.moveUnder(null);
-        }
+        return node;
     }
 
     /** Step 5: threads with one base subject are one. */
-    private static List<ThreadNode> mergeBySubject(List<ThreadNode> roots) {
-        Map<String, ThreadNode> bySubject = new HashMap<>();
-        for (ThreadNode root : roots) {
-            String subject = root.first().fields().subject();
-            if (!subject.isEmpty()) {
-                bySubject.merge(subject, root, (known, other) -> isBetter(other, known) ? other : known);
+    private void mergeBySubject() {
+        NodeIndex bySubject = new NodeIndex(workspace);
+        for (int root = tree.firstChild(NONE); root != NONE; root = tree.nextSibling(root)) {
+            int known = bySubject.get(subject(root));
+            if (subject(root) != NO_SUBJECT && (known == NONE || isBetter(root, known))) {
+                bySubject.put(subject(root), root);
             }
         }
-        Set<ThreadNode> merged = new LinkedHashSet<>();
-        for (ThreadNode root : roots) {
-            String subject = root.first().fields().subject();
-            ThreadNode known = bySubject.get(subject);
-            if (known == null || known == root) {
-                merged.add(root);
-                continue;
-            }
-            ThreadNode together = join(known, root);
-            if (together != known) {
-                bySubject.put(subject, together);
-                merged.remove(known);
-                merged.add(together);
+        for (int root = tree.firstChild(NONE); root != NONE; root = tree.nextSibling(root)) {
+            int known = bySubject.get(subject(root));
+            if (known != NONE && known != root) {
+                bySubject.put(subject(root), join(known, root));
             }
         }
-        return new ArrayList<>(merged);
     }
 
-    private static boolean isBetter(ThreadNode other, ThreadNode known) {
-        boolean isMissing = other.member().isEmpty() && known.member().isPresent();
-        return isMissing || (isReply(known) && !isReply(other));
+    private long subject(int root) {
+        return subjects.get(tree.isMissing(root) ? tree.firstChild(root) : root);
     }
 
-    private static boolean isReply(ThreadNode node) {
-        return node.member().map(member -> member.fields().isReply()).orElse(false);
+    private boolean isBetter(int other, int known) {
+        return (tree.isMissing(other) && !tree.isMissing(known)) || (replies.get(known) && !replies.get(other));
     }
 
-    private static ThreadNode join(ThreadNode known, ThreadNode root) {
-        if (known.member().isEmpty() && root.member().isEmpty()) {
-            List.copyOf(root.children()).forEach(child -> child.moveUnder(known));
+    /** Returns the root of both. A placeholder that comes below another one is pruned afterwards. */
+    private int join(int known, int root) {
+        if (tree.isMissing(known) || (replies.get(root) && !replies.get(known))) {
+            tree.move(root, known);
             return known;
         }
-        if (known.member().isEmpty() || (isReply(root) && !isReply(known))) {
-            root.moveUnder(known);
-            return known;
-        }
-        ThreadNode both = new ThreadNode(null);
-        known.moveUnder(both);
-        root.moveUnder(both);
+        int both = tree.add();
+        tree.move(known, both);
+        tree.move(root, both);
         return both;
     }
 }

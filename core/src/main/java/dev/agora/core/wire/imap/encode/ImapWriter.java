@@ -2,6 +2,7 @@ package dev.agora.core.wire.imap.encode;
 
 import dev.agora.core.mime.ByteScan;
 import dev.agora.core.mime.Slice;
+import dev.agora.core.model.UidSet;
 import dev.agora.core.wire.imap.command.ModifiedUtf7;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -97,6 +98,13 @@ public final class ImapWriter {
     /** A number. */
     public ImapWriter number(long value) {
         return raw(Long.toString(value));
+    }
+
+    /** A set as {@link UidSet#toString} has it, run by run: a scattered one may have megabytes. */
+    public ImapWriter set(UidSet uids) {
+        long least = uids.first();
+        uids.forEachRun((first, last) -> raw((first == least ? "" : ",") + first + (first == last ? "" : ":" + last)));
+        return this;
     }
 
     /** The end of a response. */

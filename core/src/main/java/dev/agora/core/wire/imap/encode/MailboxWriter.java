@@ -8,14 +8,13 @@ import dev.agora.core.model.UidSet;
 import dev.agora.core.wire.imap.command.Page;
 import dev.agora.core.wire.imap.command.SearchReturn;
 import dev.agora.core.wire.imap.command.StatusItem;
-import dev.agora.core.wire.imap.content.ThreadNode;
-import java.util.ArrayDeque;
+import dev.agora.core.wire.imap.content.ThreadTree;
 import java.util.Collection;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.LongStream;
 
 /** Writes the responses of LIST, STATUS and SEARCH (RFC 9051 §7.3). Confined to its connection. */
 public final class MailboxWriter {
@@ -120,44 +119,42 @@ public final class MailboxWriter {
     }
 
     /** A SORT line, in the order found; with the highest MODSEQ of the messages when the search asked by MODSEQ. */
-    public void sort(List<Long> numbers, OptionalLong highestModSeq) {
+    public void sort(LongStream numbers, OptionalLong highestModSeq) {
         out.raw("* SORT");
-        for (long number : numbers) {
-            out.raw(" ").number(number);
-        }
+        numbers.forEachOrdered(number -> out.raw(" ").number(number));
         highestModSeq.ifPresent(modSeq -> out.raw(" (MODSEQ " + modSeq + ")"));
         out.end();
     }
 
     /** A THREAD line: one answer follows its message, several stand in parentheses (RFC 5256 §4). */
-    public void threads(List<ThreadNode> roots) {
-        out.raw(roots.isEmpty() ? "* THREAD" : "* THREAD ");
-        Deque<Object> open = new ArrayDeque<>();
-        pushInParentheses(open, roots);
-        while (!open.isEmpty()) {
-            Object next = open.pop();
-            if (!(next instanceof ThreadNode node)) {
-                out.raw(next.toString());
-                continue;
+    public void threads(ThreadTree tree) {
+        int node = tree.firstChild(ThreadTree.NONE);
+        out.raw(node == ThreadTree.NONE ? "* THREAD" : "* THREAD ");
+        while (node != ThreadTree.NONE) {
+            int child = tree.firstChild(node);
+            out.raw(isInParentheses(tree, node) ? "(" : "");
+            if (!tree.isMissing(node)) {
+                out.number(tree.number(node)).raw(child == ThreadTree.NONE ? "" : " ");
             }
-            node.member()
-                    .ifPresent(member ->
-                            out.number(member.number()).raw(node.children().isEmpty() ? "" : " "));
-            if (node.children().size() == 1) {
-                open.push(node.children().getFirst());
-            } else {
-                pushInParentheses(open, node.children());
-            }
+            node = child == ThreadTree.NONE ? leave(tree, node) : child;
         }
         out.end();
     }
 
-    private static void pushInParentheses(Deque<Object> open, List<ThreadNode> nodes) {
-        for (ThreadNode node : nodes.reversed()) {
-            open.push(")");
-            open.push(node);
-            open.push("(");
+    /** Ends a leaf, and each node above it that has no further children; returns the node that comes next. */
+    private int leave(ThreadTree tree, int leaf) {
+        for (int node = leaf; node != ThreadTree.NONE; node = tree.parent(node)) {
+            out.raw(isInParentheses(tree, node) ? ")" : "");
+            if (tree.nextSibling(node) != ThreadTree.NONE) {
+                return tree.nextSibling(node);
+            }
         }
+        return ThreadTree.NONE;
+    }
+
+    private static boolean isInParentheses(ThreadTree tree, int node) {
+        int parent = tree.parent(node);
+        return parent == ThreadTree.NONE || tree.nextSibling(tree.firstChild(parent)) != ThreadTree.NONE;
     }
 
     /**
@@ -182,11 +179,13 @@ public final class MailboxWriter {
             out.raw(" MAX ").number(numbers.last());
         }
         if (!isEmpty && returns.contains(SearchReturn.ALL)) {
-            out.raw(" ALL " + numbers);
+            out.raw(" ALL ").set(numbers);
         }
         if (page.isPresent()) {
             UidSet some = page.get().of(numbers);
-            out.raw(" PARTIAL (" + page.get() + " " + (some.isEmpty() ? "NIL" : some) + ")");
+            out.raw(" PARTIAL (" + page.get() + (some.isEmpty() ? " NIL" : " "))
+                    .set(some)
+                    .raw(")");
         }
         if (returns.contains(SearchReturn.COUNT)) {
             out.raw(" COUNT ").number(numbers.size());

@@ -6,12 +6,14 @@ import dev.agora.core.mail.WriteResult;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Freshness;
 import dev.agora.core.model.Position;
+import dev.agora.core.runtime.Workspace;
 import dev.agora.core.session.Sessions;
 import dev.agora.core.wire.imap.encode.ImapWriter;
 import dev.agora.core.wire.net.ClosingLog;
 import dev.agora.core.wire.net.Connection;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +41,7 @@ public final class Client {
     final News news;
     private Sessions.@Nullable Session session;
     private @Nullable SelectedMailbox selected;
+    private @Nullable Workspace workspace;
     private int badCommands;
     private boolean isToldOld;
 
@@ -104,6 +107,14 @@ public final class Client {
             throw new IllegalStateException("no account before login");
         }
         return open;
+    }
+
+    /** Counts the memory of the present command, until it ends. */
+    Workspace workspace() {
+        if (workspace == null) {
+            workspace = new Workspace(transport.roomToKeep(account()));
+        }
+        return workspace;
     }
 
     /** Whether a password may be sent here as it is. */
@@ -182,7 +193,14 @@ public final class Client {
     /** Carries out a command; a known client that sends a good one begins anew with its mistakes. */
     void during(Runnable command) {
         int before = badCommands;
-        command.run();
+        try {
+            command.run();
+        } finally {
+            if (workspace != null) {
+                workspace.close();
+                workspace = null;
+            }
+        }
         if (session != null && badCommands == before) {
             badCommands = 0;
         }
@@ -283,11 +301,16 @@ public final class Client {
 
     /** Answers a write: {@code done} makes the reply of success; true when it was. {@code absent} is the code for a mailbox that is not there. */
     <T> boolean answer(String tag, WriteResult<T> result, String absent, Function<T, String> done) {
+        return answerBy(tag, result, absent, value -> out.tagged(tag, "OK " + done.apply(value)));
+    }
+
+    /** The same where {@code done} writes the whole reply of success, which may be long. */
+    <T> boolean answerBy(String tag, WriteResult<T> result, String absent, Consumer<T> done) {
         switch (result) {
             case WriteResult.Done<T> success -> {
                 news.own(success.position());
                 written = success.position();
-                out.tagged(tag, "OK " + done.apply(success.value()));
+                done.accept(success.value());
                 return true;
             }
             case WriteResult.Refused<T> refused ->

@@ -1,5 +1,6 @@
 package dev.agora.core.wire.imap.execute;
 
+import dev.agora.core.runtime.NoRoomException;
 import dev.agora.core.wire.imap.command.ImapCommand;
 import dev.agora.core.wire.imap.decode.ImapParser;
 import dev.agora.core.wire.imap.decode.ParseResult;
@@ -26,9 +27,17 @@ public final class Commands {
             return;
         }
         switch (ImapParser.parse(raw, client.enabled.isUtf8)) {
-            case ParseResult.Parsed(ImapCommand command) -> client.during(() -> perform(command));
+            case ParseResult.Parsed(ImapCommand command) -> client.during(() -> performInRoom(command));
             case ParseResult.ParseFailure(String tag, String text) -> client.broken(tag, text);
             case ParseResult.ParseRefusal(String tag, String text) -> client.out.tagged(tag, "NO " + text);
+        }
+    }
+
+    private void performInRoom(ImapCommand command) {
+        try {
+            perform(command);
+        } catch (NoRoomException full) {
+            client.out.tagged(command.tag(), "NO [LIMIT] " + full.getMessage());
         }
     }
 

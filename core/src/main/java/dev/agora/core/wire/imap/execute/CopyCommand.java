@@ -30,7 +30,7 @@ final class CopyCommand {
             client.news.made(id, copied.target());
             client.news.tellAll(copy.uid());
         }
-        client.answer(copy.tag(), result, "TRYCREATE", copied -> copyUid(copied) + "COPY completed");
+        client.answerBy(copy.tag(), result, "TRYCREATE", copied -> tell(copy.tag(), copied, "COPY completed"));
     }
 
     void move(ImapCommand.Move move) {
@@ -46,7 +46,7 @@ final class CopyCommand {
                 client.account(), mailbox.id(), uids.orElseThrow(), target.get().id());
         if (result instanceof WriteResult.Done<CopiedUids> done) {
             // RFC 6851 §4.3: COPYUID comes before the EXPUNGEs.
-            client.out.untagged("OK " + copyUid(done.value()) + "Moved");
+            tell("*", done.value(), "Moved");
         }
         // A long MOVE that is refused may have moved some messages (RFC 6851 §3.3).
         client.news.tellAll(move.uid());
@@ -62,9 +62,12 @@ final class CopyCommand {
         return client.mailbox(tag, name, "TRYCREATE");
     }
 
-    private static String copyUid(CopiedUids copied) {
-        return copied.source().isEmpty()
-                ? ""
-                : "[COPYUID " + copied.uidValidity() + " " + copied.source() + " " + copied.target() + "] ";
+    private void tell(String tag, CopiedUids copied, String text) {
+        client.out.raw(tag + " OK ");
+        if (!copied.source().isEmpty()) {
+            client.out.raw("[COPYUID " + copied.uidValidity() + " ").set(copied.source());
+            client.out.raw(" ").set(copied.target()).raw("] ");
+        }
+        client.out.line(text);
     }
 }

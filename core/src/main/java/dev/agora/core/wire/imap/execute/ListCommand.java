@@ -20,6 +20,12 @@ import java.util.stream.Collectors;
 
 /** LIST (RFC 9051 §6.3.9) and LSUB (RFC 3501 §6.3.9). */
 final class ListCommand {
+    /** What is kept of a mailbox beside its name. */
+    private static final int MAILBOX_OCTETS = 256;
+
+    /** An entry of a set or a list of names. */
+    private static final int NAME_OCTETS = 128;
+
     private final Client client;
     private final MailboxWriter writer;
     private final Turns turns = new Turns();
@@ -41,14 +47,15 @@ final class ListCommand {
             return;
         }
         List<MailboxInfo> all = client.mail.mailboxes(client.account());
+        all.forEach(info -> keep(MAILBOX_OCTETS, info.name()));
         names = all.stream().map(MailboxInfo::name).collect(Collectors.toCollection(TreeSet::new));
         if (!list.returns().metadata().isEmpty()) {
             metadata = client.mail.metadata(client.account());
+            metadata.forEach(entry ->
+                    keep(NAME_OCTETS + entry.value().map(value -> value.length).orElse(0), entry.name()));
         }
         List<String> subscribed =
-                list.selection().subscribed() || list.selection().recursiveMatch()
-                        ? client.mail.subscriptions(client.account())
-                        : List.of();
+                list.selection().subscribed() || list.selection().recursiveMatch() ? subscriptions() : List.of();
         List<MailboxPattern> patterns = list.patterns().stream()
                 .map(pattern -> new MailboxPattern(list.reference() + pattern))
                 .toList();
@@ -63,6 +70,17 @@ final class ListCommand {
             listMissing(subscribed, parents, patterns);
         }
         client.ok(list.tag(), "LIST");
+    }
+
+    private List<String> subscriptions() {
+        List<String> subscriptions = client.mail.subscriptions(client.account());
+        subscriptions.forEach(name -> keep(NAME_OCTETS, name));
+        return subscriptions;
+    }
+
+    /** Counts a name that is kept until the client has read the answer. */
+    private void keep(int octets, String name) {
+        client.workspace().take(octets + 2L * name.length());
     }
 
     private boolean isNamed(List<MailboxPattern> patterns, String name) {
@@ -88,6 +106,7 @@ final class ListCommand {
         for (String name : subscribed) {
             int end = isNamed(patterns, name) ? 0 : name.lastIndexOf(MailService.SEPARATOR);
             while (end > 0 && above.add(name.substring(0, end))) {
+                keep(NAME_OCTETS, name);
                 end = name.lastIndexOf(MailService.SEPARATOR, end - 1);
             }
         }
@@ -153,8 +172,7 @@ final class ListCommand {
             return;
         }
         MailboxPattern pattern = new MailboxPattern(lsub.reference() + lsub.pattern());
-        lines(pattern, client.mail.subscriptions(client.account()))
-                .forEach((name, attributes) -> writer.lsub(attributes, name));
+        lines(pattern, subscriptions()).forEach((name, attributes) -> writer.lsub(attributes, name));
         client.ok(lsub.tag(), "LSUB");
     }
 
@@ -170,8 +188,8 @@ final class ListCommand {
                     pattern.endsInLevel() && end > 0;
                     end = name.lastIndexOf(MailService.SEPARATOR, end - 1)) {
                 String above = name.substring(0, end);
-                if (isNamed(List.of(pattern), above)) {
-                    lines.putIfAbsent(above, List.of("\\Noselect"));
+                if (isNamed(List.of(pattern), above) && lines.putIfAbsent(above, List.of("\\Noselect")) == null) {
+                    keep(NAME_OCTETS, above);
                 }
             }
         }

@@ -11,10 +11,9 @@ import dev.agora.core.wire.imap.command.SearchKey;
 import dev.agora.core.wire.imap.content.MessageContent;
 import dev.agora.core.wire.imap.content.SearchContext;
 import dev.agora.core.wire.imap.content.SearchMatcher;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the messages of the selected mailbox that match a key. Confined to one command. */
 final class MessageSearch {
@@ -22,7 +21,7 @@ final class MessageSearch {
 
     private final Client client;
     private final SelectedMailbox mailbox;
-    private final List<String> unavailable = new ArrayList<>();
+    private @Nullable String unavailable;
     private boolean lacksExpunged;
 
     MessageSearch(Client client) {
@@ -67,17 +66,26 @@ final class MessageSearch {
         SearchMatcher matcher = new SearchMatcher(key, context);
         UidSet.Builder found = new UidSet.Builder();
         mailbox.withSummaries(scope.uids(), (row, summary) -> {
-            if (matcher.matches(
-                    mailbox.view().numberOf(row.uid()),
-                    row,
-                    () -> content(row, summary.get().map(EncodedSummary::decode)))) {
+            if (matches(matcher, row, summary)) {
                 found.add(row.uid().value());
             }
         });
-        if (!unavailable.isEmpty()) {
-            client.out.tagged(tag, "NO [UNAVAILABLE] " + unavailable.getFirst());
+        if (unavailable != null) {
+            client.out.tagged(tag, "NO [UNAVAILABLE] " + unavailable);
         }
-        return unavailable.isEmpty() && !client.connection.isClosing() ? Optional.of(found.build()) : Optional.empty();
+        return unavailable == null && !client.connection.isClosing() ? Optional.of(found.build()) : Optional.empty();
+    }
+
+    /** A message whose bytes are needed and not to be had matches nothing. */
+    private boolean matches(SearchMatcher matcher, MessageRow row, Supplier<Optional<EncodedSummary>> summary) {
+        try {
+            return matcher.matches(
+                    mailbox.view().numberOf(row.uid()),
+                    row,
+                    () -> content(row, summary.get().map(EncodedSummary::decode)));
+        } catch (NoBytes absent) {
+            return false;
+        }
     }
 
     private MessageContent content(MessageRow row, Optional<Summary> summary) {
@@ -85,15 +93,23 @@ final class MessageSearch {
         return summary.map(known -> MessageContent.of(known, bytes)).orElseGet(() -> MessageContent.of(bytes.get()));
     }
 
-    /** A message that is not to be had matches nothing: its octets are zeros. */
     private MessageBytes bytes(MessageRow row) {
         return switch (client.mail.bytes(row)) {
             case MessageRead.Found(MessageBytes bytes) -> bytes;
-            case MessageRead.Gone _ -> MessageBytes.of(new byte[(int) row.octets()]);
+            case MessageRead.Gone _ -> throw new NoBytes();
             case MessageRead.Unavailable(String text) -> {
-                unavailable.add(text);
-                yield MessageBytes.of(new byte[(int) row.octets()]);
+                unavailable = text;
+                throw new NoBytes();
             }
         };
+    }
+
+    /** Ends the match of one message. */
+    private static final class NoBytes extends RuntimeException {
+        private static final long serialVersionUID = 1L;
+
+        NoBytes() {
+            super(null, null, false, false);
+        }
     }
 }

@@ -56,7 +56,7 @@ final class Notifications {
                 .filter(group -> group.scope() instanceof Scope.Selected)
                 .findFirst();
         this.writer = new MailboxWriter(client.out);
-        this.room = client.transport.roomToNotify(client.account());
+        this.room = client.transport.roomToKeep(client.account());
         Overview now = overview();
         this.known = byId(now);
         this.metadata = now.metadata();

@@ -1,6 +1,5 @@
 package dev.agora.core.wire.imap.execute;
 
-import dev.agora.core.model.Uid;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.wire.imap.command.ImapCommand;
 import dev.agora.core.wire.imap.command.SearchKey;
@@ -34,7 +33,7 @@ final class SearchCommand {
         OptionalLong modSeq = SearchKey.asksModSeq(search.key())
                 ? highestModSeq(found.get(), search.returns())
                 : OptionalLong.empty();
-        UidSet numbers = search.uid() ? found.get() : numbers(found.get());
+        UidSet numbers = search.uid() ? found.get() : mailbox.numbers(found.get());
         MailboxWriter writer = new MailboxWriter(client.out);
         if (!search.extended() && !client.enabled.isRev2) {
             writer.search(numbers, modSeq);
@@ -62,17 +61,6 @@ final class SearchCommand {
         UidSet first = returns.contains(SearchReturn.MIN) ? UidSet.of(found.first()) : UidSet.EMPTY;
         UidSet last = returns.contains(SearchReturn.MAX) ? UidSet.of(found.last()) : UidSet.EMPTY;
         return first.or(last);
-    }
-
-    /** The message numbers of UIDs, as a set of the same kind. */
-    private UidSet numbers(UidSet uids) {
-        UidSet all = mailbox.uids();
-        if (uids.size() == all.size()) {
-            return UidSet.range(1, all.size());
-        }
-        UidSet.Builder numbers = new UidSet.Builder();
-        uids.iterator().forEachRemaining((long uid) -> numbers.add(all.numberOf(new Uid(uid))));
-        return numbers.build();
     }
 
     /** Of what the reply names: of the first or last message alone when only those were asked for (RFC 7162 §3.1.10). */

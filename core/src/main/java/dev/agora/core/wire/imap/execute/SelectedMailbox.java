@@ -65,6 +65,17 @@ final class SelectedMailbox {
         return view.uids();
     }
 
+    /** The message numbers of UIDs, as a set of the same kind. */
+    UidSet numbers(UidSet uids) {
+        UidSet all = uids();
+        if (uids.size() == all.size()) {
+            return UidSet.range(1, all.size());
+        }
+        UidSet.Builder numbers = new UidSet.Builder();
+        uids.iterator().forEachRemaining((long uid) -> numbers.add(all.numberOf(new Uid(uid))));
+        return numbers.build();
+    }
+
     /** Those that were still there at a position, whether or not the client was told of the others. */
     UidSet presentAt(Position position) {
         return view.present().without(client.mail.gone(client.account(), id(), view.upTo(), position));

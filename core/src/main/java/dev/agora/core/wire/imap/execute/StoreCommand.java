@@ -3,7 +3,6 @@ package dev.agora.core.wire.imap.execute;
 import dev.agora.core.mail.FlagsStored;
 import dev.agora.core.mail.WriteResult;
 import dev.agora.core.model.Position;
-import dev.agora.core.model.Uid;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.wire.imap.command.FetchItem;
 import dev.agora.core.wire.imap.command.ImapCommand;
@@ -68,16 +67,13 @@ final class StoreCommand {
             // RFC 2180 §4.2.2, §4.2.3. A UID that no message has is no fault (RFC 9051 §6.4.9).
             if (present.size() < uids.size() && !store.silent() && !store.uid()) {
                 client.news.own(position);
-                String code = stored.modified().isEmpty() ? "[EXPUNGEISSUED] " : modified(stored.modified(), false);
-                client.out.tagged(store.tag(), "NO " + code + "Some of the messages have been deleted");
+                String code = stored.modified().isEmpty() ? "[EXPUNGEISSUED] " : "";
+                reply(store, "NO", stored.modified(), code + "Some of the messages have been deleted");
                 return;
             }
         }
-        client.answer(
-                store.tag(),
-                result,
-                "NONEXISTENT",
-                stored -> modified(stored.modified(), store.uid()) + "STORE completed");
+        client.answerBy(
+                store.tag(), result, "NONEXISTENT", stored -> reply(store, "OK", stored.modified(), "STORE completed"));
     }
 
     private WriteResult<FlagsStored> change(ImapCommand.Store store, UidSet uids, Optional<Position> unchangedSince) {
@@ -98,15 +94,13 @@ final class StoreCommand {
         mailbox.messages(uids, row -> mailbox.updates().flags(row, items));
     }
 
-    /** Which messages were left as they are (RFC 7162 §3.1.3), as the command named them. */
-    private String modified(UidSet uids, boolean uid) {
-        if (uids.isEmpty()) {
-            return "";
+    /** Ends the command, and tells which messages were left as they are (RFC 7162 §3.1.3), as the command named them. */
+    private void reply(ImapCommand.Store store, String status, UidSet modified, String text) {
+        client.out.raw(store.tag() + " " + status + " ");
+        if (!modified.isEmpty()) {
+            client.out.raw("[MODIFIED ").set(store.uid() ? modified : mailbox.numbers(modified));
+            client.out.raw("] Some had changed before, ");
         }
-        UidSet.Builder numbers = new UidSet.Builder();
-        uids.iterator()
-                .forEachRemaining(
-                        (long one) -> numbers.add(uid ? one : mailbox.view().numberOf(new Uid(one))));
-        return "[MODIFIED " + numbers.build() + "] Some had changed before, ";
+        client.out.line(text);
     }
 }

@@ -11,8 +11,8 @@ public interface Transport {
     /** Says that both directions are packed, and packs them. */
     void compress(String tag);
 
-    /** Room for what a session of an account remembers for NOTIFY. */
-    Allowance roomToNotify(AccountId account);
+    /** Room for what a session of an account keeps of each mailbox or message. */
+    Allowance roomToKeep(AccountId account);
 
     /** Whether they are packed already. */
     boolean isCompressed();

@@ -178,7 +178,7 @@ final class Updates {
 
     private void vanished(String earlier, UidSet uids) {
         if (!uids.isEmpty()) {
-            client.out.untagged("VANISHED " + earlier + uids);
+            client.out.raw("* VANISHED " + earlier).set(uids).end();
         }
     }
 

@@ -2,6 +2,7 @@ package dev.agora.core.wire.jmap.account;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.mail.objects.AccountView;
 import dev.agora.core.mail.objects.EmailObject;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Ids;
@@ -11,14 +12,19 @@ import dev.agora.core.wire.jmap.call.GetMethod;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.MethodError;
 import dev.agora.core.wire.jmap.email.BlobAccess;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** {@code Blob/lookup} (RFC 9404 §4.3): the objects that refer to blobs. */
 final class BlobLookup {
     /** Types of objects that refer to blobs, or to messages that do. */
     static final List<String> TYPES = List.of("Mailbox", "Thread", "Email");
+
+    private static final int ID_OCTETS = 128;
 
     ObjectNode call(Arguments arguments, CallContext context) {
         AccountId account = arguments.account(context);
@@ -33,23 +39,36 @@ final class BlobLookup {
         ArrayNode list = response.putArray("list");
         for (String id : ids) {
             // A blob that does not exist looks like one that nothing refers to.
-            List<EmailObject> emails = context.read(account, view -> BlobAccess.emailsOf(view, id));
+            Map<String, Set<String>> objects = context.read(account, view -> objects(view, id, types, context));
             ObjectNode matched = list.addObject().put("id", id).putObject("matchedIds");
-            types.forEach(type -> matched.set(type, Json.array(objects(type, emails), own -> own)));
+            objects.forEach((type, found) -> matched.set(type, Json.array(found, own -> own)));
             context.hold(Json.weight(matched));
         }
         return response;
     }
 
-    private static Set<String> objects(String type, List<EmailObject> emails) {
-        Set<String> ids = new TreeSet<>();
-        for (EmailObject email : emails) {
-            switch (type) {
-                case "Mailbox" -> email.mailboxes().forEach(mailbox -> ids.add(Ids.of(mailbox)));
-                case "Thread" -> ids.add(Ids.of(email.thread()));
-                default -> ids.add(Ids.of(email.id()));
-            }
-        }
-        return ids;
+    /** The ids of the objects of each type that refer to a blob. */
+    private static Map<String, Set<String>> objects(
+            AccountView view, String blob, List<String> types, CallContext context) {
+        Map<String, Set<String>> objects = new LinkedHashMap<>();
+        types.forEach(type -> objects.put(type, new TreeSet<>()));
+        BlobAccess.emailsOf(
+                view,
+                blob,
+                email -> objects.forEach((type, ids) -> {
+                    context.takeTurn();
+                    ids(type, email)
+                            .filter(ids::add)
+                            .forEach(_ -> context.workspace().take(ID_OCTETS));
+                }));
+        return objects;
+    }
+
+    private static Stream<String> ids(String type, EmailObject email) {
+        return switch (type) {
+            case "Mailbox" -> email.mailboxes().stream().map(Ids::of);
+            case "Thread" -> Stream.of(Ids.of(email.thread()));
+            default -> Stream.of(Ids.of(email.id()));
+        };
     }
 }

@@ -9,6 +9,7 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Ids;
 import dev.agora.core.runtime.Allowance;
 import dev.agora.core.runtime.Turns;
+import dev.agora.core.runtime.Workspace;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -22,6 +23,7 @@ public final class CallContext {
     private final MailObjects mail;
     private final User user;
     private final Allowance room;
+    private final Workspace workspace;
     private final Set<Capability> using;
     private final Map<String, String> createdIds = new HashMap<>();
     private final ArrayNode responses = Json.array();
@@ -37,6 +39,7 @@ public final class CallContext {
         this.using = using;
         this.user = user;
         this.room = room;
+        this.workspace = new Workspace(room);
     }
 
     /** An account by its id for clients; empty when the user may not use it. */
@@ -61,6 +64,11 @@ public final class CallContext {
     /** The mail of all accounts. */
     public MailObjects mail() {
         return mail;
+    }
+
+    /** Counts the memory that the present call needs to find its answer. It is given back when the call ends. */
+    public Workspace workspace() {
+        return workspace;
     }
 
     /** Counts octets that an answer holds in memory. @throws MethodError when the user's requests hold too many */
@@ -94,6 +102,7 @@ public final class CallContext {
      * @param mayRefuse false when the call may have changed something: the client must hear of that, and the next call is refused instead
      */
     void keep(ObjectNode response, boolean mayRefuse) {
+        workspace.close();
         long more = Json.weight(response) - held;
         if (more > 0 && mayRefuse) {
             hold(more);

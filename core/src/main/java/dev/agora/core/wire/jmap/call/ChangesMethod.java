@@ -12,7 +12,8 @@ import java.util.List;
 
 /** A {@code /changes} method (RFC 8620 §5.2). */
 public record ChangesMethod(String name, Capability capability, ChangeType type, Ids ids) implements JmapMethod {
-    private static final long MOST = 100_000;
+    /** Of one page, which is counted only when it is whole. */
+    private static final long MOST = 10_000;
 
     /** The state between two pages names, behind this, the state from which the first page began. */
     private static final String ORIGIN_MARK = "-";

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.mail.query.SearchNotReadyException;
 import dev.agora.core.runtime.Allowance;
+import dev.agora.core.runtime.NoRoomException;
 import dev.agora.core.runtime.Room;
 import dev.agora.core.runtime.UnavailableException;
 import java.util.Collection;
@@ -60,6 +61,8 @@ public final class JmapProcessor {
                 callWhileAvailable(method, call, context);
             } catch (MethodError error) {
                 context.fail(error);
+            } catch (NoRoomException full) {
+                context.fail(new MethodError("requestTooLarge", String.valueOf(full.getMessage())));
             } catch (SearchNotReadyException later) {
                 context.fail(new MethodError("serverUnavailable", String.valueOf(later.getMessage())));
             } catch (RuntimeException fault) {

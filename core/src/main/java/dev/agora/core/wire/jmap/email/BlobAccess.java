@@ -1,5 +1,7 @@
 package dev.agora.core.wire.jmap.email;
 
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.agora.core.mail.MessageRead;
 import dev.agora.core.mail.Spool;
 import dev.agora.core.mail.objects.AccountView;
@@ -16,16 +18,33 @@ import dev.agora.core.wire.jmap.call.MethodError;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Gives the bytes behind blob ids: only to accounts that uploaded them, or have a message with them (RFC 8620 §6). Safe for all threads; may block. */
 public final class BlobAccess {
+    private static final int MOST_PARSED = 64;
+
     private final MailObjects mail;
+    private final Function<MessageBytes, PartStructure> parser;
+
+    /** Clients fetch one part after another, or one in ranges, and the message is taken apart once. Forgotten when memory runs short. */
+    private final Cache<Parsed, PartStructure> parsed =
+            Caffeine.newBuilder().maximumSize(MOST_PARSED).softValues().build();
+
+    /** Names a message whose structure is not stored: an upload, a message of very many parts, or an enclosed one. */
+    private record Parsed(AccountId account, BlobName name) {}
 
     /** Over the mail of all accounts. */
     public BlobAccess(MailObjects mail) {
+        this(mail, message -> MimePart.of(message).structure());
+    }
+
+    BlobAccess(MailObjects mail, Function<MessageBytes, PartStructure> parser) {
         this.mail = mail;
+        this.parser = parser;
     }
 
     /** A blob's id for clients. */
@@ -39,18 +58,22 @@ public final class BlobAccess {
                 .flatMap(name -> mail.read(account, view -> find(view, name))
                         .flatMap(Function.identity())
                         .flatMap(found ->
-                                bytes(found.read.get()).flatMap(bytes -> part(bytes, found.stored, name.parts()))));
+                                bytes(found.read.get()).flatMap(bytes -> part(account, name, bytes, found.stored))));
     }
 
-    /** The messages that a blob is, or is a part of. */
-    public static List<EmailObject> emailsOf(AccountView view, String id) {
-        return BlobName.of(id).map(name -> emailsOf(view, name)).orElse(List.of());
+    /** Visits the messages that a blob is, or is a part of. Copies can make them as many as the account has. */
+    public static void emailsOf(AccountView view, String id, Consumer<EmailObject> visitor) {
+        BlobName.of(id)
+                .ifPresent(name -> firstOf(view, name, email -> {
+                    visitor.accept(email);
+                    return false;
+                }));
     }
 
-    private static List<EmailObject> emailsOf(AccountView view, BlobName name) {
-        return name.email()
-                .map(email -> view.emails(List.of(email)))
-                .orElseGet(() -> name.blob().map(view::emailsOf).orElse(List.of()));
+    private static Optional<EmailObject> firstOf(AccountView view, BlobName name, Predicate<EmailObject> test) {
+        return name.email().isPresent()
+                ? view.emails(List.of(name.email().get())).stream().filter(test).findFirst()
+                : name.blob().flatMap(blob -> view.firstOf(blob, test));
     }
 
     /** The whole blob that an id names, for a message to be made of it; empty for a part, or when there is none for the account. */
@@ -75,9 +98,10 @@ public final class BlobAccess {
             return Optional.empty();
         }
         // The bytes of a blob lack the lines that a delivery added, which shift all offsets.
-        return emailsOf(view, name).stream()
-                .filter(email -> name.email().isPresent() || email.source().header().length == 0)
-                .findFirst()
+        return firstOf(
+                        view,
+                        name,
+                        email -> name.email().isPresent() || email.source().header().length == 0)
                 .flatMap(email -> view.summaries(List.of(email)).getFirst())
                 .flatMap(Summary::structure);
     }
@@ -94,13 +118,14 @@ public final class BlobAccess {
         };
     }
 
-    private Optional<Slice> part(MessageBytes bytes, Optional<PartStructure> stored, List<Integer> numbers) {
+    private Optional<Slice> part(AccountId account, BlobName name, MessageBytes bytes, Optional<PartStructure> stored) {
+        List<Integer> numbers = name.parts();
         Slice found = Slice.of(bytes);
         for (int depth = 0; depth < numbers.size(); depth++) {
             MessageBytes message = depth == 0 ? bytes : enclosed(found);
             PartStructure whole = depth == 0 && stored.isPresent()
                     ? stored.get()
-                    : MimePart.of(message).structure();
+                    : parsed.get(new Parsed(account, name.first(depth)), _ -> parser.apply(message));
             MessageParts.Part part = new MessageParts(whole).part(numbers.get(depth));
             if (part == null || part.isMultipart()) {
                 return Optional.empty();

@@ -37,6 +37,11 @@ record BlobName(Optional<BlobId> blob, Optional<EmailId> email, List<Integer> pa
                 parts));
     }
 
+    /** The name of what encloses this part, with only so many numbers of parts. */
+    BlobName first(int count) {
+        return new BlobName(blob, email, List.copyOf(parts.subList(0, count)));
+    }
+
     /** The id of bytes. */
     static String of(BlobId blob) {
         return "b" + blob;

@@ -2,7 +2,6 @@ package dev.agora.core.wire.jmap.email;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.mail.objects.AccountView;
-import dev.agora.core.mail.objects.EmailObject;
 import dev.agora.core.mail.objects.ObjectChanges;
 import dev.agora.core.mail.query.EmailFilter;
 import dev.agora.core.mail.query.EmailQuery;
@@ -13,6 +12,7 @@ import dev.agora.core.model.EmailId;
 import dev.agora.core.model.Ids;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.ThreadId;
+import dev.agora.core.runtime.NoRoomException;
 import dev.agora.core.wire.jmap.call.Arguments;
 import dev.agora.core.wire.jmap.call.CallContext;
 import dev.agora.core.wire.jmap.call.ChangesMethod;
@@ -31,6 +31,14 @@ import java.util.stream.Stream;
  * changed.
  */
 record EmailQueryChanges(EmailQuery query) {
+    private static final int MOST_CHANGES = 20_000;
+
+    /** Messages that are read at once. */
+    private static final int PORTION = 500;
+
+    /** Of a changed message in the sets here, and in the answer. */
+    private static final long CHANGE_OCTETS = 512;
+
     ObjectNode call(Arguments arguments, CallContext context) {
         AccountId account = arguments.account(context);
         EmailFilter filter = new FilterReader(context).filter(arguments.get("filter"));
@@ -43,26 +51,51 @@ record EmailQueryChanges(EmailQuery query) {
         boolean isFixed =
                 !looksAtThreads && !filter.isMutable() && sort.stream().noneMatch(EmailSort::isMutable);
         EmailQuery.Question question = new EmailQuery.Question(filter, sort, collapses, Integer.MAX_VALUE, false);
-        return query.run(
-                        account,
-                        question,
-                        (view, found) -> difference(view, since, looksAtThreads, isFixed)
-                                .answer(
-                                        account,
-                                        arguments,
-                                        since,
-                                        ChangesMethod.State.of(found.state()),
-                                        found.emails().stream().map(Ids::of).toList()))
-                .orElseThrow(() -> new MethodError("accountNotFound", "the account is gone"));
+        try {
+            return query.run(
+                            account,
+                            question,
+                            context.workspace(),
+                            (view, found) -> difference(view, since, looksAtThreads, isFixed, context)
+                                    .answer(
+                                            account,
+                                            arguments,
+                                            since,
+                                            ChangesMethod.State.of(found.state()),
+                                            found.ids()))
+                    .orElseThrow(() -> new MethodError("accountNotFound", "the account is gone"));
+        } catch (NoRoomException full) {
+            throw tooMany();
+        }
     }
 
-    private static QueryDifference difference(AccountView view, String since, boolean looksAtThreads, boolean isFixed) {
+    /** RFC 8620 §5.6: the client asks for the query anew. */
+    private static MethodError tooMany() {
+        return new MethodError(
+                "cannotCalculateChanges", "too many messages changed, or are in the result: ask for the query anew");
+    }
+
+    private static ObjectChanges changes(AccountView view, ChangeType type, Position state, CallContext context) {
+        ObjectChanges changes = view.changes(type, state, state, MOST_CHANGES);
+        if (changes.hasMore()) {
+            throw tooMany();
+        }
+        context.workspace()
+                .take(CHANGE_OCTETS
+                        * (changes.created().size()
+                                + changes.updated().size()
+                                + changes.destroyed().size()));
+        return changes;
+    }
+
+    private static QueryDifference difference(
+            AccountView view, String since, boolean looksAtThreads, boolean isFixed, CallContext context) {
         Position state = ChangesMethod.State.since(since, view, ChangeType.EMAIL);
-        ObjectChanges changes = view.changes(ChangeType.EMAIL, state);
+        ObjectChanges changes = changes(view, ChangeType.EMAIL, state, context);
         Set<Long> created = new HashSet<>(changes.created());
         Set<Long> updated = new TreeSet<>(isFixed ? List.of() : changes.updated());
         if (looksAtThreads) {
-            updated.addAll(ofThreads(view, changes, state));
+            updated.addAll(ofThreads(view, changes, state, context));
             updated.removeAll(created);
         }
         updated.addAll(changes.returned());
@@ -75,17 +108,23 @@ record EmailQueryChanges(EmailQuery query) {
         return new QueryDifference(removed, changed, isFixed);
     }
 
-    private static Set<Long> ofThreads(AccountView view, ObjectChanges changes, Position state) {
+    private static Set<Long> ofThreads(AccountView view, ObjectChanges changes, Position state, CallContext context) {
         List<EmailId> emails = Stream.concat(changes.created().stream(), changes.updated().stream())
                 .map(EmailId::new)
                 .toList();
-        Set<ThreadId> threads =
-                view.emails(emails).stream().map(EmailObject::thread).collect(Collectors.toSet());
+        Set<ThreadId> threads = new HashSet<>();
+        for (int from = 0; from < emails.size(); from += PORTION) {
+            view.emails(emails.subList(from, Math.min(from + PORTION, emails.size())))
+                    .forEach(email -> threads.add(email.thread()));
+        }
         // Threads that a message left.
-        view.changes(ChangeType.THREAD, state).updated().forEach(id -> threads.add(new ThreadId(id)));
+        changes(view, ChangeType.THREAD, state, context).updated().forEach(id -> threads.add(new ThreadId(id)));
         Set<Long> members = new TreeSet<>();
-        threads.forEach(thread ->
-                view.thread(thread).forEach(email -> members.add(email.id().value())));
+        threads.forEach(thread -> view.thread(thread, email -> {
+            context.takeTurn();
+            context.workspace().take(CHANGE_OCTETS);
+            members.add(email.id().value());
+        }));
         return members;
     }
 }

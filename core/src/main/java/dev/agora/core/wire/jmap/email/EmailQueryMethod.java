@@ -23,12 +23,12 @@ record EmailQueryMethod(EmailQuery query) {
                 arguments.flag("collapseThreads"),
                 window.needed(),
                 window.calculatesTotal());
-        Found found = query.run(account, question)
+        Found found = query.run(account, question, context.workspace())
                 .orElseThrow(() -> new MethodError("accountNotFound", "the account is gone"));
         ObjectNode response = Json.object()
                 .put("accountId", Ids.of(account))
                 .put("queryState", ChangesMethod.State.of(found.state()));
-        window.answer(found.emails().stream().map(Ids::of).toList(), found.total(), response);
+        window.answer(found.ids(), found.total(), response);
         return response;
     }
 }

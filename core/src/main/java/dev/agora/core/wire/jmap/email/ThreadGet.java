@@ -1,10 +1,11 @@
 package dev.agora.core.wire.jmap.email;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.mail.objects.AccountView;
-import dev.agora.core.mail.objects.EmailObject;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
+import dev.agora.core.model.EmailId;
 import dev.agora.core.model.Ids;
 import dev.agora.core.model.ThreadId;
 import dev.agora.core.wire.jmap.call.CallContext;
@@ -12,7 +13,9 @@ import dev.agora.core.wire.jmap.call.ChangesMethod;
 import dev.agora.core.wire.jmap.call.GetMethod;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.MethodError;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -22,20 +25,35 @@ import java.util.Set;
 final class ThreadGet implements GetMethod.Reader {
     static final Set<String> PROPERTIES = Set.of("id", "emailIds");
 
+    /** Of a message's arrival and its id in the answer. */
+    private static final int EMAIL_OCTETS = 128;
+
+    private record Arrival(Instant received, EmailId email) {}
+
     @Override
     public GetMethod.Objects read(AccountId account, Optional<Set<String>> ids, CallContext context) {
         return context.read(account, view -> {
             List<ObjectNode> list = new ArrayList<>();
             for (ThreadId thread : ids.map(ThreadGet::threads).orElseGet(() -> all(view))) {
-                List<EmailObject> emails = view.thread(thread);
+                ArrayNode emails = emails(view, thread, context);
                 if (!emails.isEmpty()) {
                     ObjectNode json = Json.object().put("id", Ids.of(thread));
-                    json.set("emailIds", Json.array(emails, email -> Ids.of(email.id())));
+                    json.set("emailIds", emails);
                     list.add(json);
                 }
             }
             return new GetMethod.Objects(ChangesMethod.State.of(view, ChangeType.THREAD), list);
         });
+    }
+
+    private static ArrayNode emails(AccountView view, ThreadId thread, CallContext context) {
+        List<Arrival> arrivals = new ArrayList<>();
+        view.thread(thread, email -> {
+            context.hold(EMAIL_OCTETS);
+            arrivals.add(new Arrival(email.received(), email.id()));
+        });
+        arrivals.sort(Comparator.comparing(Arrival::received).thenComparing(Arrival::email));
+        return Json.array(arrivals, arrival -> Ids.of(arrival.email));
     }
 
     private static Set<ThreadId> threads(Set<String> ids) {

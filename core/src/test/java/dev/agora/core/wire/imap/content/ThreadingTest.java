@@ -6,13 +6,21 @@ import dev.agora.core.mime.Address;
 import dev.agora.core.mime.BaseSubject;
 import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.mime.Summary;
+import dev.agora.core.runtime.Allowance;
+import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.runtime.Room;
+import dev.agora.core.runtime.Workspace;
 import dev.agora.core.wire.imap.command.ThreadAlgorithm;
-import dev.agora.core.wire.imap.content.ThreadNode.Member;
+import dev.agora.core.wire.imap.encode.ImapWriter;
+import dev.agora.core.wire.imap.encode.MailboxWriter;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,41 +53,33 @@ class ThreadingTest {
 
     @Test
     void keepsAnswersToAMessageThatIsNotThereTogether() {
-        List<ThreadNode> threads = Threading.of(
-                ThreadAlgorithm.REFERENCES,
-                List.of(
-                        message(1, "one", "<1@x>", "<0@x>"),
-                        message(2, "two", "<2@x>", "<0@x>"),
-                        message(3, "two", "", "")));
+        String threads = threads(List.of(
+                message(1, "one", "<1@x>", "<0@x>"), message(2, "two", "<2@x>", "<0@x>"), message(3, "two", "", "")));
 
-        assertThat(shown(threads)).isEqualTo("((1)(2))(3)");
+        assertThat(threads).isEqualTo("((1)(2))(3)");
     }
 
     /** RFC 5256 §3, step 1.B: what a later message says of the one without references does not count. */
     @Test
     void putsAMessageWithoutReferencesUnderNone() {
-        List<ThreadNode> threads = Threading.of(
-                ThreadAlgorithm.REFERENCES,
-                List.of(
-                        message(1, "one", "<3@x>", "<1@x> <2@x>"),
-                        message(2, "two", "<2@x>", ""),
-                        message(3, "three", "<1@x>", "")));
+        String threads = threads(List.of(
+                message(1, "one", "<3@x>", "<1@x> <2@x>"),
+                message(2, "two", "<2@x>", ""),
+                message(3, "three", "<1@x>", "")));
 
-        assertThat(shown(threads)).isEqualTo("(2(1))(3)");
+        assertThat(threads).isEqualTo("(2 1)(3)");
     }
 
     @Test
     void joinsThreadsOfOneSubjectButNotOfNone() {
-        List<ThreadNode> threads = Threading.of(
-                ThreadAlgorithm.REFERENCES,
-                List.of(
-                        message(1, "Re: lunch", "<1@x>", ""),
-                        message(2, "lunch", "<2@x>", ""),
-                        message(3, "lunch", "<3@x>", ""),
-                        message(4, "", "<4@x>", ""),
-                        message(5, "", "<5@x>", "")));
+        String threads = threads(List.of(
+                message(1, "Re: lunch", "<1@x>", ""),
+                message(2, "lunch", "<2@x>", ""),
+                message(3, "lunch", "<3@x>", ""),
+                message(4, "", "<4@x>", ""),
+                message(5, "", "<5@x>", "")));
 
-        assertThat(shown(threads)).isEqualTo("((2(1))(3))(4)(5)");
+        assertThat(threads).isEqualTo("((2 1)(3))(4)(5)");
     }
 
     @Test
@@ -96,9 +96,10 @@ class ThreadingTest {
                 String subject = random.nextBoolean() ? "a" : random.nextBoolean() ? "re: a" : "b" + number;
                 members.add(message(number, subject, "<" + random.nextInt(count + 2) + "@x>", references.toString()));
             }
-            List<ThreadNode> all = ThreadNode.parentsFirst(Threading.of(ThreadAlgorithm.REFERENCES, members));
-
-            assertThat(all.stream().flatMap(node -> node.member().stream()).map(Member::number))
+            assertThat(Pattern.compile("[0-9]+")
+                            .matcher(threads(members))
+                            .results()
+                            .map(number -> Long.valueOf(number.group())))
                     .as("round " + round)
                     .containsExactlyInAnyOrderElementsOf(
                             LongStream.rangeClosed(1, count).boxed().toList());
@@ -112,8 +113,26 @@ class ThreadingTest {
             members.add(message(number, "talk", "<" + number + "@x>", "<" + (number - 1) + "@x>"));
         }
 
-        assertThat(Threading.of(ThreadAlgorithm.REFERENCES, members)).hasSize(1);
+        assertThat(threads(members)).startsWith("(1 2 3 ").endsWith(" 20000)").containsOnlyOnce("(");
     }
+
+    @Test
+    void keepsAHundredOctetsOfAMessageHoweverLongItsIdsAre() {
+        Room room = Room.ofUsers(1 << 30);
+        Threading threading =
+                new Threading(ThreadAlgorithm.REFERENCES, new Workspace(room.of("anna")), RandomSource.seeded(1));
+        String id = "x".repeat(200);
+
+        for (int number = 1; number <= 50_000; number++) {
+            threading.add(
+                    number, new SortFields(id + number, false, Instant.EPOCH, id + number, List.of(id + number / 2)));
+        }
+
+        assertThat(threading.threads().number(2)).isEqualTo(1);
+        assertThat(room.taken()).isBetween(50_000 * 50L, 50_000 * 100L);
+    }
+
+    private record Member(long number, SortFields fields) {}
 
     private static Member message(long number, String subject, String id, String references) {
         String text = "Subject: " + subject + "\r\nMessage-ID: " + id + "\r\nReferences: " + references + "\r\n\r\n";
@@ -124,14 +143,16 @@ class ThreadingTest {
                         Instant.ofEpochSecond(number)));
     }
 
-    /** Each node in parentheses with those under it. */
-    private static String shown(List<ThreadNode> nodes) {
+    /** The threads by references, as THREAD answers them. */
+    private static String threads(List<Member> members) {
+        Threading threading =
+                new Threading(ThreadAlgorithm.REFERENCES, new Workspace(Allowance.UNBOUNDED), RandomSource.seeded(1));
+        members.forEach(member -> threading.add(member.number, member.fields));
         StringBuilder text = new StringBuilder();
-        for (ThreadNode node : nodes) {
-            text.append('(');
-            node.member().ifPresent(member -> text.append(member.number()));
-            text.append(shown(node.children())).append(')');
-        }
-        return text.toString();
+        Consumer<ByteBuffer> sink = bytes -> text.append(StandardCharsets.US_ASCII.decode(bytes));
+        ImapWriter out = new ImapWriter(sink);
+        new MailboxWriter(out).threads(threading.threads());
+        out.drain().forEach(sink);
+        return text.substring("* THREAD ".length()).strip();
     }
 }

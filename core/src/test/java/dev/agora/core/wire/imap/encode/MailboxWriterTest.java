@@ -9,10 +9,15 @@ import dev.agora.core.model.UidSet;
 import dev.agora.core.wire.imap.command.Page;
 import dev.agora.core.wire.imap.command.SearchReturn;
 import dev.agora.core.wire.imap.command.StatusItem;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Lines of LIST, STATUS and SEARCH. */
@@ -20,6 +25,24 @@ class MailboxWriterTest {
     private final Written written = new Written();
     private final ImapWriter out = written.writer;
     private final MailboxWriter writer = new MailboxWriter(out);
+
+    @Test
+    void passesAScatteredSetOnInPieces() {
+        UidSet odd = UidSet.of(
+                        LongStream.range(0, 200_000).map(half -> 2 * half + 1).toArray())
+                .or(UidSet.range(1, 3));
+        List<String> pieces = new ArrayList<>();
+        Consumer<ByteBuffer> sink =
+                piece -> pieces.add(StandardCharsets.US_ASCII.decode(piece).toString());
+        ImapWriter streaming = new ImapWriter(sink);
+
+        new MailboxWriter(streaming)
+                .esearch("a", true, Set.of(SearchReturn.ALL), Optional.empty(), odd, OptionalLong.empty());
+        streaming.drain().forEach(sink);
+
+        assertThat(String.join("", pieces)).isEqualTo("* ESEARCH (TAG \"a\") UID ALL " + odd + "\r\n");
+        assertThat(pieces.stream().map(String::length)).allMatch(octets -> octets < 300_000);
+    }
 
     @Test
     void writesMailboxNamesInTheSessionsEncoding() {
