@@ -6,6 +6,7 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.EmailId;
 import dev.agora.core.model.Position;
+import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.store.ChangeListener;
@@ -18,11 +19,9 @@ import dev.agora.core.store.row.StoredEmail;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -40,7 +39,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
-import java.util.stream.Stream;
 import org.apache.lucene.store.AlreadyClosedException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -392,7 +390,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
         if (open != null) {
             open.close();
             if (open.isDamaged()) {
-                deleteFolder();
+                DurableFiles.deleteTree(folder);
             }
         }
         WordIndex next = openOrRebuild();
@@ -405,16 +403,8 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
             return WordIndex.open(folder);
         } catch (IOException | IllegalArgumentException unusable) {
             log.warn("the search index in {} cannot be used ({}): it is made anew", folder, unusable.toString());
-            deleteFolder();
+            DurableFiles.deleteTree(folder);
             return WordIndex.open(folder);
-        }
-    }
-
-    private void deleteFolder() throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
         }
     }
 

@@ -93,7 +93,7 @@ final class OriginRow {
             hellos.soon(nowNanos);
         }
         if (before.standing() == Standing.GONE && before.boot().equals(now.boot())) {
-            // Gossip does not tell of front ends that came and went on the other side of a partition (ADR 73).
+            // Gossip does not tell of front ends that came and went on the other side of a partition (ADR 72).
             resync("node " + node + " is back, and front ends may have come and gone meanwhile", nowNanos);
         }
         if (before.standing() != Standing.LIVE) {

@@ -7,7 +7,7 @@ import java.util.SequencedMap;
 
 /**
  * Keeps the last fact of each front end that was dropped from the view, so that older news does not bring the front end
- * back. These facts are never spread. Confined to the gossip lane. Source: ADR 73.
+ * back. These facts are never spread. Confined to the gossip lane. Source: ADR 72.
  */
 final class Forgotten {
     /** Most facts kept; the oldest gives way. */

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The peers known, this node not included, and the rules by which a fact moves them: (epoch, then incarnation, then status), and the
- * description's version by itself. Replicas stay for ever; a front end that is not live is forgotten (ADR 73). Confined to the gossip lane.
+ * description's version by itself. Replicas stay for ever; a front end that is not live is forgotten (ADR 72). Confined to the gossip lane.
  */
 final class MemberTable {
     /** Most peers in the view. A departed front end gives way to a further peer; without one, the further peer is ignored. */

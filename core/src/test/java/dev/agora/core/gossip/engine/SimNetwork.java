@@ -142,7 +142,7 @@ final class SimNetwork {
         return start(id, FRONT_END, config.withFrontEnds(FRONT_END::equals), seeds);
     }
 
-    /** Starts a replica that takes no node for a front end, and so forgets nobody, as versions before ADR 73 do. */
+    /** Starts a replica that takes no node for a front end, and so forgets nobody, as versions before ADR 72 do. */
     SimNode startUnforgetting(int id, int... seeds) {
         return start(id, REPLICA, config, seeds);
     }
