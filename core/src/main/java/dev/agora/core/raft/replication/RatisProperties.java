@@ -69,8 +69,7 @@ public final class RatisProperties {
         RaftServerConfigKeys.Rpc.setTimeoutMax(to, time(election.multipliedBy(3).dividedBy(2)));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(to, time(election.dividedBy(5)));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(to, time(election.dividedBy(2)));
-        // A vote is written to the voter's disk before it is answered. A longer election timeout must give it that
-        // time.
+        // A vote goes to the voter's disk before it is answered, so a longer election timeout must wait longer for it.
         RaftServerConfigKeys.Rpc.setRequestTimeout(to, time(Collections.max(List.of(settings.rpcTimeout(), election))));
         // No request comes twice: repeats are told by their operation ids.
         RaftServerConfigKeys.RetryCache.setExpiryTime(to, time(election));
