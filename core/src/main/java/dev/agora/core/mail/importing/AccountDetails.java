@@ -8,24 +8,27 @@ import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.command.Command;
-import dev.agora.core.store.row.MailboxTree;
+import dev.agora.core.store.command.OperationResult;
 import dev.agora.core.store.row.StoredAccount;
 import dev.agora.core.store.row.StoredMailbox;
 import dev.agora.core.store.row.StoredMetadata;
 import dev.agora.core.store.row.StoredObject;
 import dev.agora.core.store.write.OperationWriter;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
  * Imports everything of an account except its mail: aliases, quota, mailboxes with special use and metadata,
- * subscriptions, identities, vacation response, app passwords and rights. Blocks.
+ * subscriptions, identities, vacation response, app passwords and rights. What the cluster refuses is reported as left out. Blocks.
  */
 final class AccountDetails {
     /** Kinds that mean the same in another cluster. */
@@ -35,48 +38,50 @@ final class AccountDetails {
     private final Store target;
     private final OperationWriter writer;
     private final MailboxMaker mailboxes;
+    private final Store from;
+    private final StoredAccount source;
+    private final Progress progress;
 
-    AccountDetails(Store target, OperationWriter writer) {
+    /** The details of {@code source}, which are read from {@code from}. */
+    AccountDetails(Store target, OperationWriter writer, Store from, StoredAccount source, Progress progress) {
         this.target = target;
         this.writer = writer;
         this.mailboxes = new MailboxMaker(target, writer);
+        this.from = from;
+        this.source = source;
+        this.progress = progress;
     }
 
-    /** Gives {@code account} all that {@code source}, read from {@code from}, has; what it has already stays. */
-    void copy(Store from, StoredAccount source, AccountId account) throws IOException {
+    /** Copies all but the rights to {@code account}; what it has already stays. Mailboxes get the given {@code names}. */
+    void copy(AccountId account, Map<MailboxId, String> names) throws IOException {
         for (String alias : source.aliases()) {
-            write(new Command.SetAlias(source.address(), alias, true));
+            write("alias " + alias, new Command.SetAlias(source.address(), alias, true));
         }
         if (source.storage().quota() > 0) {
-            write(new Command.SetQuota(source.address(), source.storage().quota()));
+            write(
+                    "the quota",
+                    new Command.SetQuota(source.address(), source.storage().quota()));
         }
         List<StoredMailbox> all = from.read(reads -> reads.mailboxes(source.id()));
-        MailboxTree tree = new MailboxTree(all);
-        Set<String> names = all.stream().map(tree::nameOf).collect(Collectors.toSet());
-        dropDefaults(account, all.stream().collect(Collectors.toMap(tree::nameOf, StoredMailbox::role)));
+        dropDefaults(account, all.stream().collect(Collectors.toMap(box -> names.get(box.id()), StoredMailbox::role)));
         for (StoredMailbox mailbox : all) {
-            adjust(account, mailboxes.require(account, tree.nameOf(mailbox)), mailbox);
+            adjust(account, mailboxes.require(account, Objects.requireNonNull(names.get(mailbox.id()))), mailbox);
         }
         Set<String> others = new HashSet<>(from.read(reads -> reads.danglingSubscriptions(source.id())));
-        others.removeAll(names);
+        names.values().forEach(others::remove);
         for (String name : others) {
-            write(new Command.Subscribe(account, name, true));
+            write("the subscription to '" + name + "'", new Command.Subscribe(account, name, true));
         }
         for (StoredMetadata entry : from.read(reads -> reads.metadata(source.id()))) {
-            if (entry.mailbox().filter(id -> tree.find(id).isEmpty()).isPresent()) {
-                continue;
+            Optional<String> name = entry.mailbox().map(names::get);
+            if (name.isPresent()) {
+                annotate(account, Optional.of(mailboxes.mailbox(account, name.get())), entry);
+            } else if (entry.mailbox().isEmpty()) {
+                annotate(account, Optional.empty(), entry);
             }
-            Optional<MailboxId> mailbox = Optional.empty();
-            if (entry.mailbox().isPresent()) {
-                mailbox = Optional.of(
-                        mailboxes.mailbox(account, tree.nameOf(entry.mailbox().get())));
-            }
-            annotate(account, mailbox, entry);
         }
         for (ObjectKind kind : KEPT) {
-            for (StoredObject object : from.read(reads -> reads.objects(source.id(), kind))) {
-                put(account, kind, object.id() == ObjectChange.ONLY ? ObjectChange.ONLY : 0, object.value());
-            }
+            put(account, kind, objects(kind));
         }
     }
 
@@ -90,7 +95,7 @@ final class AccountDetails {
             if (present.parent().isEmpty()
                     && !present.role().isEmpty()
                     && !present.role().equals(roles.get(present.name()))) {
-                write(new Command.DropMailbox(account, present.id(), false));
+                var _ = Appends.require(writer.write(new Command.DropMailbox(account, present.id(), false)));
             }
         }
     }
@@ -110,7 +115,9 @@ final class AccountDetails {
                     role,
                     Optional.of(had.sortOrder()),
                     Optional.of(had.isSubscribed()));
-            write(new Command.ChangeMailbox(account, Optional.of(present.id()), fields));
+            write(
+                    "the settings of mailbox '" + had.name() + "'",
+                    new Command.ChangeMailbox(account, Optional.of(present.id()), fields));
         }
     }
 
@@ -120,43 +127,65 @@ final class AccountDetails {
                         && present.name().equals(entry.name())
                         && present.value().isPresent());
         if (entry.value().isPresent() && !isPresent) {
-            write(new Command.SetMetadata(
-                    account, mailbox, List.of(new Command.SetMetadata.Entry(entry.name(), entry.value()))));
+            write(
+                    "metadata " + entry.name(),
+                    new Command.SetMetadata(
+                            account, mailbox, List.of(new Command.SetMetadata.Entry(entry.name(), entry.value()))));
         }
     }
 
-    /** Sets an object unless there is one like it, or another one in its place. */
-    private void put(AccountId account, ObjectKind kind, long id, byte[] value) throws IOException {
-        boolean isPresent = target.read(reads -> reads.objects(account, kind)).stream()
-                .anyMatch(present -> present.id() == id || Arrays.equals(present.value(), value));
-        if (!isPresent) {
-            write(new Command.SetObjects(account, kind, List.of(new ObjectChange(id, Optional.of(value)))));
+    /** The source's objects as commands would make them: with new ids, except for the one that an account has only once. */
+    private List<ObjectChange> objects(ObjectKind kind) {
+        return from.read(reads -> reads.objects(source.id(), kind)).stream()
+                .map(object -> new ObjectChange(
+                        object.id() == ObjectChange.ONLY ? ObjectChange.ONLY : 0, Optional.of(object.value())))
+                .toList();
+    }
+
+    /** Sets each object unless there is one like it, or another one in its place. One that is there stands for one of the source only. */
+    private void put(AccountId account, ObjectKind kind, List<ObjectChange> objects) throws IOException {
+        List<StoredObject> present = new ArrayList<>(target.read(reads -> reads.objects(account, kind)));
+        for (ObjectChange object : objects) {
+            Optional<StoredObject> same = present.stream()
+                    .filter(other -> other.id() == object.id()
+                            || Arrays.equals(other.value(), object.value().orElseThrow()))
+                    .findFirst();
+            if (same.isPresent()) {
+                present.remove(same.get());
+            } else {
+                write(
+                        "one " + kind.name().toLowerCase(Locale.ROOT).replace('_', ' '),
+                        new Command.SetObjects(account, kind, List.of(object)));
+            }
         }
     }
 
-    /** Gives the user of {@code source} the rights that it had: its role in the administration, and the accounts that were shared. All accounts must be here. */
-    void grant(Store from, StoredAccount source) throws IOException {
+    /** Gives the user the rights that it had: its role in the administration, and the accounts that were shared. All accounts must be here. */
+    void grant() throws IOException {
         Optional<AccountId> user =
                 target.read(reads -> reads.account(source.address())).map(StoredAccount::id);
         if (user.isEmpty()) {
             return;
         }
-        for (StoredObject role : from.read(reads -> reads.objects(source.id(), ObjectKind.ADMIN_ROLE))) {
-            put(user.get(), ObjectKind.ADMIN_ROLE, ObjectChange.ONLY, role.value());
-        }
+        put(user.get(), ObjectKind.ADMIN_ROLE, objects(ObjectKind.ADMIN_ROLE));
+        List<ObjectChange> shares = new ArrayList<>();
         for (StoredObject object : from.read(reads -> reads.objects(source.id(), ObjectKind.SHARED_ACCOUNT))) {
             SharedAccount shared = SharedAccount.decode(object.value());
-            Optional<AccountId> owner = from.read(reads -> reads.account(shared.owner()))
+            from.read(reads -> reads.account(shared.owner()))
                     .flatMap(account -> target.read(reads -> reads.account(account.address())))
-                    .map(StoredAccount::id);
-            if (owner.isPresent()) {
-                byte[] value = new SharedAccount(owner.get(), shared.isReadOnly()).encode();
-                put(user.get(), ObjectKind.SHARED_ACCOUNT, 0, value);
-            }
+                    .map(owner -> new SharedAccount(owner.id(), shared.isReadOnly()).encode())
+                    .ifPresent(value -> shares.add(new ObjectChange(0, Optional.of(value))));
         }
+        put(user.get(), ObjectKind.SHARED_ACCOUNT, shares);
     }
 
-    private void write(Command command) throws IOException {
-        var _ = Appends.require(writer.write(command));
+    private void write(String what, Command command) throws IOException {
+        Optional<OperationResult.Refused> refusal = switch (Appends.require(writer.write(command))) {
+            case OperationResult.Refused refused -> Optional.of(refused);
+            case OperationResult.ObjectsChanged changed ->
+                changed.outcomes().getFirst().refusal();
+            case OperationResult _ -> Optional.empty();
+        };
+        refusal.ifPresent(refused -> progress.leftOut(what + " of " + source.address(), refused.text()));
     }
 }

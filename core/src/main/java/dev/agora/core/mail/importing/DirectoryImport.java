@@ -32,6 +32,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.LongAdder;
@@ -136,7 +137,7 @@ public final class DirectoryImport {
         }
         if (isWhole) {
             for (StoredAccount account : store.read(reads -> reads.accounts())) {
-                new AccountDetails(target, writer).grant(store, account);
+                new AccountDetails(target, writer, store, account, counts).grant();
             }
         }
         for (BlockChange block : store.read(reads -> reads.blocks())) {
@@ -157,8 +158,21 @@ public final class DirectoryImport {
 
     private void importAccount(Origin origin, StoredAccount account, Position since) throws IOException {
         RocksStore store = origin.store;
-        AccountId id = account(account, store);
-        MailboxTree tree = new MailboxTree(store.read(reads -> reads.mailboxes(account.id())));
+        boolean isNew = create(account);
+        AccountId id = target.read(reads -> reads.account(account.address()))
+                .map(StoredAccount::id)
+                .orElseThrow(() ->
+                        new IOException("account " + account.address() + " is not here yet: run the import again"));
+        List<StoredMailbox> all = store.read(reads -> reads.mailboxes(account.id()));
+        Map<MailboxId, String> names = ImportedNames.of(
+                account.address(),
+                all,
+                name -> target.read(reads -> reads.mailbox(id, name)).isPresent(),
+                counts);
+        if (isNew || isWhole) {
+            new AccountDetails(target, writer, store, account, counts).copy(id, names);
+        }
+        MailboxTree tree = new MailboxTree(all);
         Map<MailboxId, MailboxId> targets = new HashMap<>();
         EmailId next = new EmailId(1);
         while (true) {
@@ -172,7 +186,7 @@ public final class DirectoryImport {
                 List<MailboxId> into = new ArrayList<>();
                 for (StoredMailbox mailbox :
                         since.isAfter(email.changes().arrived()) ? List.<StoredMailbox>of() : places(email, tree)) {
-                    into.add(target(id, tree.nameOf(mailbox), mailbox, targets));
+                    into.add(target(id, Objects.requireNonNull(names.get(mailbox.id())), mailbox, targets));
                 }
                 if (!into.isEmpty()) {
                     origin.appends.add(new Appends.Place(id, into), new Stored(origin, account, email, id));
@@ -201,24 +215,17 @@ public final class DirectoryImport {
         return found;
     }
 
-    private AccountId account(StoredAccount account, Store from) throws IOException {
+    /** Creates an account unless the cluster has it; returns whether it is new. */
+    private boolean create(StoredAccount account) throws IOException {
         OperationResult made = write(new Command.CreateAccount(account.address(), account.passwordHash()));
-        if (made instanceof OperationResult.AccountChanged(AccountId id)) {
-            accounts++;
-            if (account.isDisabled()) {
-                var _ = write(new Command.SetEnabled(account.address(), false));
-            }
-            new AccountDetails(target, writer).copy(from, account, id);
-            return id;
+        if (!(made instanceof OperationResult.AccountChanged)) {
+            return false;
         }
-        AccountId present = target.read(reads -> reads.account(account.address()))
-                .map(StoredAccount::id)
-                .orElseThrow(() ->
-                        new IOException("account " + account.address() + " is not here yet: run the import again"));
-        if (isWhole) {
-            new AccountDetails(target, writer).copy(from, account, present);
+        accounts++;
+        if (account.isDisabled()) {
+            var _ = write(new Command.SetEnabled(account.address(), false));
         }
-        return present;
+        return true;
     }
 
     /** A message of the directory, read when its turn comes. */

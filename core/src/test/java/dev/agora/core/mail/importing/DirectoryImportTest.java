@@ -38,8 +38,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -50,6 +52,8 @@ class DirectoryImportTest {
     private static final AccountId ACCOUNT = new AccountId(1);
     private static final MailboxId INBOX = new MailboxId(1);
     private static final String LARGE = "x".repeat(100_000);
+
+    private final List<String> leftOut = new CopyOnWriteArrayList<>();
 
     @TempDir
     private Path home = Path.of("");
@@ -183,6 +187,7 @@ class DirectoryImportTest {
             restore(kept);
 
             assertThat(mailboxes(kept)).isEqualTo(arranged);
+            assertThat(leftOut).isEmpty();
         }
     }
 
@@ -221,6 +226,83 @@ class DirectoryImportTest {
     }
 
     @Test
+    void namesEachIdentityThatIsBeyondTheBound() throws IOException {
+        try (SingleNodeMail old = open("old")) {
+            old.write(new Command.CreateAccount(ANN, "hash"));
+            ObjectChange identity = new ObjectChange(0, Optional.of(new byte[64 * 1024]));
+            old.write(new Command.SetObjects(ACCOUNT, ObjectKind.IDENTITY, Collections.nCopies(9, identity)));
+        }
+        try (SingleNodeMail kept = open("kept")) {
+            kept.useLatestFormat();
+
+            restore(kept);
+
+            AccountId ann = ann(kept);
+            List<StoredObject> identities = kept.store.read(reads -> reads.objects(ann, ObjectKind.IDENTITY));
+            assertThat(identities).hasSize(8);
+            assertThat(leftOut).singleElement().asString().contains("identity", ANN, "at most 524288 octets");
+        }
+    }
+
+    @Test
+    void namesAnAliasThatAnotherAccountHasHere() throws IOException {
+        try (SingleNodeMail old = open("old")) {
+            old.write(new Command.CreateAccount(ANN, "hash"));
+            old.write(new Command.SetAlias(ANN, "info@example.org", true));
+        }
+        try (SingleNodeMail kept = open("kept")) {
+            kept.write(new Command.CreateAccount("info@example.org", "hash"));
+
+            restore(kept);
+
+            assertThat(leftOut).singleElement().asString().startsWith("alias info@example.org of " + ANN);
+        }
+    }
+
+    @Test
+    void movesAMailboxWithTooLongANameToTheTop() throws IOException {
+        try (SingleNodeMail old = open("old")) {
+            deliverBelowTooLongAName(old);
+            old.write(new Command.CreateMailbox(ACCOUNT, "b (8)"));
+        }
+        try (SingleNodeMail kept = open("kept")) {
+            restore(kept);
+            restore(kept);
+
+            assertThat(kept.mail.mailbox(ann(kept), "b (9)/c").map(MailboxInfo::messages))
+                    .hasValueSatisfying(messages -> assertThat(messages).isOne());
+            assertThat(leftOut).hasSize(2).allMatch(line -> line.contains(ANN) && line.contains("'b (9)'"));
+        }
+    }
+
+    @Test
+    void keepsTooLongANameThatTheClusterHasToo() throws IOException {
+        try (SingleNodeMail old = open("old");
+                SingleNodeMail kept = open("kept")) {
+            deliverBelowTooLongAName(old);
+            deliverBelowTooLongAName(kept);
+        }
+        try (SingleNodeMail kept = open("kept")) {
+            List<String> before = mailboxes(kept);
+
+            restore(kept);
+
+            assertThat(mailboxes(kept)).isEqualTo(before);
+            assertThat(leftOut).isEmpty();
+        }
+    }
+
+    /** Before log format 10, a rename did not check the names below. Mailbox 8 is the first one with too long a name. */
+    private static void deliverBelowTooLongAName(SingleNodeMail node) {
+        node.write(new Command.CreateAccount(ANN, "hash"));
+        node.write(new Command.CreateMailbox(ACCOUNT, "a/b/c"));
+        deliver(node, "deep");
+        node.write(
+                new Command.ChangeMessages(ACCOUNT, INBOX, UidSet.of(1), new Command.Change.MoveTo(new MailboxId(9))));
+        node.write(new Command.RenameMailbox(ACCOUNT, "a", "a".repeat(1024)));
+    }
+
+    @Test
     void restoresTheAdministrators() throws IOException {
         try (SingleNodeMail old = open("old")) {
             old.write(new Command.CreateAccount(ANN, "hash"));
@@ -248,7 +330,16 @@ class DirectoryImportTest {
     }
 
     private void restore(SingleNodeMail into) throws IOException {
-        new DirectoryImport(new MessageImport.Target(into.store, into.writer, into.bodies), Progress.NONE)
+        Progress progress = new Progress() {
+            @Override
+            public void done(int stored, int present) {}
+
+            @Override
+            public void leftOut(String source, String reason) {
+                leftOut.add(source + ": " + reason);
+            }
+        };
+        new DirectoryImport(new MessageImport.Target(into.store, into.writer, into.bodies), progress)
                 .whole()
                 .run(new UnusedReplica(home.resolve("old"), CLUSTER, Optional.empty()), Optional.empty());
     }
