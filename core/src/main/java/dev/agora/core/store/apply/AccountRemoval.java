@@ -1,6 +1,7 @@
 package dev.agora.core.store.apply;
 
 import dev.agora.core.model.AccountId;
+import dev.agora.core.model.BlobId;
 import dev.agora.core.model.OperationId;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.command.LogFormats;
@@ -12,8 +13,10 @@ import dev.agora.core.store.row.Table;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Removes the rows of a deleted account, some in each step. A step goes on where the last one ended: RocksDB goes past each row that was deleted lately, so steps
@@ -56,7 +59,10 @@ final class AccountRemoval {
                     Keys.after(prefix),
                     (key, row) -> rows.add(Map.entry(key, row)) && rows.size() < MOST_ROWS);
             if (!rows.isEmpty()) {
-                rows.forEach(row -> remove(writes, account, table, row));
+                rows.forEach(row -> writes.delete(table, row.getKey()));
+                if (table == Table.EMAILS) {
+                    releaseBlobs(writes, account, rows);
+                }
                 note(writes, id, place, rows.getLast().getKey());
                 return new OperationResult.Running();
             }
@@ -65,12 +71,15 @@ final class AccountRemoval {
         return new OperationResult.Done();
     }
 
-    private static void remove(WriteSet writes, AccountId account, Table table, Map.Entry<byte[], byte[]> row) {
-        writes.delete(table, row.getKey());
-        if (table == Table.EMAILS) {
+    /** Asks once for each blob whether it is still in use, as {@link Purge} does and for the same reason. */
+    private static void releaseBlobs(WriteSet writes, AccountId account, List<Map.Entry<byte[], byte[]>> emails) {
+        Set<BlobId> blobs = new LinkedHashSet<>();
+        for (Map.Entry<byte[], byte[]> row : emails) {
             StoredEmail email = EmailCodec.email(Keys.emailOf(row.getKey()), row.getValue());
-            BlobUses.release(writes, email.content().blob(), account, email.id().value());
+            BlobUses.forget(writes, email.content().blob(), account, email.id().value());
+            blobs.add(email.content().blob());
         }
+        blobs.forEach(blob -> BlobUses.dropIfUnused(writes, blob));
     }
 
     private static void note(WriteSet writes, OperationId id, int place, byte[] lastKey) {

@@ -119,9 +119,10 @@ class ManyThingsTest {
             while (AccountRemoval.step(writes, ANN, job) instanceof OperationResult.Running) {
                 steps++;
             }
-            assertThat(node.counted.takeScans() - 2500)
-                    .as("scans beside one for each body")
+            assertThat(node.counted.takeScans())
+                    .as("one scan for each step and table, and one for the body in each step of messages")
                     .isLessThan(steps + 20);
+            assertThat(writes.writes(Table.BLOBS).values()).containsExactly(Optional.empty());
             return Stream.of(Table.values())
                     .filter(table -> table != Table.RUNS && !writes.isEmpty(table, Keys.account(ANN)))
                     .toList();
