@@ -101,13 +101,14 @@ public final class MailObjects {
         return bodies.spool();
     }
 
-    /** Keeps bytes that a client gave, for an hour at least, and until a message names them. The spool stays the caller's. */
+    /** Keeps bytes that a client gave, for an hour unless later uploads need their room, and as long as a message names them. The spool stays the caller's. */
     public WriteResult<BlobId> upload(AccountId account, Spool content) {
         // The log decides, but a large upload that it refuses has reached the disks of the voters by then.
-        Optional<String> problem = store.read(reads -> reads.account(account)
-                .flatMap(found -> found.storage().problemOfUpload(reads.uploaded(account), content.octets())));
-        if (problem.isPresent()) {
-            return new WriteResult.Refused<>(WriteResult.Reason.OVER_QUOTA, problem.get());
+        if (store.read(reads -> reads.account(account))
+                .filter(found -> found.storage().refuses(content.octets()))
+                .isPresent()) {
+            return new WriteResult.Refused<>(
+                    WriteResult.Reason.OVER_QUOTA, "the upload would exceed the account's quota");
         }
         return whereIsRoom(() -> switch (bodies.keep(content)) {
             case Bodies.Kept.Failed(String text) -> new WriteResult.Unavailable<>(text);

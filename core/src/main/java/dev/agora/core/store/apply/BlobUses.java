@@ -27,13 +27,7 @@ final class BlobUses {
         writes.put(Table.BLOB_USES, Keys.blobUse(blob, account, email), new byte[0]);
     }
 
-    /** A message names a blob no more. */
-    static void release(WriteSet writes, BlobId blob, AccountId account, long email) {
-        forget(writes, blob, account, email);
-        dropIfUnused(writes, blob);
-    }
-
-    /** The same, but the bytes stay until {@link #dropIfUnused}. */
+    /** A message or an upload names a blob no more. The bytes stay until {@link #dropIfUnused}. */
     static void forget(WriteSet writes, BlobId blob, AccountId account, long email) {
         writes.delete(Table.BLOB_USES, Keys.blobUse(blob, account, email));
     }

@@ -12,79 +12,140 @@ import dev.agora.core.store.row.StoredAccount;
 import dev.agora.core.store.row.Table;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
-/** Bytes that a client gave and no message names yet (RFC 8620 §6.1). Confined to the applying thread. */
+/** Bytes that a client gave and no message names yet (RFC 8620 §6). Together they may be as large as the account's quota. Confined to the applying thread. */
 final class Uploads {
+    /** Uploads that one operation deletes to make room. Part of the log's format. */
+    private static final int MOST_DELETED = 1000;
+
     private Uploads() {}
 
+    /** A row of {@link Table#UPLOADS}. */
+    private record Upload(long millis, AccountId account, BlobId blob) {
+        /** Reads a key that ends with the blob. */
+        static Upload of(long millis, AccountId account, byte[] key) {
+            return new Upload(
+                    millis, account, BlobId.of(Arrays.copyOfRange(key, key.length - BlobId.BYTES, key.length)));
+        }
+
+        byte[] key() {
+            return Keys.upload(millis, account, blob);
+        }
+    }
+
     static OperationResult keep(WriteSet writes, Command.Upload command, long now) {
-        StoredAccount account = new MailReads(writes)
-                .account(command.account())
+        MailReads reads = new MailReads(writes);
+        StoredAccount account = reads.account(command.account())
                 .orElseThrow(() -> new Refusal(Reason.NOT_FOUND, "there is no account " + command.account()));
-        if (account.storage().refuses(command.content().octets())) {
+        long octets = command.content().octets();
+        if (account.storage().refuses(octets)) {
             throw new Refusal(Reason.OVER_QUOTA, "the upload would exceed the account's quota");
         }
-        BlobId blob = command.content().blob();
-        byte[] use = Keys.blobUse(blob, account.id(), 0);
-        byte[] before = writes.get(Table.BLOB_USES, use);
-        if (before != null) {
-            remove(writes, account.id(), Keys.upload(Keys.number(before), account.id(), blob));
-        }
-        boolean isCounted = new MailReads(writes).logFormat() >= LogFormats.BOUNDED_WORK;
-        long octets = command.content().octets();
+        Upload upload = new Upload(now, account.id(), command.content().blob());
+        find(writes, upload.account, upload.blob).ifPresent(before -> remove(writes, before));
+        boolean isCounted = reads.logFormat() >= LogFormats.BOUNDED_WORK;
         if (isCounted) {
-            Optional<String> problem =
-                    account.storage().problemOfUpload(new MailReads(writes).uploaded(account.id()), octets);
-            if (problem.isPresent()) {
-                throw new Refusal(Reason.OVER_QUOTA, problem.get());
+            long quota = account.storage().quota();
+            if (quota > 0 && !makeRoom(writes, account.id(), reads.uploaded(account.id()) + octets - quota)) {
+                throw new Refusal(
+                        Reason.OVER_QUOTA,
+                        "the uploads of the last hour would exceed the account's quota of " + quota
+                                + " octets together: try again later");
             }
             count(writes, account.id(), octets);
         }
+        if (reads.logFormat() >= LogFormats.UPLOADS_GIVE_WAY) {
+            enqueue(writes, upload, octets);
+        }
         BlobUses.store(writes, command.content(), account.id(), 0);
-        writes.put(Table.BLOB_USES, use, Keys.number(now));
-        writes.put(Table.UPLOADS, Keys.upload(now, account.id(), blob), isCounted ? Keys.number(octets) : new byte[0]);
+        writes.put(Table.BLOB_USES, Keys.blobUse(upload.blob, account.id(), 0), Keys.number(now));
+        writes.put(Table.UPLOADS, upload.key(), isCounted ? Keys.number(octets) : new byte[0]);
         return new OperationResult.Done();
+    }
+
+    /** Notes an upload among those that may give way. Empty ones are left out, because deleting them makes no room. */
+    private static void enqueue(WriteSet writes, Upload upload, long octets) {
+        if (octets == 0) {
+            return;
+        }
+        byte[] begin = writes.get(Table.META, Keys.uploads(upload.account));
+        if (begin == null || upload.millis < Keys.number(begin)) {
+            writes.put(Table.META, Keys.uploads(upload.account), Keys.number(upload.millis));
+        }
+        writes.put(Table.META, Keys.uploads(upload.account, upload.millis, upload.blob), Keys.number(octets));
+    }
+
+    /**
+     * Deletes the oldest uploads until {@code excess} octets are free, or none if that cannot be reached; returns whether there is room. The scan begins where
+     * the last one ended, because RocksDB goes past each row that was deleted lately. Older formats have enqueued nothing.
+     */
+    private static boolean makeRoom(WriteSet writes, AccountId account, long excess) {
+        byte[] prefix = Keys.uploads(account);
+        byte[] begin = writes.get(Table.META, prefix);
+        if (excess <= 0 || begin == null) {
+            return excess <= 0;
+        }
+        List<Upload> oldest = new ArrayList<>();
+        long[] freed = {0};
+        writes.scan(Table.META, Keys.uploads(account, Keys.number(begin)), Keys.after(prefix), (key, octets) -> {
+            oldest.add(Upload.of(ByteBuffer.wrap(key).getLong(prefix.length), account, key));
+            freed[0] += Keys.number(octets);
+            return freed[0] < excess && oldest.size() < MOST_DELETED;
+        });
+        if (freed[0] < excess) {
+            return false;
+        }
+        writes.put(Table.META, prefix, Keys.number(oldest.getLast().millis));
+        delete(writes, oldest);
+        return true;
     }
 
     /** Forgets uploads that came before {@code millis} or after {@code now}, at most {@code most}; whether there may be more. */
     static boolean forget(WriteSet writes, long millis, long now, int most) {
-        List<byte[]> due = new ArrayList<>();
-        new MailReads(writes).scanDue(Table.UPLOADS, millis, now, (key, empty) -> {
-            due.add(key);
+        List<Upload> due = new ArrayList<>();
+        new MailReads(writes).scanDue(Table.UPLOADS, millis, now, (key, _) -> {
+            ByteBuffer parts = ByteBuffer.wrap(key);
+            due.add(Upload.of(parts.getLong(), new AccountId(parts.getLong()), key));
             return due.size() < most;
         });
-        for (byte[] key : due) {
-            ByteBuffer place = ByteBuffer.wrap(key).position(Long.BYTES);
-            AccountId account = new AccountId(place.getLong());
-            byte[] digest = new byte[BlobId.BYTES];
-            place.get(digest);
-            remove(writes, account, key);
-            BlobUses.release(writes, BlobId.of(digest), account, 0);
-        }
+        delete(writes, due);
         return due.size() == most;
     }
 
     /** Notes that a blob became a message. If it was uploaded, the account's quota counts it from now on, in place of the uploads. */
     static void imported(WriteSet writes, AccountId account, BlobId blob) {
-        byte[] millis = writes.get(Table.BLOB_USES, Keys.blobUse(blob, account, 0));
-        if (millis != null) {
-            uncount(writes, account, Keys.upload(Keys.number(millis), account, blob));
-        }
+        find(writes, account, blob).ifPresent(upload -> uncount(writes, upload));
     }
 
-    private static void remove(WriteSet writes, AccountId account, byte[] key) {
-        uncount(writes, account, key);
-        writes.delete(Table.UPLOADS, key);
+    private static Optional<Upload> find(WriteSet writes, AccountId account, BlobId blob) {
+        return Optional.ofNullable(writes.get(Table.BLOB_USES, Keys.blobUse(blob, account, 0)))
+                .map(millis -> new Upload(Keys.number(millis), account, blob));
+    }
+
+    /** Removes uploads, and the bytes that nothing else names. */
+    private static void delete(WriteSet writes, List<Upload> uploads) {
+        for (Upload upload : uploads) {
+            remove(writes, upload);
+            BlobUses.forget(writes, upload.blob, upload.account, 0);
+        }
+        uploads.stream().map(Upload::blob).distinct().forEach(blob -> BlobUses.dropIfUnused(writes, blob));
+    }
+
+    private static void remove(WriteSet writes, Upload upload) {
+        uncount(writes, upload);
+        writes.delete(Table.UPLOADS, upload.key());
     }
 
     /** The row of an upload holds its octets while it is counted. Older formats count none, so nothing is written for them. */
-    private static void uncount(WriteSet writes, AccountId account, byte[] key) {
-        byte[] octets = writes.get(Table.UPLOADS, key);
+    private static void uncount(WriteSet writes, Upload upload) {
+        byte[] octets = writes.get(Table.UPLOADS, upload.key());
         if (octets != null && octets.length > 0) {
-            count(writes, account, -Keys.number(octets));
-            writes.put(Table.UPLOADS, key, new byte[0]);
+            count(writes, upload.account, -Keys.number(octets));
+            writes.put(Table.UPLOADS, upload.key(), new byte[0]);
+            writes.delete(Table.META, Keys.uploads(upload.account, upload.millis, upload.blob));
         }
     }
 
@@ -92,6 +153,7 @@ final class Uploads {
         long octets = new MailReads(writes).uploaded(account) + more;
         if (octets == 0) {
             writes.delete(Table.META, Keys.uploaded(account));
+            writes.delete(Table.META, Keys.uploads(account));
         } else {
             writes.put(Table.META, Keys.uploaded(account), Keys.number(octets));
         }

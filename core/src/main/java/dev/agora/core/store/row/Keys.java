@@ -23,6 +23,8 @@ import java.util.Optional;
  * META             name                                            applied: term 8, index 8 | format: 1 byte | counters: 8 | trim marks: a key | see the constants
  * META             "task ", name of a task                         TaskRow
  * META             "uploaded ", account as text                    octets 8 of its rows in UPLOADS
+ * META             "uploads ", account 8, millis 8, sha-256 32     octets 8; its counted rows of UPLOADS, the oldest first
+ * META             "uploads ", account 8                           millis 8; none of those rows is older
  * RUNS             first index 8                                   epoch 8, term 8
  * FLOORS           epoch 8                                         floor of its positions 8
  * ACCOUNTS         account 8                                       AccountRow
@@ -116,6 +118,21 @@ public final class Keys {
     /** The octets of an account's uploads that are neither imported nor forgotten yet. */
     public static byte[] uploaded(AccountId account) {
         return text("uploaded " + account);
+    }
+
+    /** The prefix of an account's counted uploads, and the key of the time at which they begin. */
+    public static byte[] uploads(AccountId account) {
+        return join(text("uploads "), account(account));
+    }
+
+    /** The place of a time among them. */
+    public static byte[] uploads(AccountId account, long millis) {
+        return join(uploads(account), number(millis));
+    }
+
+    /** One of them. */
+    public static byte[] uploads(AccountId account, long millis, BlobId blob) {
+        return join(uploads(account, millis), blob(blob));
     }
 
     /** The name in a key that {@link #task} made. */

@@ -7,7 +7,6 @@ import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * An account's row.
@@ -59,14 +58,6 @@ public record StoredAccount(
         /** Whether so many octets more would exceed the quota. */
         public boolean refuses(long more) {
             return quota > 0 && octets + more > quota;
-        }
-
-        /** Why an upload is refused after {@code uploaded} octets of recent ones. Together they may be as large as the quota (ADR 70). */
-        public Optional<String> problemOfUpload(long uploaded, long more) {
-            return quota > 0 && uploaded + more > quota
-                    ? Optional.of("the uploads of the last hour would exceed the account's quota of " + quota
-                            + " octets together: try again later")
-                    : Optional.empty();
         }
 
         /** With so many octets more, or less. */

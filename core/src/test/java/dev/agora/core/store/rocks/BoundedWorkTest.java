@@ -236,6 +236,53 @@ final class BoundedWorkTest {
         assertThat(store.<Long>read(reads -> reads.uploaded(ANN))).isZero();
     }
 
+    @Test
+    void deletesTheOldestUploadsUntilANewOneFits() {
+        apply(new Command.SetQuota("ann", 100));
+        apply(new Command.FormatVersion(LogFormats.UPLOADS_GIVE_WAY));
+        append(List.of(DRAFTS), 1, List.of());
+        for (int name : List.of(0, 3, 2, 1, 3)) { // The first one is a message's body too.
+            now = now.plusSeconds(1);
+            apply(new Command.Upload(ANN, body(name, 25)));
+        }
+
+        assertThat(refusal(apply(new Command.Upload(ANN, body(4, 100))))).contains(Reason.OVER_QUOTA);
+        assertThat(refusal(apply(new Command.Upload(ANN, body(5, 50))))).isEmpty();
+
+        assertThat(IntStream.range(0, 6).filter(this::isKept)).containsExactly(0, 1, 3, 5);
+        assertThat(store.<Long>read(reads -> reads.uploaded(ANN))).isEqualTo(100);
+        now = now.plusSeconds(1);
+        apply(new Command.Purge(0));
+        assertThat(store.<Boolean>readState(state -> state.isEmpty(Table.META, Keys.text("upload"))))
+                .isTrue();
+    }
+
+    @Test
+    void deletesAtMostAThousandUploadsForOne() {
+        apply(new Command.SetQuota("ann", 1001));
+        apply(new Command.FormatVersion(LogFormats.UPLOADS_GIVE_WAY));
+        IntStream.range(0, 1001).forEach(name -> apply(new Command.Upload(ANN, body(name, 1))));
+
+        assertThat(refusal(apply(new Command.Upload(ANN, body(2000, 1001))))).contains(Reason.OVER_QUOTA);
+        assertThat(refusal(apply(new Command.Upload(ANN, body(2000, 1000))))).isEmpty();
+    }
+
+    @Test
+    void deletesUploadsFromAfterTheClocksWereSetBack() {
+        apply(new Command.SetQuota("ann", 100));
+        apply(new Command.FormatVersion(LogFormats.UPLOADS_GIVE_WAY));
+        now = Instant.parse("2040-01-01T00:00:00Z");
+        apply(new Command.Upload(ANN, body(1, 10)));
+        now = Instant.parse("2030-01-01T00:00:00Z");
+        apply(new Command.Upload(ANN, body(2, 90)));
+
+        assertThat(refusal(apply(new Command.Upload(ANN, body(3, 90))))).isEmpty();
+    }
+
+    private boolean isKept(int name) {
+        return store.read(reads -> reads.blob(body(name, 0).blob())).isPresent();
+    }
+
     /** Some clients save a draft by uploading and importing it, again and again. */
     @Test
     void countsNoUploadThatBecameAMessage() {
@@ -277,6 +324,7 @@ final class BoundedWorkTest {
     private static Body body(int name, int octets) {
         byte[] digest = new byte[BlobId.BYTES];
         digest[0] = (byte) name;
+        digest[1] = (byte) (name >> 8);
         return new Body.Inline(BlobId.of(digest), new byte[octets]);
     }
 
