@@ -207,7 +207,8 @@ class MainTest {
                         "complete -F _complete_agora",
                         "complete -c agora -n '__agora_at cluster' -a explain",
                         ".SS agora cluster key use FINGERPRINT",
-                        "\\-\\-password\\-stdin");
+                        "\\-\\-password\\-stdin")
+                .doesNotContain("-a man ", ".SS agora man");
     }
 
     @Test

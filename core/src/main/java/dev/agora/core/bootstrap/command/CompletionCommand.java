@@ -67,6 +67,9 @@ final class CompletionCommand extends Subcommand implements Callable<Integer> {
                         .append(said(option.description()))
                         .append('\n'));
         command.getSubcommands().forEach((name, below) -> {
+            if (below.getCommandSpec().usageMessage().hidden()) {
+                return;
+            }
             script.append(here)
                     .append("-a ")
                     .append(name)
