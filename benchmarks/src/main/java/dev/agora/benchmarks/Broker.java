@@ -1,5 +1,6 @@
 package dev.agora.benchmarks;
 
+import dev.agora.core.runtime.DurableFiles;
 import dev.agora.spi.tck.TestContext;
 import dev.agora.spi.tck.server.ServerHome;
 import dev.agora.spi.tck.server.ServerPlan;
@@ -9,10 +10,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * A broker on a port of the loopback: the distribution's {@code broker} script, run as a server of the conformance kit. The kit can freeze it, and ends it
@@ -36,10 +35,8 @@ public record Broker(int port, ServerProcess server, Path data) implements AutoC
     @Override
     public void close() {
         server.close();
-        try (Stream<Path> paths = Files.walk(data)) {
-            for (Path path : paths.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(path);
-            }
+        try {
+            DurableFiles.deleteTree(data);
         } catch (IOException failure) {
             throw new UncheckedIOException("what the broker stored in " + data + " cannot be removed", failure);
         }

@@ -11,41 +11,28 @@ import dev.agora.core.model.Uid;
 import dev.agora.core.model.UidSet;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** A client that lives by {@code /changes} and {@code /queryChanges} ends with what the server has, whatever IMAP did meanwhile. */
-final class CachingClientTest {
+final class CachingClientTest extends OnJmapNode {
     private static final String BY_ARRIVAL = "'sort': [{'property': 'receivedAt', 'isAscending': false}]";
 
-    @TempDir
-    private Path folder = Path.of("");
-
-    private JmapNode node;
     private MailService imap;
     private MailboxId inbox;
     private CachingClient client;
 
     @BeforeEach
     void start() throws IOException {
-        node = new JmapNode(folder);
         imap = node.node.mail;
         inbox = node.node.inbox(node.account).id();
         append(inbox);
         append(inbox);
         client = new CachingClient(node);
-    }
-
-    @AfterEach
-    void stop() {
-        node.close();
     }
 
     @Test

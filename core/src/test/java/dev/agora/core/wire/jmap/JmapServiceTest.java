@@ -17,34 +17,15 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** JMAP's resources over HTTP (RFC 8620 §2, §3.6.1, §6, §7.3). */
-final class JmapServiceTest {
-    @TempDir
-    private Path folder = Path.of("");
-
-    private JmapNode node;
-
-    @BeforeEach
-    void start() {
-        node = new JmapNode(folder);
-    }
-
-    @AfterEach
-    void stop() {
-        node.close();
-    }
-
+final class JmapServiceTest extends OnJmapNode {
     private HttpResponse<String> get(String path) throws IOException {
         return node.send(node.request(path), BodyHandlers.ofString());
     }

@@ -13,7 +13,6 @@ import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -21,28 +20,16 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** JMAP over WebSocket (RFC 8887) with the JDK's client, which knows who it is by the URL alone. */
-final class JmapSocketTest {
-    @TempDir
-    private Path folder = Path.of("");
-
+final class JmapSocketTest extends OnJmapNode {
     private final HttpClient client = HttpClient.newHttpClient();
     private final Words words = new Words();
-    private JmapNode node;
-
-    @BeforeEach
-    void start() {
-        node = new JmapNode(folder);
-    }
 
     @AfterEach
     void stop() {
         client.shutdownNow();
-        node.close();
     }
 
     /** What the server says, the end of the connection as {@code closed CODE}. */

@@ -16,34 +16,16 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Requests that clients repeat because they did not see the answer (draft-ietf-httpapi-idempotency-key-header). */
-final class KeyedRequestsTest {
-    @TempDir
-    private Path folder = Path.of("");
-
+final class KeyedRequestsTest extends OnJmapNode {
     private final AtomicReference<Instant> now = new AtomicReference<>(Instant.now());
-    private JmapNode node;
-
-    @BeforeEach
-    void start() {
-        node = new JmapNode(folder);
-    }
-
-    @AfterEach
-    void stop() {
-        node.close();
-    }
 
     private static String create(String mailbox) {
         return "{\"using\":[\"urn:ietf:params:jmap:mail\"],\"methodCalls\":[[\"Mailbox/set\","

@@ -13,33 +13,14 @@ import dev.agora.core.wire.jmap.call.Json;
 import java.io.IOException;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a client gets of unusual mail, and of mail that an older version took apart (ADR 68). */
-final class OddMailTest {
-    @TempDir
-    private Path folder = Path.of("");
-
-    private JmapNode node;
-
-    @BeforeEach
-    void start() {
-        node = new JmapNode(folder);
-    }
-
-    @AfterEach
-    void stop() {
-        node.close();
-    }
-
+final class OddMailTest extends OnJmapNode {
     @ParameterizedTest
     @ValueSource(strings = {"", "Delivered-To: anna@example.org\r\n"})
     void downloadsThePartThatTheStoredSummaryNames(String added) throws IOException {

@@ -8,29 +8,10 @@ import dev.agora.core.wire.jmap.call.Json;
 import java.io.IOException;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** How clients follow a quota (RFC 9425 §4.3, §6). */
-final class QuotaTest {
-    @TempDir
-    private Path folder = Path.of("");
-
-    private JmapNode node;
-
-    @BeforeEach
-    void start() {
-        node = new JmapNode(folder);
-    }
-
-    @AfterEach
-    void stop() {
-        node.close();
-    }
-
+final class QuotaTest extends OnJmapNode {
     @Test
     void tellsOfAQuotaThatComesChangesAndGoes() throws IOException {
         String none = state();

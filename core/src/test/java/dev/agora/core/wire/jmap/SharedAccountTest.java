@@ -11,32 +11,18 @@ import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Anna uses an account that Bert shares with her: a1 is hers, a2 his. */
-final class SharedAccountTest {
+final class SharedAccountTest extends OnJmapNode {
     private static final String ANNA = "anna@example.org";
     private static final String BERT = "bert@example.org";
 
-    @TempDir
-    private Path folder = Path.of("");
-
-    private JmapNode node;
-
     @BeforeEach
     void start() {
-        node = new JmapNode(folder);
         node.node.write(new Command.CreateAccount(BERT, "hash"));
-    }
-
-    @AfterEach
-    void stop() {
-        node.close();
     }
 
     private JsonNode call(String calls) throws IOException {

@@ -12,40 +12,21 @@ import dev.agora.core.store.command.Command;
 import dev.agora.core.wire.jmap.call.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Anna sends in her own name only, and what is kept of it is bounded. */
-final class SubmissionTest {
+final class SubmissionTest extends OnJmapNode {
     private static final String ANNA = "anna@example.org";
     private static final String FROM = "From: " + ANNA + "\r\n";
-
-    @TempDir
-    private Path folder = Path.of("");
-
-    private JmapNode node;
-
-    @BeforeEach
-    void start() {
-        node = new JmapNode(folder);
-    }
-
-    @AfterEach
-    void stop() {
-        node.close();
-    }
 
     @ParameterizedTest
     @ValueSource(
