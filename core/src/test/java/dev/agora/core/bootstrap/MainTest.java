@@ -31,6 +31,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The command line: subcommands, exit codes and error lines. */
 class MainTest {
@@ -193,6 +195,37 @@ class MainTest {
         assertThat(out.toString(StandardCharsets.UTF_8))
                 .hasLineCount(3)
                 .containsSubsequence(" @example.org", " bob@example.org");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            account role a viewer             | x:Account/setRole        | {role:'viewer',address:'a'}
+            account token a                   | x:Account/issueToken     | {days:90,address:'a'}
+            account quota a 2KB               | x:Account/setQuota       | {octets:2000,address:'a'}
+            account alias a b --remove        | x:Account/setAlias       | {alias:'b',present:false,address:'a'}
+            account share a b --read-only     | x:Account/share          | {with:'b',sharing:'READ',address:'a'}
+            account disable a                 | x:Account/disable        | {address:'a'}
+            account enable a                  | x:Account/enable         | {address:'a'}
+            account delete a --yes            | x:Account/delete         | {address:'a'}
+            account app-password add a phone  | x:AppPassword/add        | {name:'phone',address:'a'}
+            account app-password list a       | x:AppPassword/get        | {address:'a'}
+            account app-password remove a old | x:AppPassword/remove     | {name:'old',address:'a'}
+            address block ::1                 | x:BlockedAddress/block   | {address:'::1',reason:''}
+            address block ::1 --for 1s        | x:BlockedAddress/block   | {address:'::1',reason:'',forMillis:1000}
+            address unblock ::1               | x:BlockedAddress/unblock | {address:'::1'}
+            certificate remove a              | x:Certificate/remove     | {certificate:'a'}
+            certificate renew                 | x:Certificate/renew      | {}
+            cluster key use 3f9a11c2          | x:ClusterKey/use         | {fingerprint:'3f9a11c2',except:[]}
+            coordinator get                   | x:Coordinator/get        | {}
+            """)
+    void sendsItsArgumentsToTheNode(String line, String method, String arguments) throws Exception {
+        Path data = Files.createDirectories(directory.resolve("data"));
+        try (var _ = AdminServer.start(data, Map.of(method, given -> given))) {
+            assertThat(run((line + " --json").split(" "))).isEqualTo(ExitCode.OK);
+        }
+
+        assertThat(out.toString(StandardCharsets.UTF_8).replace('"', '\''))
+                .isEqualToIgnoringWhitespace(arguments.replaceAll("(?<=[{,])(\\w+):", "'$1':"));
     }
 
     @Test

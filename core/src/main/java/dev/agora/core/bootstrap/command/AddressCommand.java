@@ -7,14 +7,12 @@ import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.bootstrap.terminal.TextTable;
 import dev.agora.core.config.keys.Quantities;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code agora address block|unblock|list}. */
-@Command(
-        name = "address",
-        description = "Keeps addresses out of the mail listeners of all nodes.",
-        subcommands = {AddressCommand.Block.class, AddressCommand.Unblock.class, AddressCommand.ListAll.class})
+@Command(name = "address", description = "Keeps addresses out of the mail listeners of all nodes.")
 final class AddressCommand extends CommandGroup {
     private static String until(JsonNode block) {
         return block.path("until").asText("").isEmpty() || block.path("until").isNull()
@@ -28,94 +26,81 @@ final class AddressCommand extends CommandGroup {
                 : "not stored yet, for the log took nothing: this node tries again until it does\n";
     }
 
-    /** {@code address block}. */
     @Command(
             name = "block",
             description =
                     "Blocks an address or a range: it is refused on all nodes, and its open connections are closed.")
-    static final class Block extends NodeCommand implements Runnable {
-        @Parameters(
-                paramLabel = "ADDRESS",
-                description = "An address or a range such as 192.0.2.0/24 or 2001:db8::/64.")
-        private String address = "";
-
-        @Option(
-                names = "--for",
-                paramLabel = "TIME",
-                description = "How long, such as 30m or 1h; without it until it is lifted.")
-        private String time = "";
-
-        @Option(names = "--reason", paramLabel = "TEXT", description = "Why, for people.")
-        private String reason = "";
-
-        @Override
-        public void run() {
-            ObjectNode arguments =
-                    NodeOptions.noArguments().put("address", address).put("reason", reason);
-            if (!time.isEmpty()) {
-                arguments.put("forMillis", millis());
-            }
-            node.call("x:BlockedAddress/block", arguments, Block::words);
+    void block(
+            @Mixin NodeOptions node,
+            @Parameters(
+                            paramLabel = "ADDRESS",
+                            description = "An address or a range such as 192.0.2.0/24 or 2001:db8::/64.")
+                    String address,
+            @Option(
+                            names = "--for",
+                            paramLabel = "TIME",
+                            defaultValue = "",
+                            description = "How long, such as 30m or 1h; without it until it is lifted.")
+                    String time,
+            @Option(names = "--reason", paramLabel = "TEXT", defaultValue = "", description = "Why, for people.")
+                    String reason) {
+        ObjectNode arguments = NodeOptions.noArguments().put("address", address).put("reason", reason);
+        if (!time.isEmpty()) {
+            arguments.put("forMillis", millis(time));
         }
-
-        private long millis() {
-            long millis = Quantities.millis(time).orElse(0);
-            if (millis <= 0) {
-                throw new CommandFailure(
-                        "--for '" + time + "' is no time: give one such as 90s, 30m, 1h or 7d", ExitCode.USAGE);
-            }
-            return millis;
-        }
-
-        private static String words(JsonNode result) {
-            StringBuilder text =
-                    new StringBuilder("blocked " + result.path("address").asText() + " " + until(result) + "\n");
-            result.path("warnings")
-                    .forEach(warning ->
-                            text.append("note: ").append(warning.asText()).append('\n'));
-            return text.append(notStored(result)).toString();
-        }
+        node.call("x:BlockedAddress/block", arguments, AddressCommand::blocked);
     }
 
-    /** {@code address unblock}. */
+    private static long millis(String time) {
+        long millis = Quantities.millis(time).orElse(0);
+        if (millis <= 0) {
+            throw new CommandFailure(
+                    "--for '" + time + "' is no time: give one such as 90s, 30m, 1h or 7d", ExitCode.USAGE);
+        }
+        return millis;
+    }
+
+    private static String blocked(JsonNode result) {
+        StringBuilder text =
+                new StringBuilder("blocked " + result.path("address").asText() + " " + until(result) + "\n");
+        result.path("warnings")
+                .forEach(warning ->
+                        text.append("note: ").append(warning.asText()).append('\n'));
+        return text.append(notStored(result)).toString();
+    }
+
     @Command(name = "unblock", description = "Lifts a block on all nodes.")
-    static final class Unblock extends NodeCommand implements Runnable {
-        @Parameters(paramLabel = "ADDRESS", description = "The address or range as 'agora address list' shows it.")
-        private String address = "";
-
-        @Override
-        public void run() {
-            node.call(
-                    "x:BlockedAddress/unblock",
-                    NodeOptions.noArguments().put("address", address),
-                    result -> "lifted the block of " + result.path("address").asText() + "\n" + notStored(result));
-        }
+    void unblock(
+            @Mixin NodeOptions node,
+            @Parameters(paramLabel = "ADDRESS", description = "The address or range as 'agora address list' shows it.")
+                    String address) {
+        node.call(
+                "x:BlockedAddress/unblock",
+                NodeOptions.noArguments().put("address", address),
+                result -> "lifted the block of " + result.path("address").asText() + "\n" + notStored(result));
     }
 
-    /** {@code address list}. */
     @Command(name = "list", description = "Lists the blocks in force.")
-    static final class ListAll extends NodeCommand implements Runnable {
-        @Parameters(
-                arity = "0..1",
-                paramLabel = "TEXT",
-                description = "Only those whose range or reason has this text.")
-        private String text = "";
+    void list(
+            @Mixin NodeOptions node,
+            @Parameters(
+                            arity = "0..1",
+                            paramLabel = "TEXT",
+                            defaultValue = "",
+                            description = "Only those whose range or reason has this text.")
+                    String text) {
+        node.list("x:BlockedAddress/get", text, AddressCommand::table);
+    }
 
-        @Override
-        public void run() {
-            node.list("x:BlockedAddress/get", text, ListAll::words);
+    private static String table(JsonNode result) {
+        TextTable table = new TextTable("ADDRESS", "END", "STORED", "REASON");
+        for (JsonNode block : result) {
+            table.row(
+                    block.path("address").asText(),
+                    until(block),
+                    block.path("stored").asBoolean() ? "yes" : "not yet",
+                    block.path("reason").asText());
         }
-
-        private static String words(JsonNode result) {
-            TextTable table = new TextTable("ADDRESS", "END", "STORED", "REASON");
-            for (JsonNode block : result) {
-                table.row(
-                        block.path("address").asText(),
-                        until(block),
-                        block.path("stored").asBoolean() ? "yes" : "not yet",
-                        block.path("reason").asText());
-            }
-            return table.text();
-        }
+        return table.text();
     }
 }

@@ -3,13 +3,17 @@ package dev.agora.core.bootstrap.command;
 import dev.agora.core.bootstrap.terminal.CommandFailure;
 import dev.agora.core.bootstrap.terminal.Environment;
 import dev.agora.core.bootstrap.terminal.ExitCode;
+import dev.agora.core.bootstrap.terminal.OutputClosedException;
 import dev.agora.core.model.Release;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ScopeType;
 
 /** The root of the command line, which holds the environment of all commands. */
 @Command(
         name = "agora",
         mixinStandardHelpOptions = true,
+        scope = ScopeType.INHERIT,
         version = "agora " + Release.VERSION,
         synopsisSubcommandLabel = "[COMMAND]",
         description = "A clustered mail core. Without a command it serves, and each setting is an option:%n"
@@ -34,6 +38,18 @@ import picocli.CommandLine.Command;
             ApiCommand.class
         })
 public record AgoraCommand(Environment environment) implements Runnable {
+    static AgoraCommand of(CommandSpec below) {
+        return (AgoraCommand) below.root().userObject();
+    }
+
+    /** Prints at once. @throws OutputClosedException when what reads the output has gone */
+    void print(String text) {
+        environment.out().print(text);
+        if (environment.out().checkError()) {
+            throw new OutputClosedException();
+        }
+    }
+
     @Override
     public void run() {
         throw new CommandFailure("name a command; 'agora --help' lists them", ExitCode.USAGE);

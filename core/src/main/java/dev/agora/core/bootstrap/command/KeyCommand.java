@@ -17,6 +17,7 @@ import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -29,113 +30,117 @@ import picocli.CommandLine.Parameters;
             "  agora cluster key add new.key          on each node; it never travels between them",
             "  agora cluster key use FINGERPRINT      all nodes seal with it",
             "  agora cluster key remove FINGERPRINT   of the old one: who has only that is shut out"
-        },
-        subcommands = {
-            KeyCommand.Generate.class,
-            KeyCommand.ListAll.class,
-            KeyCommand.Add.class,
-            KeyCommand.Use.class,
-            KeyCommand.Remove.class
         })
 final class KeyCommand extends CommandGroup {
+    private static final int MOST_BYTES = 1024;
+
     private static String nodes(JsonNode nodes) {
         return nodes.isEmpty() ? "-" : StatusText.list(nodes);
     }
 
-    /** {@code cluster key generate}. */
     @Command(name = "generate", description = "Prints a new cluster key of 256 random bits.")
-    static final class Generate extends Subcommand implements Runnable {
-        @Override
-        public void run() {
-            environment()
-                    .out()
-                    .println(ClusterKey.generate(RandomSource.secure().bytes(ClusterKey.BYTES)));
-        }
+    void generate() {
+        environment().out().println(ClusterKey.generate(RandomSource.secure().bytes(ClusterKey.BYTES)));
     }
 
-    /** {@code cluster key list}. */
     @Command(
             name = "list",
             description = "Lists the keys by their fingerprints, and which nodes seal with them, have or lack them.")
-    static final class ListAll extends NodeCommand implements Runnable {
-        @Override
-        public void run() {
-            node.call("x:ClusterKey/get", NodeOptions.noArguments(), ListAll::words);
-        }
-
-        private static String words(JsonNode keys) {
-            TextTable table = new TextTable("KEY", "STATE", "NODES SEAL WITH IT", "HAVE IT", "LACK IT");
-            String note = "";
-            for (JsonNode key : keys) {
-                String state = key.path("state").asText();
-                table.row(
-                        key.path("fingerprint").asText(),
-                        state,
-                        nodes(key.path("sealing")),
-                        nodes(key.path("having")),
-                        nodes(key.path("lacking")));
-                if (state.equals("in use") && !key.path("configured").asBoolean()) {
-                    note =
-                            "note: cluster.key in this node's settings is another key. Put this one there: without its data"
-                                    + " directory the node could not join again\n";
-                }
-            }
-            return table.text() + note;
-        }
+    void list(@Mixin NodeOptions node) {
+        node.call("x:ClusterKey/get", KeyCommand::table);
     }
 
-    /** {@code cluster key add}. */
+    private static String table(JsonNode keys) {
+        TextTable table = new TextTable("KEY", "STATE", "NODES SEAL WITH IT", "HAVE IT", "LACK IT");
+        String note = "";
+        for (JsonNode key : keys) {
+            String state = key.path("state").asText();
+            table.row(
+                    key.path("fingerprint").asText(),
+                    state,
+                    nodes(key.path("sealing")),
+                    nodes(key.path("having")),
+                    nodes(key.path("lacking")));
+            if (state.equals("in use") && !key.path("configured").asBoolean()) {
+                note = "note: cluster.key in this node's settings is another key. Put this one there: without its data"
+                        + " directory the node could not join again\n";
+            }
+        }
+        return table.text() + note;
+    }
+
     @Command(
             name = "add",
             description =
                     "Gives this node a new key, beside the one in use. To be run on each node: a key that nodes told each other could be read by"
                             + " whoever has the present one.")
-    static final class Add extends NodeCommand implements Runnable {
-        private static final int MOST_BYTES = 1024;
+    void add(
+            @Mixin NodeOptions node,
+            @Parameters(
+                            paramLabel = "FILE",
+                            description =
+                                    "File with the key, - for standard input. The key itself is no argument: every user of the machine could read it.")
+                    String file) {
+        ObjectNode arguments = NodeOptions.noArguments().put("key", read(file));
+        node.call("x:ClusterKey/add", arguments, KeyCommand::added);
+    }
 
-        @Parameters(
-                paramLabel = "FILE",
-                description =
-                        "File with the key, - for standard input. The key itself is no argument: every user of the machine could read it.")
-        private String file = "";
-
-        @Override
-        public void run() {
-            ObjectNode arguments = NodeOptions.noArguments().put("key", read());
-            node.call("x:ClusterKey/add", arguments, Add::words);
-        }
-
-        private String read() {
-            try (InputStream input = file.equals("-")
-                    ? environment().in()
-                    : Files.newInputStream(environment().workingDirectory().resolve(file))) {
-                byte[] key = input.readNBytes(MOST_BYTES + 1);
-                if (key.length > MOST_BYTES) {
-                    throw new CommandFailure("a key has at most " + MOST_BYTES + " bytes", ExitCode.USAGE);
-                }
-                return new String(key, StandardCharsets.UTF_8).strip();
-            } catch (IOException | InvalidPathException unreadable) {
-                // Without its name: it may be the key itself.
-                throw new CommandFailure(
-                        "the file of the key cannot be read ("
-                                + unreadable.getClass().getSimpleName()
-                                + "); 'agora cluster key generate > new.key' makes one",
-                        ExitCode.USAGE);
+    private String read(String file) {
+        try (InputStream input = file.equals("-")
+                ? environment().in()
+                : Files.newInputStream(environment().workingDirectory().resolve(file))) {
+            byte[] key = input.readNBytes(MOST_BYTES + 1);
+            if (key.length > MOST_BYTES) {
+                throw new CommandFailure("a key has at most " + MOST_BYTES + " bytes", ExitCode.USAGE);
             }
-        }
-
-        private static String words(JsonNode key) {
-            String fingerprint = key.path("fingerprint").asText();
-            return key.path("lacking").isEmpty()
-                    ? "all nodes have key " + fingerprint + " now; 'agora cluster key use " + fingerprint
-                            + "' has them seal with it\n"
-                    : "this node has key " + fingerprint + " now; add it on these too: " + nodes(key.path("lacking"))
-                            + "\n";
+            return new String(key, StandardCharsets.UTF_8).strip();
+        } catch (IOException | InvalidPathException unreadable) {
+            // Without its name: it may be the key itself.
+            throw new CommandFailure(
+                    "the file of the key cannot be read ("
+                            + unreadable.getClass().getSimpleName()
+                            + "); 'agora cluster key generate > new.key' makes one",
+                    ExitCode.USAGE);
         }
     }
 
-    /** A command on one key, which some nodes may be left out of. */
-    abstract static class OnKey extends NodeCommand implements Runnable {
+    private static String added(JsonNode key) {
+        String fingerprint = key.path("fingerprint").asText();
+        return key.path("lacking").isEmpty()
+                ? "all nodes have key " + fingerprint + " now; 'agora cluster key use " + fingerprint
+                        + "' has them seal with it\n"
+                : "this node has key " + fingerprint + " now; add it on these too: " + nodes(key.path("lacking"))
+                        + "\n";
+    }
+
+    @Command(name = "use", description = "Has all nodes seal with a key. Refused while a node lacks it.")
+    void use(@Mixin NodeOptions node, @Mixin OnKey named) {
+        node.call(
+                "x:ClusterKey/use",
+                named.arguments(),
+                key -> "key " + key.path("fingerprint").asText() + " is in use on "
+                        + nodes(key.path("sealing"))
+                        + ". Put it into the settings of all nodes as cluster.key, then remove the old one\n");
+    }
+
+    @Command(
+            name = "remove",
+            description =
+                    "Removes a key that is not in use: nodes that have no other one are shut out, and tokens of that time end. Refused while a live node"
+                            + " seals with it.")
+    void remove(@Mixin NodeOptions node, @Mixin OnKey named) {
+        node.call("x:ClusterKey/remove", named.arguments(), KeyCommand::removed);
+    }
+
+    private static String removed(JsonNode key) {
+        String fingerprint = key.path("fingerprint").asText();
+        return key.path("having").isEmpty()
+                ? "key " + fingerprint + " is removed: whoever has only that one is shut out\n"
+                : "key " + fingerprint + " is removed here; these still have it: " + nodes(key.path("having")) + "\n";
+    }
+
+    /** Names one key, and the nodes that may be left out. */
+    static final class OnKey {
         @Parameters(paramLabel = "FINGERPRINT", description = "The key, as 'agora cluster key list' shows it.")
         private String fingerprint = "";
 
@@ -160,41 +165,6 @@ final class KeyCommand extends CommandGroup {
             } catch (IllegalArgumentException malformed) {
                 throw new CommandFailure(String.valueOf(malformed.getMessage()), ExitCode.USAGE);
             }
-        }
-    }
-
-    /** {@code cluster key use}. */
-    @Command(name = "use", description = "Has all nodes seal with a key. Refused while a node lacks it.")
-    static final class Use extends OnKey {
-        @Override
-        public void run() {
-            node.call(
-                    "x:ClusterKey/use",
-                    arguments(),
-                    key -> "key " + key.path("fingerprint").asText() + " is in use on "
-                            + nodes(key.path("sealing"))
-                            + ". Put it into the settings of all nodes as cluster.key, then remove the old one\n");
-        }
-    }
-
-    /** {@code cluster key remove}. */
-    @Command(
-            name = "remove",
-            description =
-                    "Removes a key that is not in use: nodes that have no other one are shut out, and tokens of that time end. Refused while a live node"
-                            + " seals with it.")
-    static final class Remove extends OnKey {
-        @Override
-        public void run() {
-            node.call("x:ClusterKey/remove", arguments(), Remove::words);
-        }
-
-        private static String words(JsonNode key) {
-            String fingerprint = key.path("fingerprint").asText();
-            return key.path("having").isEmpty()
-                    ? "key " + fingerprint + " is removed: whoever has only that one is shut out\n"
-                    : "key " + fingerprint + " is removed here; these still have it: " + nodes(key.path("having"))
-                            + "\n";
         }
     }
 }

@@ -18,13 +18,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Function;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The options that locate a running node, and the calls to that node. Confined to the command. */
-final class NodeOptions {
+class NodeOptions {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
-    private final Subcommand owner;
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec = CommandSpec.create();
 
     @Option(
             names = {"--data.path", "--db-path"},
@@ -42,8 +45,9 @@ final class NodeOptions {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    NodeOptions(Subcommand owner) {
-        this.owner = owner;
+    /** Sends a command without arguments and prints its result. */
+    void call(String command, Function<JsonNode, String> words) {
+        call(command, noArguments(), words);
     }
 
     /** Sends a command and prints its result, as JSON or in words. */
@@ -55,7 +59,7 @@ final class NodeOptions {
     JsonNode call(Request request, Function<JsonNode, String> words) {
         try {
             JsonNode result = ask(request);
-            owner.print(json ? result.toPrettyString() + "\n" : words.apply(result));
+            AgoraCommand.of(spec).print(json ? result.toPrettyString() + "\n" : words.apply(result));
             return result;
         } catch (AdminException refused) {
             throw new CommandFailure(refused.reason());
@@ -75,7 +79,7 @@ final class NodeOptions {
         } catch (AdminException refused) {
             throw new CommandFailure(refused.reason());
         }
-        owner.print(json ? rows.toPrettyString() + "\n" : words.apply(rows));
+        AgoraCommand.of(spec).print(json ? rows.toPrettyString() + "\n" : words.apply(rows));
     }
 
     /** The node's result; prints nothing. @throws AdminException with the node's reason, or when no node answers */
@@ -91,8 +95,11 @@ final class NodeOptions {
     JsonNode stream(Request request, Function<JsonNode, String> item, Function<JsonNode, String> words) {
         try {
             JsonNode result = new AdminClient(path(), request.limit())
-                    .stream(request.command(), request.arguments(), received -> owner.print(item.apply(received)));
-            owner.print(words.apply(result));
+                    .stream(
+                            request.command(),
+                            request.arguments(),
+                            received -> AgoraCommand.of(spec).print(item.apply(received)));
+            AgoraCommand.of(spec).print(words.apply(result));
             return result;
         } catch (AdminException refused) {
             throw new CommandFailure(refused.reason());
@@ -138,7 +145,7 @@ final class NodeOptions {
     }
 
     private Path path() {
-        Environment environment = owner.environment();
+        Environment environment = AgoraCommand.of(spec).environment();
         if (dataPath.isEmpty() && !config.isEmpty()) {
             return Settings.load(List.of("--config=" + config), environment).dataPath();
         }

@@ -7,7 +7,6 @@ import picocli.CommandLine.Command;
 /** Describes {@code agora serve}; {@code Main} starts it before picocli sees the settings. */
 @Command(
         name = "serve",
-        mixinStandardHelpOptions = true,
         description =
                 "Runs a node. Options are the settings, as --KEY=VALUE or --KEY VALUE, and --config FILE (TOML or YAML);%n"
                         + "'agora config reference' lists them.")

@@ -1,5 +1,5 @@
 /**
- * The subcommands of {@code agora}, one class for each. Run by picocli on the main thread. Read {@link dev.agora.core.bootstrap.command.AgoraCommand}
+ * The subcommands of {@code agora}, a class for each, or a method of its group. Run by picocli on the main thread. Read {@link dev.agora.core.bootstrap.command.AgoraCommand}
  * and {@link dev.agora.core.bootstrap.command.NodeCommand} first.
  */
 @NullMarked
