@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.wire.jmap.call.Json;
 import java.io.IOException;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
@@ -45,6 +46,24 @@ final class QuotaTest extends OnJmapNode {
         assertThat(pushed("*")).contains(named);
         assertThat(pushed("Email,Quota")).contains(named);
         assertThat(pushed("Email")).doesNotContain("Quota");
+    }
+
+    @Test
+    void forgetsTheOlderUploadWhenBothExceedTheQuota() throws IOException {
+        limit(100);
+        String older = upload("a".repeat(60)).path("blobId").asText();
+        String newer = upload("b".repeat(60)).path("blobId").asText();
+
+        assertThat(upload("c".repeat(101)).has("blobId")).isFalse();
+        assertThat(call("Blob/get", "{'ids': ['" + older + "', '" + newer + "']}")
+                        .path("notFound"))
+                .extracting(JsonNode::asText)
+                .containsExactly(older);
+    }
+
+    private JsonNode upload(String text) throws IOException {
+        var request = node.request("/jmap/upload/a1/").POST(BodyPublishers.ofString(text));
+        return Json.read(node.send(request, BodyHandlers.ofByteArray()).body());
     }
 
     /** What a client hears that has missed all changes. */
