@@ -1,7 +1,6 @@
 package dev.agora.core.admin;
 
 import dev.agora.core.admin.AdminMethod.Access;
-import java.util.Arrays;
 import java.util.stream.Collectors;
 
 /** The reference page of the administration's methods, Markdown, made from {@link AdminMethod}. Pure. */
@@ -55,12 +54,12 @@ public final class ApiPage {
 
     /** The text of the page. */
     public static String render() {
-        String checked = Arrays.stream(AdminMethod.values())
+        String checked = AdminMethod.ALL.stream()
                 .filter(method -> method.otherArguments().contains(StateCheck.ARGUMENT))
                 .map(method -> "`" + method.wireName() + "`")
                 .collect(Collectors.joining(", "));
         return HEAD
-                + Arrays.stream(AdminMethod.values()).map(ApiPage::row).collect(Collectors.joining())
+                + AdminMethod.ALL.stream().map(ApiPage::row).collect(Collectors.joining())
                 + STATES.replace("%s", checked);
     }
 

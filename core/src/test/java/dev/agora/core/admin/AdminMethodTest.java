@@ -10,10 +10,10 @@ import org.junit.jupiter.api.Test;
 class AdminMethodTest {
     @Test
     void namesTheCoordinatorInUseWhenNoTypeIsGiven() {
+        AdminMethod method = AdminMethod.of("x:Coordinator/test").orElseThrow();
         ObjectNode arguments = JsonNodeFactory.instance.objectNode();
 
-        assertThat(AdminMethod.COORDINATOR_TEST.deed(arguments)).contains("tried the coordinator in use");
-        assertThat(AdminMethod.COORDINATOR_TEST.deed(arguments.put("type", "Nats")))
-                .contains("tried the coordinator Nats");
+        assertThat(method.deed(arguments)).contains("tried the coordinator in use");
+        assertThat(method.deed(arguments.put("type", "Nats"))).contains("tried the coordinator Nats");
     }
 }

@@ -15,24 +15,24 @@ import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /** Calls with arguments that their methods take, and with others. */
 class ArgumentCheckTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     @ParameterizedTest
-    @EnumSource
+    @FieldSource("dev.agora.core.admin.AdminMethod#ALL")
     void passesTheArgumentsThatThePageNames(AdminMethod method) throws JsonProcessingException, AdminException {
         ObjectNode arguments = (ObjectNode) JSON.readTree(method.example());
         method.otherArguments().forEach(name -> arguments.put(name, "any"));
 
-        assertThat(call(method, arguments)).isSameAs(arguments);
+        assertThat(call(method.wireName(), arguments)).isSameAs(arguments);
     }
 
     @Test
     void namesAMisspeltArgumentAndTheNearestOne() {
-        assertThatThrownBy(() -> call(AdminMethod.ACCOUNT_DELETE, one("ifinstate")))
+        assertThatThrownBy(() -> call("x:Account/delete", one("ifinstate")))
                 .hasFieldOrPropertyWithValue("type", "invalidArguments")
                 .hasMessage(
                         "x:Account/delete has no argument 'ifinstate', so nothing was done: did you mean 'ifInState'?");
@@ -40,9 +40,9 @@ class ArgumentCheckTest {
 
     @Test
     void listsTheKnownArgumentsWhenNoneIsNear() {
-        assertThatThrownBy(() -> call(AdminMethod.ACCOUNT_ADD, one("ifInState")))
+        assertThatThrownBy(() -> call("x:Account/add", one("ifInState")))
                 .hasMessageEndingWith("on this node it takes address, password, force");
-        assertThatThrownBy(() -> call(AdminMethod.TASK_GET, one("x".repeat(10_000))))
+        assertThatThrownBy(() -> call("x:Task/get", one("x".repeat(10_000))))
                 .hasMessageEndingWith("on this node it takes none")
                 .message()
                 .hasSizeLessThan(200);
@@ -68,9 +68,9 @@ class ArgumentCheckTest {
         return JSON.createObjectNode().put(name, "1");
     }
 
-    private static JsonNode call(AdminMethod method, ObjectNode arguments) throws AdminException {
-        AdminServer.Commands guarded = ArgumentCheck.guard(
-                new AdminServer.Commands(Map.of(method.wireName(), given -> given), Map.of(), Map.of()));
-        return Objects.requireNonNull(guarded.handlers().get(method.wireName())).handle(arguments);
+    private static JsonNode call(String method, ObjectNode arguments) throws AdminException {
+        AdminServer.Commands guarded =
+                ArgumentCheck.guard(new AdminServer.Commands(Map.of(method, given -> given), Map.of(), Map.of()));
+        return Objects.requireNonNull(guarded.handlers().get(method)).handle(arguments);
     }
 }

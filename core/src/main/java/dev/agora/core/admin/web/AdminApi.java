@@ -32,7 +32,7 @@ public final class AdminApi {
     /** Offers those of the commands that may come over HTTP; {@code trail} is told of each call. */
     public AdminApi(MailObjects mail, AdminServer.Commands commands, AdminTrail trail) {
         List<JmapMethod> methods = new ArrayList<>();
-        for (AdminMethod method : AdminMethod.values()) {
+        for (AdminMethod method : AdminMethod.ALL) {
             if (method.access() != Access.LOCAL) {
                 methods.add(new Call(method, work(method, commands), trail));
             }
@@ -60,7 +60,7 @@ public final class AdminApi {
     /** Whether a request would block its own sender, who could then neither read the answer nor lift the block. */
     static boolean blocks(JmapRequest request, InetAddress sender) {
         return request.calls().stream()
-                .filter(call -> call.method().equals(AdminMethod.BLOCKED_ADDRESS_BLOCK.wireName()))
+                .filter(call -> call.method().equals("x:BlockedAddress/block"))
                 .anyMatch(call -> covers(call.arguments().path("address").asText(), sender));
     }
 

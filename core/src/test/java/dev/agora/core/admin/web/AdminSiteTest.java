@@ -78,7 +78,7 @@ final class AdminSiteTest {
         tokens = new AccessTokens(
                 new SecretSealer(ring, RandomSource.secure()::bytes), node.accounts, WallClock.system());
         Map<String, AdminHandler> handlers = new HashMap<>();
-        for (AdminMethod method : AdminMethod.values()) {
+        for (AdminMethod method : AdminMethod.ALL) {
             handlers.put(method.wireName(), _ -> JsonNodeFactory.instance.textNode(method.wireName()));
         }
         handlers.put("x:Account/add", _ -> {
