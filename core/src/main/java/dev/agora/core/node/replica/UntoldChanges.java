@@ -1,5 +1,7 @@
 package dev.agora.core.node.replica;
 
+import dev.agora.core.model.ReplicaKind;
+import dev.agora.core.membership.MembershipView;
 import dev.agora.core.bus.BusListener;
 import dev.agora.core.bus.ClusterBus;
 import dev.agora.core.bus.EventPlace;
@@ -17,9 +19,13 @@ import java.util.function.BooleanSupplier;
  * Causes a Resync after each change that may commit without an event, because its node stopped waiting or died. A front
  * end has no log that would tell it. The Resync waits until a leader has confirmed what is committed; before that a
  * front end might compare with a replica that lacks the change. Safe for all threads; waits on a lane of its own.
+ *
+ * <p>A front end may also write and depart before some nodes have heard of it, and these never get its events. All its
+ * writes pass a leader, so that node causes the Resync when the front end is gone (ADR 72).
  */
 public final class UntoldChanges implements BusListener, AutoCloseable {
     private static final Duration PAUSE = Duration.ofMillis(500);
+    private static final Duration LOOK = Duration.ofSeconds(2);
 
     private final Lane lane = new Lane("untold-changes");
     private final NodeId self;
@@ -29,6 +35,9 @@ public final class UntoldChanges implements BusListener, AutoCloseable {
 
     /** The Resyncs that wait for a leader. */
     private final Set<Runnable> owed = ConcurrentHashMap.newKeySet();
+
+    /** The nodes that have forwarded writes to this one. */
+    private final Set<NodeId> writers = ConcurrentHashMap.newKeySet();
 
     /** @param catchUp blocks, and tells whether this node shows all that the cluster has committed */
     UntoldChanges(NodeId self, BooleanSupplier catchUp, Runnable resyncHere, Runnable resyncElsewhere) {
@@ -46,8 +55,11 @@ public final class UntoldChanges implements BusListener, AutoCloseable {
                 () -> bus.truthReplaced("a change may have committed without an event"),
                 bus::omitEvent);
         writer.onUnknown(untold::outcomeIsUnknown);
+        writer.onForwarded(untold::wrote);
         if (replication.rows().remote().isPresent()) {
             bus.listen(untold);
+        } else {
+            var _ = untold.lane.every(LOOK, () -> untold.look(replication.membership().view()));
         }
         return untold;
     }
@@ -56,6 +68,25 @@ public final class UntoldChanges implements BusListener, AutoCloseable {
     void outcomeIsUnknown() {
         owe(resyncElsewhere);
         owe(resyncHere);
+    }
+
+    /** Another node forwards a write to this one. */
+    void wrote(NodeId writer) {
+        writers.add(writer);
+    }
+
+    /** Causes a Resync of the other nodes when a front end that wrote is not live in {@code view}. */
+    void look(MembershipView view) {
+        if (writers.removeIf(writer -> mayStayUnknown(writer, view))) {
+            owe(resyncElsewhere);
+        }
+    }
+
+    /** Gossip tells every node of a replica, also of a dead one, and of a front end only while it lives. */
+    private static boolean mayStayUnknown(NodeId writer, MembershipView view) {
+        return view.member(writer)
+                .map(member -> member.metadata().replica() == ReplicaKind.NONE && !member.state().isLive())
+                .orElse(true);
     }
 
     @Override

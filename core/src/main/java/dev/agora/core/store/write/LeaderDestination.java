@@ -13,17 +13,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 
 /** Forwards each batch of operations to the node that leads, in one call. Safe for all threads. */
 record LeaderDestination(NodeRpc rpc, NodeId leader, Duration timeout) implements OperationBatcher.Destination {
     /** Method under which the leader takes a batch. */
     private static final String BATCH = "store-submit-batch";
-    /** Answers the calls of other nodes; {@code commit} does not block, and gives an outcome for each operation. */
-    static void serve(NodeRpc rpc, Function<List<Operation>, List<CompletableFuture<CommitOutcome<Applied>>>> commit) {
+    /** Answers the calls of other nodes; {@code commit} is given the caller, does not block, and gives an outcome for each operation. */
+    static void serve(NodeRpc rpc, BiFunction<NodeId, List<Operation>, List<CompletableFuture<CommitOutcome<Applied>>>> commit) {
         rpc.serveAsync(
                 BATCH,
-                (_, request) -> all(commit.apply(SubmitCodec.requests(request))).thenApply(SubmitCodec::replies));
+                (caller, request) -> all(commit.apply(caller, SubmitCodec.requests(request))).thenApply(SubmitCodec::replies));
     }
 
     @Override

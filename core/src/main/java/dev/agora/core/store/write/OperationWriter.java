@@ -61,6 +61,9 @@ public final class OperationWriter implements AutoCloseable {
     /** Published to the writing threads. */
     private volatile Runnable unknown = () -> {};
 
+    /** Published to the threads of node RPC. */
+    private volatile Consumer<NodeId> forwarded = caller -> {};
+
     /** Published to the writing threads. */
     private volatile Function<Command, Optional<String>> guard = command -> Optional.empty();
 
@@ -73,7 +76,10 @@ public final class OperationWriter implements AutoCloseable {
         this.times = times;
         this.sources = sources;
         this.toLog = new OperationBatcher(new LogDestination(log, sources), lane, sources.ticker());
-        LeaderDestination.serve(rpc, toLog::submit);
+        LeaderDestination.serve(rpc, (caller, operations) -> {
+            forwarded.accept(caller);
+            return toLog.submit(operations);
+        });
     }
 
     /** Calls {@code listener} after each commit of an operation that was given to this node; on the writing thread, must not block. */
@@ -84,6 +90,11 @@ public final class OperationWriter implements AutoCloseable {
     /** Calls {@code listener} each time that this node gives up an operation that may commit all the same; on the writing thread, must not block. */
     public void onUnknown(Runnable listener) {
         unknown = listener;
+    }
+
+    /** Calls {@code listener} with each node that forwards operations to this one, before they are logged; must not block. */
+    public void onForwarded(Consumer<NodeId> listener) {
+        forwarded = listener;
     }
 
     /** Refuses from now on each command for which {@code rule} gives a reason. */

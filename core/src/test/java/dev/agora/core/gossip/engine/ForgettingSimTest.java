@@ -68,6 +68,23 @@ class ForgettingSimTest {
         assertMembers(network, 1, 2, 3);
     }
 
+    /** The leader makes up for this with a Resync, see UntoldChangesTest. */
+    @Test
+    void leavesABriefFrontEndUnknownToANodeThatLostDatagrams() {
+        SimNetwork network = withFrontEnds(3, 4);
+        network.cut = (_, to) -> to == 4;
+        network.startFrontEnd(5, 1);
+        network.run(0.5);
+        end(network, 5, false);
+        network.run(0.2);
+        network.cut = (_, _) -> false;
+        network.run(60);
+
+        assertThat(network.node(1).members()).contains(5);
+        assertThat(network.node(4).members()).containsExactly(1, 2, 3, 4);
+        assertNobodyConvicted(network, 1, 2, 3, 4);
+    }
+
     @Test
     void tellsNewNodesNothingOfDepartedFrontEnds() {
         SimNetwork network = withFrontEnds(3, 4);

@@ -3,6 +3,19 @@ package dev.agora.core.node.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.Optional;
+import dev.agora.core.model.BootId;
+import dev.agora.core.model.DataId;
+import dev.agora.core.membership.NodeMetadata;
+import dev.agora.core.model.HostPort;
+import dev.agora.core.model.ReplicaKind;
+import dev.agora.core.push.TestMembers;
+import dev.agora.core.membership.MembershipView;
+import dev.agora.core.model.MemberState;
+import dev.agora.core.membership.Member;
 import dev.agora.core.model.NodeId;
 import java.time.Duration;
 import java.util.List;
@@ -16,6 +29,7 @@ import org.junit.jupiter.api.Test;
 class UntoldChangesTest {
     private static final Duration LONG = Duration.ofSeconds(30);
     private static final NodeId SELF = new NodeId(1);
+    private static final NodeId WRITER = new NodeId(9);
 
     private final AtomicBoolean hasLeader = new AtomicBoolean();
     private final List<String> steps = new CopyOnWriteArrayList<>();
@@ -41,6 +55,46 @@ class UntoldChangesTest {
 
         await().atMost(LONG)
                 .untilAsserted(() -> assertThat(steps).containsExactly("confirmed", "elsewhere", "confirmed", "here"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"DOWN", "STOPPED", "LEFT"})
+    void resyncsTheOthersOnceWhenAFrontEndThatWroteDeparts(MemberState state) {
+        untold.wrote(WRITER);
+
+        assertThat(resyncsAfterALook(writer(ReplicaKind.NONE, state))).contains("elsewhere");
+        assertThat(resyncsAfterALook(writer(ReplicaKind.NONE, state))).doesNotContain("elsewhere");
+    }
+
+    @Test
+    void resyncsTheOthersAfterAWriteOfAnUnknownNode() {
+        untold.wrote(WRITER);
+
+        assertThat(resyncsAfterALook()).contains("elsewhere");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"NONE, ALIVE", "NONE, SUSPECT", "VOTER, DOWN"})
+    void leavesAWriterToGossipWhileGossipTellsOfIt(ReplicaKind kind, MemberState state) {
+        untold.wrote(WRITER);
+
+        assertThat(resyncsAfterALook(writer(kind, state))).doesNotContain("elsewhere");
+    }
+
+    /** Resyncs are paid in order, so a later one of this node shows that nothing else is owed. */
+    private List<String> resyncsAfterALook(Member... others) {
+        hasLeader.set(true);
+        steps.clear();
+        untold.look(new MembershipView(new TestMembers(1).view().self(), List.of(others)));
+        untold.reread(1, new TreeSet<>(List.of(WRITER)));
+        await().atMost(LONG).until(() -> steps.contains("here"));
+        return steps;
+    }
+
+    private static Member writer(ReplicaKind kind, MemberState state) {
+        HostPort nowhere = new HostPort("192.0.2.9", 7911);
+        var metadata = new NodeMetadata(nowhere, nowhere, kind, Optional.empty(), new DataId(1, 9), List.of(), "", 1, 0, 0);
+        return new Member(WRITER, new BootId(1, 9), state, metadata);
     }
 
     @Test

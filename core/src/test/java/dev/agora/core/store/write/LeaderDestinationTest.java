@@ -51,7 +51,7 @@ class LeaderDestinationTest {
     /** The leader answers each operation with its number. */
     @BeforeEach
     void serve() {
-        LeaderDestination.serve(new Calls(), operations -> {
+        LeaderDestination.serve(new Calls(), (_, operations) -> {
             batches.add(operations.size());
             return operations.stream()
                     .map(operation -> CompletableFuture.completedFuture(
