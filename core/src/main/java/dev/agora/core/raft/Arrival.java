@@ -1,5 +1,6 @@
 package dev.agora.core.raft;
 
+import java.util.Optional;
 import dev.agora.core.membership.Membership;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.NodeId;
@@ -106,9 +107,12 @@ final class Arrival {
         }
     }
 
-    /** The same for a node without a replica, which is a guest of the cluster that serves it. */
-    void frontEnd() {
-        if (reads.status().cluster().isEmpty()) {
+    /** The same for a node without a replica, which is a guest of the cluster that serves it, unless there is a {@code refusal}. */
+    void frontEnd(Optional<String> refusal) {
+        if (refusal.isPresent()) {
+            outside();
+            waits(refusal.get());
+        } else if (reads.status().cluster().isEmpty()) {
             waits("looks for a replica that serves it (cluster.replica = none)");
         } else {
             member();

@@ -1,5 +1,6 @@
 package dev.agora.core.raft;
 
+import dev.agora.core.raft.reads.ServingReplica;
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.Membership;
 import dev.agora.core.membership.Membership.Registration;
@@ -63,6 +64,7 @@ final class NodeDriver implements Joining.Hears {
     private final Joining joining;
     private final DamagedReplica damaged;
     private final Arrival arrival;
+    private final ServingReplica serving;
     private final FormationDriver formation;
     private final Ticker ticker;
     private final WallClock clock;
@@ -90,6 +92,7 @@ final class NodeDriver implements Joining.Hears {
         this.applier = parts.applier();
         this.ratis = parts.replica().log();
         this.group = parts.replica().group();
+        this.serving = parts.serving();
         this.ticker = parts.sources().ticker();
         this.clock = parts.sources().clock();
         this.replica = new Replica(directory, settings.replica() == ReplicaKind.VOTER, applier, parts.replica());
@@ -114,12 +117,13 @@ final class NodeDriver implements Joining.Hears {
                 directory, settings, rpc, lane, parts.sources().random(), this::founds);
     }
 
-    /** The lane, the state that the log builds, the replica's parts, confirmed reads, where readiness is told, and what time and randomness come from. */
+    /** The lane, the state that the log builds, the replica's parts, confirmed reads, a front end's replica, where readiness is told, and what time and randomness come from. */
     record Parts(
             Lane lane,
             LogApplier applier,
             Replica.Parts replica,
             ReplicatedLog reads,
+            ServingReplica serving,
             ReadinessBoard readiness,
             Sources sources) {}
 
@@ -176,7 +180,7 @@ final class NodeDriver implements Joining.Hears {
     void beat() {
         lane.requireOwner();
         if (settings.replica() == ReplicaKind.NONE) {
-            arrival.frontEnd();
+            arrival.frontEnd(serving.refusal());
             return;
         }
         if (setAside.isDone()) {

@@ -107,7 +107,7 @@ public final class RaftNode implements AutoCloseable {
                 directory,
                 membership,
                 rpc,
-                new NodeDriver.Parts(lane, around.applier(), parts.replica(), proven, readiness, around.sources()));
+                new NodeDriver.Parts(lane, around.applier(), parts.replica(), proven, serving, readiness, around.sources()));
         this.keeper = new GroupKeeper(directory, settings.raft(), membership, lane, ratis, group, ticker);
         this.recovery = new Recovery(driver, rpc, lane);
         this.compaction = new LogCompaction(ratis, group, around.applier(), parts.incoming());

@@ -3,6 +3,7 @@ package dev.agora.core.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.agora.core.store.write.OperationWriter;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.CommitOutcome;
@@ -36,6 +37,7 @@ class RollingUpgradeIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final String ADDRESS = "ann@example.org";
     private static final AccountId ACCOUNT = new AccountId(1);
+    private static final int FRONT_END = 4;
     private static final Command NEW_COMMAND = new Command.SetEnabled(ADDRESS, false);
     private static final Map<Class<? extends Command>, Integer> SINCE = Map.of(Command.SetEnabled.class, 3);
     private static final LogFormats OLD = new LogFormats(2, SINCE);
@@ -67,6 +69,9 @@ class RollingUpgradeIT {
         for (int number = 1; number <= 3; number++) {
             nodes.stop(number);
             deliver(number % 3 + 1);
+            if (number == 3) {
+                nodes.start(FRONT_END, OLD);
+            }
             nodes.start(number, NEW);
             deliver(number);
             if (number < 3) {
@@ -76,9 +81,13 @@ class RollingUpgradeIT {
             }
         }
 
+        assertThat(nodes.node(1).writer().write(NEW_COMMAND))
+                .isEqualTo(new CommitOutcome.Rejected<>("the cluster runs format 2 until node 4 is updated"));
+        assertThat(nodes.node(FRONT_END).writer().isolation()).isEmpty();
+        nodes.stop(FRONT_END);
         awaitFormat(3);
-
         commit(1, NEW_COMMAND);
+        assertOldFrontEndStaysOut();
         nodes.stop(3);
         assertThatThrownBy(() -> nodes.start(3, OLD))
                 .isInstanceOf(StoreException.class)
@@ -117,6 +126,16 @@ class RollingUpgradeIT {
         assertThatThrownBy(() -> nodes.start(3, OLD)).hasMessageContaining("log format 3");
         nodes.start(3, NEW);
         awaitAllMail();
+    }
+
+    private void assertOldFrontEndStaysOut() throws Exception {
+        OperationWriter old = nodes.start(FRONT_END, OLD).writer();
+        Awaitility.await()
+                .atMost(LIMIT)
+                .untilAsserted(() -> assertThat(old.isolation().orElse("")).contains("up to log format 2", "runs format 3"));
+        assertThat(old.commit(new Command.CreateAccount("bea@example.org", "hash")))
+                .isInstanceOf(CommitOutcome.NotLeader.class);
+        nodes.stop(FRONT_END);
     }
 
     private void awaitFormat(int format) {

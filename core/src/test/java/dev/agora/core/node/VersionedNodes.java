@@ -73,7 +73,7 @@ final class VersionedNodes implements AutoCloseable {
     record Node(
             NodeId id, RocksStore store, RaftNode raft, OperationWriter writer, ClusterClock clock, Closing closing) {}
 
-    /** Starts a node of a version; fails as that version would. */
+    /** Starts a node of a version; fails as that version would. Numbers beyond the count of voters are front ends. */
     Node start(int number, LogFormats formats) throws Exception {
         Closing closing = new Closing();
         try {
@@ -92,15 +92,17 @@ final class VersionedNodes implements AutoCloseable {
         DataDirectory directory = closing.add("directory", DataDirectory.open(path, Optional.of(id), id, RANDOM));
         RocksStore store =
                 closing.add("store", RocksStore.open(path.resolve("store"), formats, (account, types, position) -> {}));
-        HostPort listen = addresses.get(number - 1);
+        boolean isVoter = number <= addresses.size();
+        ReplicaKind kind = isVoter ? ReplicaKind.VOTER : ReplicaKind.NONE;
+        HostPort listen = isVoter ? addresses.get(number - 1) : new HostPort("127.0.0.1", TestContext.freePort());
         var identity = directory.identity();
-        NodeMetadata metadata = metadata(listen, identity.cluster(), identity.data(), formats.highest());
+        NodeMetadata metadata = metadata(listen, kind, identity.cluster(), identity.data(), formats.highest());
         members.put(id, new Member(id, RANDOM.bootId(), MemberState.ALIVE, metadata));
         View view = new View(id);
         RaftNode raft = closing.add(
                 "raft",
                 RaftNode.start(
-                        settings(listen),
+                        settings(listen, kind),
                         new RaftSurroundings(
                                 directory,
                                 Optional.empty(),
@@ -132,16 +134,16 @@ final class VersionedNodes implements AutoCloseable {
         return new Node(id, store, raft, writer, clock, closing);
     }
 
-    private NodeMetadata metadata(HostPort listen, Optional<ClusterId> cluster, DataId data, int format) {
+    private NodeMetadata metadata(HostPort listen, ReplicaKind kind, Optional<ClusterId> cluster, DataId data, int format) {
         return new NodeMetadata(
-                listen, listen, ReplicaKind.VOTER, cluster, data, addresses, "version " + format, format, 0, 0);
+                listen, listen, kind, cluster, data, addresses, "version " + format, format, 0, 0);
     }
 
-    private RaftNodeSettings settings(HostPort listen) {
+    private RaftNodeSettings settings(HostPort listen, ReplicaKind kind) {
         RaftConfig raft = new RaftConfig(
                 Duration.ofMillis(500), Duration.ofSeconds(3), 10 << 20, RPC_TIMEOUT, 5, 100_000, Duration.ZERO);
         return new RaftNodeSettings(
-                listen, ReplicaKind.VOTER, OptionalInt.empty(), Duration.ofMillis(100), Duration.ofMinutes(5), raft);
+                listen, kind, OptionalInt.empty(), Duration.ofMillis(100), Duration.ofMinutes(5), raft);
     }
 
     /** Stops a node; the others keep what it said last. */
@@ -162,6 +164,7 @@ final class VersionedNodes implements AutoCloseable {
                         member.state(),
                         metadata(
                                 addresses.get(number - 1),
+                                ReplicaKind.VOTER,
                                 member.metadata().cluster(),
                                 member.metadata().data(),
                                 format)));

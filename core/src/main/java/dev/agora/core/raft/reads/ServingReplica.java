@@ -48,6 +48,7 @@ public final class ServingReplica {
     private final Duration timeout;
     private final Map<NodeId, Heard> heard = new HashMap<>();
     private int looks;
+    private int ownFormat;
 
     /** Published to those who read; null while no replica answers. */
     private volatile @Nullable Heard chosen;
@@ -79,7 +80,8 @@ public final class ServingReplica {
                 .setCluster(Records.write(status.cluster().get()))
                 .setGroup(group.id())
                 .setTerm(status.term())
-                .setApplied(status.appliedIndex());
+                .setApplied(status.appliedIndex())
+                .setLogFormat(log.logFormat());
         status.leader().ifPresent(leader -> answer.setLeader(leader.value()));
         group.voters().forEach(voter -> answer.addVoters(voter.toString()));
         status.listeners().forEach(listener -> answer.addListeners(listener.value()));
@@ -134,6 +136,7 @@ public final class ServingReplica {
     /** Asks the replica that serves, and all in sight when it is their turn, or when none serves or knows a leader; the answers come later. */
     public void look(MembershipView view) {
         lane.requireOwner();
+        ownFormat = view.self().metadata().formatVersion();
         List<NodeId> replicas = replicas(view);
         heard.keySet().retainAll(replicas);
         choose();
@@ -148,6 +151,16 @@ public final class ServingReplica {
                         lane.execute(() -> hear(replica, group, nanos));
                     });
         }
+    }
+
+    /** Why no replica may serve this version, which would misread rows and results of a later log format; empty when one may. For the raft lane. */
+    public Optional<String> refusal() {
+        return heard.values().stream()
+                .map(one -> one.group.getLogFormat())
+                .filter(format -> format > ownFormat)
+                .max(Comparator.naturalOrder())
+                .map(format -> "applies up to log format " + ownFormat + ", and the cluster runs format " + format
+                        + ": install the version of the other nodes");
     }
 
     /** Of the cluster that served this node before, as long as any of it lives. */
@@ -175,7 +188,7 @@ public final class ServingReplica {
     }
 
     private void choose() {
-        chosen = choose(heard.values(), node()).orElse(null);
+        chosen = refusal().isPresent() ? null : choose(heard.values(), node()).orElse(null);
         if (chosen != null) {
             last = chosen;
         }

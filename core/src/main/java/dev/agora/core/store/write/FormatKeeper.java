@@ -1,5 +1,7 @@
 package dev.agora.core.store.write;
 
+import dev.agora.core.model.ReplicaKind;
+import dev.agora.core.membership.MembershipView;
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.Membership;
 import dev.agora.core.model.CommitOutcome;
@@ -24,7 +26,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Switches the log to the next format, from the node that leads, once all voters and listeners apply it; until then it refuses what needs that
+ * Switches the log to the next format, from the node that leads, once all voters, listeners and live front ends know it; until then it refuses what needs that
  * format. Safe for all threads.
  */
 public final class FormatKeeper implements AutoCloseable {
@@ -97,9 +99,13 @@ public final class FormatKeeper implements AutoCloseable {
 
     private FormatPlan plan(int wanted) {
         LogStatus status = replicated.status();
-        List<NodeId> group = Stream.concat(status.voters().stream(), status.listeners().stream())
-                .toList();
-        Map<NodeId, Integer> announced = membership.view().members().stream()
+        MembershipView view = membership.view();
+        // A front end that is away may never return. If it does, it finds the new format and serves nobody.
+        Stream<NodeId> frontEnds = view.live().stream()
+                .filter(member -> member.metadata().replica() == ReplicaKind.NONE)
+                .map(Member::id);
+        List<NodeId> group = Stream.concat(status.replicas().stream(), frontEnds).distinct().toList();
+        Map<NodeId, Integer> announced = view.members().stream()
                 .collect(
                         Collectors.toMap(Member::id, member -> member.metadata().formatVersion(), Math::min));
         return FormatPlan.of(group, announced, wanted);

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Picks the format that the log may switch to: the highest that all voters and listeners can apply. Pure.
+ * Picks the format that the log may switch to: the highest that all nodes of a group know. Pure.
  *
  * @param reachable that format; 0 while a member has not told what it applies
  * @param behind the members that apply less than was wanted, ascending
