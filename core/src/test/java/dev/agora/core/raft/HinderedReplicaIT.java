@@ -150,7 +150,7 @@ class HinderedReplicaIT {
         cluster.commit("two");
 
         await().atMost(LONG)
-                .untilAsserted(() -> assertThat(follower().node().lag()).isPresent());
+                .untilAsserted(() -> assertThat(follower().node().lag().orElse("")).contains("has applied no entry"));
         assertThat(leader.lag()).isEmpty();
         mended.complete(null);
         await().atMost(LONG)
@@ -225,11 +225,13 @@ class HinderedReplicaIT {
 
     /** The next entry must not be held back then: only one that waits for the disk shows that the disk has stalled. */
     @Test
-    void givesUpSoonOnAnEntryThatIsCommittedAndNotApplied() {
+    void givesUpEntryAndOfficeWhenItAppliesNothing() {
         cluster.leader().orElseThrow().applier().holdUntil(mended);
 
         assertThat(leader.log().submit(new byte[] {'x'}))
                 .succeedsWithin(Duration.ofSeconds(25))
                 .isInstanceOf(CommitOutcome.Unknown.class);
+        await().atMost(LONG).untilAsserted(() -> assertThat(leader.status().role()).isNotEqualTo(LogStatus.Role.LEADER));
+        cluster.commit("two");
     }
 }

@@ -158,9 +158,7 @@ public record Health(Signs signs, WallClock clock) implements Supplier<List<Heal
 
     /** A node that is cut off or still joins says so already, and that is why it does not hear the others. */
     private Optional<String> peers(Readiness now) {
-        boolean isApart = now.hindrances().stream()
-                .map(Hindrance::kind)
-                .anyMatch(kind -> kind == Hindrance.Kind.NO_MAJORITY || kind == Hindrance.Kind.JOINING);
+        boolean isApart = now.has(Hindrance.Kind.NO_MAJORITY) || !now.isJoined();
         return isApart ? Optional.empty() : signs.peerFault.get();
     }
 

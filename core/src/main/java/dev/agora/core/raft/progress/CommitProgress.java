@@ -3,7 +3,7 @@ package dev.agora.core.raft.progress;
 import java.time.Duration;
 
 /**
- * Tells when a leader should make room because nobody confirms its entries. Its patience doubles each time: where all followers are that slow, leaders that came and
+ * Tells when a leader should make room because its entries wait: to be confirmed, or to be applied. Its patience doubles each time: where all nodes are that slow, leaders that came and
  * went would commit nothing at all. Pure; confined to one lane.
  */
 final class CommitProgress {
@@ -16,12 +16,12 @@ final class CommitProgress {
     private Duration patience = PATIENCE;
     private long wentNanos;
 
-    /** Takes a look at a leader that has flushed entries up to {@code flushed}; for all other nodes both indexes are equal. Returns true once for each reason to go. */
-    boolean shouldGo(long flushed, long committed, long nowNanos) {
+    /** Takes a look at a leader whose index has {@code reached} so far and should get to {@code wanted}; for all other nodes both indexes are equal. Returns true once for each reason to go. */
+    boolean shouldGo(long wanted, long reached, long nowNanos) {
         if (nowNanos - wentNanos >= MEMORY.toNanos()) {
             patience = PATIENCE;
         }
-        if (commits.look(flushed, committed, nowNanos).compareTo(patience) < 0) {
+        if (commits.look(wanted, reached, nowNanos).compareTo(patience) < 0) {
             return false;
         }
         patience = patience.multipliedBy(2);

@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices that the replica makes no progress, or too little: its disk has stalled, or it is behind the others. A leader steps down when its disk has stalled, or when its entries reach nobody. It commits
- * nothing then and still sends heartbeats, so nobody would elect another one (ADR 53). Runs on a lane of its own, which never touches the disk; {@link #lag} is for all threads.
+ * Notices that the replica makes no progress, or too little: its disk has stalled, it applies nothing, or it is behind the others. A leader steps down when its disk has stalled, when it applies nothing,
+ * or when its entries reach nobody. It acknowledges nothing then and still sends heartbeats, so nobody would elect another one (ADR 53). Runs on a lane of its own, which never touches the disk; {@link #lag} is for all threads.
  */
 public final class ProgressWatch implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(ProgressWatch.class);
@@ -25,6 +25,9 @@ public final class ProgressWatch implements AutoCloseable {
             + FlushProgress.LIMIT.toSeconds() + " s or more; look at the device under data.path";
     private static final String BEHIND = "this replica is " + Lag.LIMIT.toSeconds()
             + " s or more behind the others, so clients cannot read here; if that lasts, look at its disk, processors and network";
+    private static final String STUCK = "this replica has applied no entry for " + Lag.LIMIT.toSeconds()
+            + " s or more although its log holds committed ones, so clients cannot read here; look at the device under data.path, and restart the node if that is well";
+    private static final String UNAPPLIED = "it applies none of the entries that are committed, so it answers no write";
     private static final String UNCONFIRMED =
             "the other voters answer its heartbeats and confirm no entry; look at their disks, and whether large packets reach them (MTU)";
 
@@ -35,9 +38,11 @@ public final class ProgressWatch implements AutoCloseable {
     private final Lane lane = new Lane("progress-watch");
     private final FlushProgress flushes = new FlushProgress();
     private final CommitProgress commits = new CommitProgress();
+    private final CommitProgress answers = new CommitProgress();
+    private final Standstill applying = new Standstill();
     private final Lag lag = new Lag();
     private boolean isStalled;
-    private volatile boolean isBehind; // Published to whoever asks for the node's health.
+    private volatile Optional<String> behind = Optional.empty(); // Published to whoever asks for the node's health.
 
     /** Reports a stalled disk to {@code readiness}, once it is started. */
     public ProgressWatch(RatisLog ratis, RatisGroup group, ReadinessBoard readiness, Ticker ticker) {
@@ -54,22 +59,25 @@ public final class ProgressWatch implements AutoCloseable {
 
     /** That the replica is behind, in words for the operator; empty while it keeps up, or a hindrance says more. */
     public Optional<String> lag() {
-        return isBehind ? Optional.of(BEHIND) : Optional.empty();
+        return behind;
     }
 
     private void look() {
         RaftServer.Division division = ratis.division();
         if (division == null || !division.getInfo().getLifeCycleState().isRunning()) {
             noteStall(false);
-            noteLag(false);
+            noteLag(Optional.empty());
             return;
         }
         long now = ticker.nanos();
         RaftLog entries = division.getRaftLog();
         long flushed = entries.getFlushIndex();
         noteStall(flushes.hasStalled(entries.getNextIndex() - 1, flushed, now));
-        noteLag(lag.isBehind(committed(division), ratis.status().appliedIndex(), now)
-                && readiness.now().isolation().isEmpty());
+        long committed = entries.getLastCommittedIndex();
+        long applied = ratis.status().appliedIndex();
+        boolean isStuck = applying.look(committed, applied, now).compareTo(Lag.LIMIT) >= 0;
+        boolean isBehind = lag.isBehind(committed(division), applied, now) && readiness.now().isolation().isEmpty();
+        noteLag(isBehind ? Optional.of(isStuck ? STUCK : BEHIND) : Optional.empty());
         int voters = ratis.status().voters().size();
         if (isStalled
                 && FlushProgress.followersAreAhead(
@@ -78,9 +86,13 @@ public final class ProgressWatch implements AutoCloseable {
         }
         // Only voters that answer could go on without this leader.
         boolean isDispensable = 2 * group.answeringVoters(division, CommitProgress.PATIENCE) > voters;
-        long committed = entries.getLastCommittedIndex();
         if (commits.shouldGo(isDispensable ? flushed : committed, committed, now)) {
             group.makeRoom(division, UNCONFIRMED);
+        }
+        // A leader that waits for space hands over only to a node that has some (ADR 28).
+        boolean mayGo = isDispensable && !readiness.now().has(Hindrance.Kind.NO_SPACE);
+        if (answers.shouldGo(mayGo ? committed : applied, applied, now)) {
+            group.makeRoom(division, UNAPPLIED);
         }
     }
 
@@ -101,13 +113,13 @@ public final class ProgressWatch implements AutoCloseable {
         isStalled = now;
     }
 
-    private void noteLag(boolean now) {
-        if (now && !isBehind) {
-            log.warn("{}", BEHIND);
-        } else if (!now && isBehind && readiness.now().isolation().isEmpty()) {
+    private void noteLag(Optional<String> now) {
+        if (now.isPresent() && !now.equals(behind)) {
+            log.warn("{}", now.get());
+        } else if (now.isEmpty() && behind.isPresent() && readiness.now().isolation().isEmpty()) {
             log.info("this replica keeps up with the others again");
         }
-        isBehind = now;
+        behind = now;
     }
 
     @Override

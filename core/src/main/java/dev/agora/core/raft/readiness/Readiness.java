@@ -24,7 +24,12 @@ public record Readiness(Duration age, List<Hindrance> hindrances) {
 
     /** Whether the replica is a member and has caught up, so that its rows are those of the cluster's present. */
     public boolean isJoined() {
-        return hindrances.stream().noneMatch(hindrance -> hindrance.kind() == Hindrance.Kind.JOINING);
+        return !has(Hindrance.Kind.JOINING);
+    }
+
+    /** Whether a cause of this kind hinders the node. */
+    public boolean has(Hindrance.Kind kind) {
+        return hindrances.stream().anyMatch(hindrance -> hindrance.kind() == kind);
     }
 
     /** Why nothing can be committed from this node, nor be known to be the newest; empty when both can. */
