@@ -1,5 +1,6 @@
 package dev.agora.core.raft;
 
+import dev.agora.core.raft.readiness.LeaderChurn;
 import dev.agora.core.config.RaftConfig;
 import dev.agora.core.membership.Membership;
 import dev.agora.core.model.HostPort;
@@ -71,6 +72,7 @@ public final class RaftNode implements AutoCloseable {
     private final RatisGroup group;
     private final Ticker ticker;
     private final ReadinessBoard readiness;
+    private final LeaderChurn churn;
     private final ServingReplica serving;
     private final ReadIndex reads;
     private final ProvenLog proven;
@@ -94,6 +96,7 @@ public final class RaftNode implements AutoCloseable {
         this.group = parts.replica().group();
         this.reconnection = new Reconnection(ratis, rpc, settings.raft().electionTimeout(), ticker);
         this.readiness = new ReadinessBoard(ticker);
+        this.churn = new LeaderChurn(readiness, ticker);
         this.serving = new ServingReplica(rpc, lane, ticker, settings.raft().electionTimeout());
         boolean isReplica = settings.replica() != ReplicaKind.NONE;
         this.reads = new ReadIndex(
@@ -101,7 +104,7 @@ public final class RaftNode implements AutoCloseable {
                 isReplica ? () -> Optional.ofNullable(ratis.division()).map(ReadIndex.Group::of) : serving::group,
                 rpc,
                 settings.raft().electionTimeout());
-        this.proven = new ProvenLog(ratis, isReplica ? ratis::status : serving::status, reads, readiness, parts.next());
+        this.proven = new ProvenLog(ratis, isReplica ? ratis::status : serving::status, reads, readiness, churn, parts.next());
         this.driver = new NodeDriver(
                 settings,
                 directory,
@@ -157,6 +160,10 @@ public final class RaftNode implements AutoCloseable {
         lane.execute(driver::beat);
         var _ = lane.every(node.heartbeat(), driver::beat);
         var _ = lane.every(node.heartbeat(), keeper::beat);
+        var _ = lane.every(node.heartbeat(), () -> {
+            LogStatus now = status();
+            churn.look(now.leader().isPresent(), now.term());
+        });
         var _ = lane.every(GREETINGS, group::greetVoters);
         Duration silence = settings.electionTimeout().multipliedBy(3).dividedBy(2);
         var _ = lane.every(settings.electionTimeout(), () -> group.resignWithoutMajority(silence));

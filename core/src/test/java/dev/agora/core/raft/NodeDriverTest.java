@@ -3,6 +3,8 @@ package dev.agora.core.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.agora.core.raft.reads.ServingReplica;
+import dev.agora.core.raft.readiness.LeaderChurn;
 import dev.agora.core.config.RaftConfig;
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.Membership;
@@ -119,7 +121,8 @@ class NodeDriverTest {
                         lane,
                         applier,
                         new Replica.Parts(log, new RatisGroup(log), mark, Optional.empty()),
-                        new ProvenLog(log, log::status, reads, readiness, new NextEntry(Ticker.system())),
+                        new ProvenLog(log, log::status, reads, readiness, new LeaderChurn(readiness, Ticker.system()), new NextEntry(Ticker.system())),
+                        new ServingReplica(rpc, lane, Ticker.system(), Duration.ofSeconds(1)),
                         readiness,
                         new Sources(WallClock.system(), Ticker.system(), RANDOM)));
     }

@@ -1,5 +1,6 @@
 package dev.agora.core.store;
 
+import java.util.concurrent.atomic.AtomicInteger;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.log.LogApplier;
@@ -31,6 +32,9 @@ public final class SingleNodeLog implements ReplicatedLog {
 
     /** What {@link #isolation()} says. */
     public volatile Optional<String> isolation = Optional.empty();
+
+    /** How many writes were given up. */
+    public final AtomicInteger failedWrites = new AtomicInteger();
 
     private volatile LogApplier applier;
 
@@ -83,6 +87,11 @@ public final class SingleNodeLog implements ReplicatedLog {
     @Override
     public Optional<String> isolation() {
         return isolation;
+    }
+
+    @Override
+    public void writeFailed() {
+        failedWrites.incrementAndGet();
     }
 
     @Override

@@ -74,6 +74,7 @@ public record Health(Signs signs, WallClock clock) implements Supplier<List<Heal
         return List.of(
                 check(now, Hindrance.Kind.JOINING),
                 check(now, Hindrance.Kind.NO_MAJORITY),
+                check(now, Hindrance.Kind.CHANGING_LEADERS),
                 check(now, Hindrance.Kind.NO_SPACE),
                 check(now, Hindrance.Kind.STALLED),
                 new HealthCheck("lag", true, signs.lag.get()),
@@ -94,6 +95,7 @@ public record Health(Signs signs, WallClock clock) implements Supplier<List<Heal
         return switch (kind) {
             case JOINING -> "cluster";
             case NO_MAJORITY -> "majority";
+            case CHANGING_LEADERS -> "leader";
             case STALLED -> "disk";
             case NO_SPACE -> "space";
         };

@@ -38,4 +38,7 @@ public interface ReplicatedLog {
     default Optional<String> isolation() {
         return Optional.empty();
     }
+
+    /** Says that a writer has given up a write, for lack of a leader or of its answer. */
+    default void writeFailed() {}
 }

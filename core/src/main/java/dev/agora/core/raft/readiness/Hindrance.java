@@ -20,7 +20,9 @@ public record Hindrance(Kind kind, String reason, Duration age) {
         /** The disk of the log completes no write, so the replica learns nothing new. */
         STALLED(true),
         /** The disks have no room for new mail; all else goes on. */
-        NO_SPACE(false);
+        NO_SPACE(false),
+        /** Writes have failed under one leader after another. They are still tried. */
+        CHANGING_LEADERS(false);
 
         private final boolean isCutOff;
 

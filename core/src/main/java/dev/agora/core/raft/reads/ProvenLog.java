@@ -1,5 +1,6 @@
 package dev.agora.core.raft.reads;
 
+import dev.agora.core.raft.readiness.LeaderChurn;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.raft.log.RatisLog;
@@ -17,15 +18,17 @@ public final class ProvenLog implements ReplicatedLog {
     private final Supplier<LogStatus> status;
     private final ReadIndex reads;
     private final ReadinessBoard readiness;
+    private final LeaderChurn churn;
     private final NextEntry next;
 
     /** A node without a replica has its {@code status} from another one. */
     public ProvenLog(
-            RatisLog ratis, Supplier<LogStatus> status, ReadIndex reads, ReadinessBoard readiness, NextEntry next) {
+            RatisLog ratis, Supplier<LogStatus> status, ReadIndex reads, ReadinessBoard readiness, LeaderChurn churn, NextEntry next) {
         this.ratis = ratis;
         this.status = status;
         this.reads = reads;
         this.readiness = readiness;
+        this.churn = churn;
         this.next = next;
     }
 
@@ -60,5 +63,10 @@ public final class ProvenLog implements ReplicatedLog {
     @Override
     public Optional<String> isolation() {
         return readiness.now().isolation();
+    }
+
+    @Override
+    public void writeFailed() {
+        churn.setBack();
     }
 }

@@ -226,6 +226,9 @@ public final class OperationWriter implements AutoCloseable {
 
     private CommitOutcome<Applied> commit(Operation operation, long deadline) {
         CommitOutcome<Applied> outcome = submit(operation, deadline);
+        if (!isFinal(outcome)) {
+            log.writeFailed();
+        }
         switch (outcome) {
             case CommitOutcome.Committed<Applied>(Applied applied) ->
                 committed.accept(CommittedChange.of(operation.command(), applied));

@@ -59,6 +59,7 @@ final class HealthTest {
         return Stream.of(
                 hindered("cluster", Hindrance.Kind.JOINING),
                 hindered("majority", Hindrance.Kind.NO_MAJORITY),
+                hindered("leader", Hindrance.Kind.CHANGING_LEADERS),
                 hindered("space", Hindrance.Kind.NO_SPACE),
                 hindered("disk", Hindrance.Kind.STALLED),
                 fault("lag", true, "is behind", node -> node.lag = Optional.of("it is behind")),

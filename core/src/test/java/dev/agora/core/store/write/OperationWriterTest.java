@@ -42,6 +42,7 @@ class OperationWriterTest {
         assertThat(node.writer.commit(WRITE)).isInstanceOf(CommitOutcome.Committed.class);
 
         assertThat(told).containsExactly("committed");
+        assertThat(node.log.failedWrites).hasValue(0);
     }
 
     @Test
@@ -71,5 +72,6 @@ class OperationWriterTest {
         }
 
         assertThat(told).containsExactly("unknown");
+        assertThat(node.log.failedWrites).hasValue(1);
     }
 }
