@@ -157,7 +157,11 @@ final class ListApplier implements LogApplier {
         Files.createDirectories(directory);
         store(directory.resolve("list"));
         for (int number = 0; number < furtherFiles; number++) {
-            Files.writeString(directory.resolve("table" + number), tableContent(number));
+            Path table = file.resolveSibling("table" + number);
+            if (Files.notExists(table)) {
+                Files.writeString(table, tableContent(number));
+            }
+            Files.createLink(directory.resolve("table" + number), table);
         }
         return last;
     }

@@ -95,7 +95,7 @@ class SlowCopyIT {
     }
 
     @Test
-    void resumesTheCopyAfterTheJoinerHasRestarted() throws IOException {
+    void resumesTheCopyAfterJoinerAndLeaderHaveRestarted() throws IOException {
         List<String> sent = new CopyOnWriteArrayList<>();
         AtomicBoolean isCut = new AtomicBoolean();
         beforeEachChunk(chunk -> {
@@ -107,6 +107,8 @@ class SlowCopyIT {
         cluster.start(2, "n2", SEEDS);
         await().atMost(LONG).untilTrue(isCut);
         cluster.stop(2);
+        cluster.stop(1);
+        cluster.start(1, "n1", List.of());
         beforeEachChunk(chunk -> sent.add(chunk.getFileChunks(0).getFilename()));
 
         join();

@@ -1,5 +1,8 @@
 package dev.agora.core.raft.replication;
 
+import org.jspecify.annotations.Nullable;
+import java.util.HashSet;
+import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.log.CheckpointStorage;
 import dev.agora.core.raft.log.RatisLog;
 import dev.agora.core.rpc.NodeRpc;
@@ -12,7 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.FileChunkProto;
@@ -26,7 +28,7 @@ import org.apache.ratis.util.function.CheckedFunction;
 /**
  * Keeps the whole files of a snapshot that a leader sends, so that a transfer which is broken off can resume, and removes the rest of such a transfer.
  * Ratis does neither. It writes each transfer to {@code snapshot-ID} in the group's folder {@code tmp}; a whole file gets a second name in
- * {@code whole-TERM} there. Within one term all snapshots are of one store, whose large files never change. Safe for all threads. See docs/adr/0062.
+ * {@code whole-NODE} there, with the leader's stamp. The stores of two nodes share no file, so each leader has its own folder. Safe for all threads. See docs/adr/0062.
  */
 public final class IncomingSnapshots {
     /** The name under which Ratis hands it to its server. */
@@ -37,13 +39,15 @@ public final class IncomingSnapshots {
     /** When no chunk has come for so long, what is left of a transfer is removed. */
     static final Duration PATIENCE = Duration.ofHours(1);
 
+    private static final String WHOLE = "whole-";
+
     private final Ticker ticker;
-    private volatile Promise promise = new Promise("", List.of()); // Set by the call that answers an offer.
-    private String current = "";
+    private volatile @Nullable Promise promise; // Set by the call that answers an offer.
+    private @Nullable Promise current;
     private long usedNanos;
 
-    /** The files that this node has said to have for a transfer. */
-    private record Promise(String transfer, List<String> names) {}
+    /** An offer, the folder of its leader's whole files, and the files that this node has said to have. */
+    private record Promise(SnapshotOffer offer, Path whole, List<String> names) {}
 
     /** The ticker measures how long a transfer has been abandoned. */
     public IncomingSnapshots(Ticker ticker) {
@@ -58,21 +62,20 @@ public final class IncomingSnapshots {
 
     /** Answers the offers of leaders from now on. */
     public void serve(NodeRpc rpc, RatisLog ratis) {
-        rpc.serveRecords(OFFER, SnapshotOffer.parser(), (_, offer) -> {
+        rpc.serveRecords(OFFER, SnapshotOffer.parser(), (leader, offer) -> {
             RaftServer.Division division = ratis.division();
-            List<String> kept = division == null ? List.of() : answer(folder(division), offer);
+            List<String> kept = division == null ? List.of() : answer(folder(division), leader, offer);
             return KeptFiles.newBuilder().addAllNames(kept).build();
         });
     }
 
     /** The names of the offered files that are here. Does not wait for a chunk that is being written. */
-    List<String> answer(Path folder, SnapshotOffer offer) {
-        Path whole = whole(folder, offer.getTerm());
-        List<String> names = offer.getFilesMap().entrySet().stream()
-                .filter(file -> whole.resolve(file.getKey()).toFile().length() == file.getValue())
-                .map(Map.Entry::getKey)
+    List<String> answer(Path folder, NodeId leader, SnapshotOffer offer) {
+        Path whole = folder.resolve(WHOLE + leader);
+        List<String> names = offer.getStampsMap().keySet().stream()
+                .filter(name -> Files.exists(whole.resolve(stamped(offer, name))))
                 .toList();
-        promise = new Promise(offer.getTransfer(), names);
+        promise = new Promise(offer, whole, names);
         return names;
     }
 
@@ -87,14 +90,15 @@ public final class IncomingSnapshots {
             CheckedFunction<InstallSnapshotRequestProto, InstallSnapshotReplyProto, IOException> ratis)
             throws IOException {
         SnapshotChunkProto chunk = request.getSnapshotChunk();
-        Path whole = whole(folder, request.getLeaderTerm());
         Path target = folder.resolve("snapshot-" + chunk.getRequestId())
                 .resolve(CheckpointStorage.name(
                         chunk.getTermIndex().getTerm(), chunk.getTermIndex().getIndex()));
         usedNanos = ticker.nanos();
         if (chunk.getRequestIndex() == 0) {
-            begin(chunk.getRequestId(), folder, whole, target);
-        } else if (!chunk.getRequestId().equals(current)) {
+            begin(chunk.getRequestId(), folder, target);
+        }
+        Promise transfer = current;
+        if (transfer == null || !chunk.getRequestId().equals(transfer.offer.getTransfer())) {
             throw new IOException("the transfer " + chunk.getRequestId() + " of a snapshot is over");
         }
         InstallSnapshotReplyProto reply = ratis.apply(request);
@@ -103,7 +107,7 @@ public final class IncomingSnapshots {
         } else if (reply.getResult() == InstallSnapshotResult.SUCCESS) {
             for (FileChunkProto part : chunk.getFileChunksList()) {
                 if (part.getDone()) {
-                    keep(target.resolve(Path.of(part.getFilename()).getFileName()), whole);
+                    keep(target.resolve(Path.of(part.getFilename()).getFileName()), transfer);
                 }
             }
         }
@@ -117,44 +121,70 @@ public final class IncomingSnapshots {
         }
     }
 
-    private void begin(String transfer, Path folder, Path whole, Path target) throws IOException {
+    private void begin(String transfer, Path folder, Path target) throws IOException {
         Promise promised = promise;
-        if (!transfer.equals(promised.transfer())) {
+        if (promised == null || !transfer.equals(promised.offer.getTransfer())) {
             throw new IOException("this node does not know which files the transfer " + transfer + " leaves out");
         }
-        current = "";
-        Files.createDirectories(whole);
-        deleteAllBut(folder, Set.of(String.valueOf(whole.getFileName())));
-        deleteAllBut(whole, Set.copyOf(promised.names()));
+        current = null;
+        Files.createDirectories(promised.whole);
+        deleteAllBut(folder, worthKeeping(folder, promised.whole));
+        Set<Path> used = new HashSet<>();
         Files.createDirectories(target);
-        for (String name : promised.names()) {
-            Files.createLink(target.resolve(name), whole.resolve(name));
+        for (String name : promised.names) {
+            Path kept = promised.whole.resolve(stamped(promised.offer, name));
+            Files.createLink(target.resolve(name), kept);
+            used.add(kept);
         }
-        current = transfer;
+        deleteAllBut(promised.whole, used);
+        current = promised;
+    }
+
+    /** The present leader's folder, and the fullest of the others, whose node may lead again. So the best copy is never lost, and at most two take space. */
+    private static Set<Path> worthKeeping(Path folder, Path present) throws IOException {
+        Path fullest = present;
+        long mostBytes = 0;
+        for (Path other : list(folder)) {
+            if (!other.equals(present) && String.valueOf(other.getFileName()).startsWith(WHOLE)) {
+                long bytes = list(other).stream().mapToLong(file -> file.toFile().length()).sum();
+                if (bytes > mostBytes) {
+                    fullest = other;
+                    mostBytes = bytes;
+                }
+            }
+        }
+        return Set.copyOf(List.of(present, fullest));
     }
 
     /** The file is on disk before it gets its second name, so a power failure leaves no file under that name that is not whole. */
-    private static void keep(Path file, Path whole) throws IOException {
+    private static void keep(Path file, Promise transfer) throws IOException {
+        String name = String.valueOf(file.getFileName());
         DurableFiles.sync(file);
-        Files.createLink(whole.resolve(file.getFileName()), file);
+        if (transfer.offer.containsStamps(name)) {
+            Files.createLink(transfer.whole.resolve(stamped(transfer.offer, name)), file);
+        }
     }
 
     private void discard(Path folder) throws IOException {
-        current = "";
+        current = null;
         DurableFiles.deleteTree(folder);
     }
 
-    private static void deleteAllBut(Path folder, Set<String> names) throws IOException {
-        try (Stream<Path> entries = Files.list(folder)) {
-            for (Path entry : entries.toList()) {
-                if (!names.contains(String.valueOf(entry.getFileName()))) {
-                    DurableFiles.deleteTree(entry);
-                }
+    private static void deleteAllBut(Path folder, Set<Path> kept) throws IOException {
+        for (Path entry : list(folder)) {
+            if (!kept.contains(entry)) {
+                DurableFiles.deleteTree(entry);
             }
         }
     }
 
-    private static Path whole(Path folder, long term) {
-        return folder.resolve("whole-" + term);
+    private static List<Path> list(Path folder) throws IOException {
+        try (Stream<Path> entries = Files.list(folder)) {
+            return entries.toList();
+        }
+    }
+
+    private static String stamped(SnapshotOffer offer, String name) {
+        return name + "." + offer.getStampsOrThrow(name);
     }
 }

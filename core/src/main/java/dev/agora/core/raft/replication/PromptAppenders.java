@@ -113,8 +113,7 @@ public final class PromptAppenders implements RpcType {
         @Override
         public Iterable<InstallSnapshotRequestProto> newInstallSnapshotRequests(String id, SnapshotInfo snapshot) {
             NodeId follower = PeerNames.node(getFollowerId()).orElseThrow();
-            long term = getServer().getInfo().getCurrentTerm();
-            return super.newInstallSnapshotRequests(id, offers.remainder(follower, term, id, snapshot));
+            return super.newInstallSnapshotRequests(id, offers.remainder(follower, id, snapshot));
         }
 
         /** The last entry of which the follower can be told that it is committed: it takes that only of what it has written. */

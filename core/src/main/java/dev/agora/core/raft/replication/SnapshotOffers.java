@@ -31,13 +31,13 @@ public record SnapshotOffers(NodeRpc rpc, Duration timeout) {
      *
      * @throws IllegalStateException when the follower does not answer; Ratis then tries again
      */
-    SnapshotInfo remainder(NodeId follower, long term, String transfer, SnapshotInfo snapshot) {
+    SnapshotInfo remainder(NodeId follower, String transfer, SnapshotInfo snapshot) {
         List<FileInfo> files = snapshot.getFiles();
-        SnapshotOffer.Builder offer = SnapshotOffer.newBuilder().setTerm(term).setTransfer(transfer);
+        SnapshotOffer.Builder offer = SnapshotOffer.newBuilder().setTransfer(transfer);
         files.stream()
                 .skip(1)
                 .filter(file -> file.getFileSize() > LogApplier.MOST_CHANGING_BYTES)
-                .forEach(file -> offer.putFiles(name(file), file.getFileSize()));
+                .forEach(file -> offer.putStamps(name(file), stamp(file)));
         Set<String> kept = ask(follower, offer.build());
         if (!kept.isEmpty()) {
             log.info(
@@ -59,6 +59,11 @@ public record SnapshotOffers(NodeRpc rpc, Duration timeout) {
         } catch (CompletionException | InvalidProtocolBufferException unanswered) {
             throw new IllegalStateException("node " + follower + " did not say which files it has", unanswered);
         }
+    }
+
+    /** Tells a file from others of its name that this node has had. Each snapshot links the store's files, so the stamp outlasts snapshots, terms and restarts. */
+    private static String stamp(FileInfo file) {
+        return file.getFileSize() + "-" + file.getPath().toFile().lastModified();
     }
 
     private static String name(FileInfo file) {

@@ -3,6 +3,7 @@ package dev.agora.core.raft.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
+import dev.agora.core.model.NodeId;
 import dev.agora.core.wireformat.raft.SnapshotOffer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,7 +22,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What a follower keeps of a transfer that was broken off after its first file. */
 class IncomingSnapshotsTest {
-    private static final long TERM = 7;
+    private static final int LEADER = 7;
+    private static final String STAMP = "4-1000";
     private static final String ROWS = "rows";
 
     private final AtomicLong nanos = new AtomicLong();
@@ -32,19 +34,20 @@ class IncomingSnapshotsTest {
 
     @BeforeEach
     void breakOff() throws IOException {
-        offer(TERM, "first", ROWS.length());
-        send(TERM, "first", 0, "a.sst");
+        offer(LEADER, "first", STAMP);
+        send("first", 0, "a.sst");
     }
 
     private Path folder() {
         return home.resolve("tmp");
     }
 
-    private List<String> offer(long term, String transfer, long length) {
-        SnapshotOffer.Builder offer = SnapshotOffer.newBuilder().setTerm(term).setTransfer(transfer);
+    private List<String> offer(int leader, String transfer, String stamp) {
+        SnapshotOffer.Builder offer = SnapshotOffer.newBuilder().setTransfer(transfer);
         return incoming.answer(
                 folder(),
-                offer.putAllFiles(Map.of("a.sst", length, "b.sst", length)).build());
+                new NodeId(leader),
+                offer.putAllStamps(Map.of("a.sst", stamp, "b.sst", stamp)).build());
     }
 
     private Path received(String transfer, String name) {
@@ -52,9 +55,8 @@ class IncomingSnapshotsTest {
     }
 
     /** Sends a file in one chunk, and writes it where Ratis would. */
-    private void send(long term, String transfer, int index, String name) throws IOException {
+    private void send(String transfer, int index, String name) throws IOException {
         InstallSnapshotRequestProto request = InstallSnapshotRequestProto.newBuilder()
-                .setLeaderTerm(term)
                 .setSnapshotChunk(SnapshotChunkProto.newBuilder()
                         .setRequestId(transfer)
                         .setRequestIndex(index)
@@ -72,35 +74,46 @@ class IncomingSnapshotsTest {
 
     @Test
     void putsAKeptFileIntoTheNextTransfer() throws IOException {
-        assertThat(offer(TERM, "second", ROWS.length())).containsExactly("a.sst");
+        assertThat(offer(LEADER, "second", STAMP)).containsExactly("a.sst");
 
-        send(TERM, "second", 0, "b.sst");
+        send("second", 0, "b.sst");
 
         assertThat(received("second", "a.sst")).hasContent(ROWS);
         assertThat(folder().resolve("snapshot-first")).doesNotExist();
     }
 
     @Test
-    void keepsNoFileOfAnotherLength() {
-        assertThat(offer(TERM, "second", ROWS.length() + 1)).isEmpty();
+    void keepsNoFileWithAnotherStamp() {
+        assertThat(offer(LEADER, "second", "4-2000")).isEmpty();
     }
 
     @Test
-    void removesTheFilesOfAnEarlierLeader() throws IOException {
-        assertThat(offer(TERM + 1, "second", ROWS.length())).isEmpty();
+    void resumesWhenAnEarlierLeaderLeadsAgain() throws IOException {
+        assertThat(offer(LEADER + 1, "second", STAMP)).isEmpty();
+        send("second", 0, "b.sst");
 
-        send(TERM + 1, "second", 0, "b.sst");
+        assertThat(offer(LEADER, "third", STAMP)).containsExactly("a.sst");
+    }
 
-        assertThat(folder().toFile().list()).containsExactlyInAnyOrder("snapshot-second", "whole-8");
+    @Test
+    void keepsOnlyTheFullestCopyOfEarlierLeaders() throws IOException {
+        send("first", 1, "b.sst");
+        offer(LEADER + 1, "second", STAMP);
+        send("second", 0, "b.sst");
+
+        offer(LEADER + 2, "third", STAMP);
+        send("third", 0, "b.sst");
+
+        assertThat(folder().toFile().list()).containsExactlyInAnyOrder("snapshot-third", "whole-7", "whole-9");
     }
 
     @Test
     void refusesATransferThatWasNotOfferedLast() {
-        offer(TERM, "second", ROWS.length());
-        offer(TERM, "third", ROWS.length());
+        offer(LEADER, "second", STAMP);
+        offer(LEADER, "third", STAMP);
 
         assertThatIOException()
-                .isThrownBy(() -> send(TERM, "second", 0, "b.sst"))
+                .isThrownBy(() -> send("second", 0, "b.sst"))
                 .withMessageContaining("leaves out");
     }
 
@@ -110,7 +123,7 @@ class IncomingSnapshotsTest {
 
         incoming.expire(folder());
 
-        assertThat(offer(TERM, "second", ROWS.length())).containsExactly("a.sst");
+        assertThat(offer(LEADER, "second", STAMP)).containsExactly("a.sst");
     }
 
     @Test
@@ -121,7 +134,7 @@ class IncomingSnapshotsTest {
 
         assertThat(folder()).doesNotExist();
         assertThatIOException()
-                .isThrownBy(() -> send(TERM, "first", 1, "b.sst"))
+                .isThrownBy(() -> send("first", 1, "b.sst"))
                 .withMessageContaining("is over");
     }
 }
