@@ -70,7 +70,7 @@ class AccountPurgeTest {
 
     @Test
     void goesOnAfterClocksWereYearsAhead() throws Exception {
-        store.write(new Command.FormatVersion(LogFormats.LONG_LIFE));
+        store.write(new Command.FormatVersion(LogFormats.BOUNDED_WORK));
         Task task = AccountPurge.ofObjects(store.rows);
         store.later(DAY.multipliedBy(3650));
         store.run(task);

@@ -15,7 +15,7 @@ final class DeletedAccounts {
 
     /** Notes the counters of an account that is deleted. */
     static void note(WriteSet writes, Counters last) {
-        if (new MailReads(writes).logFormat() >= LogFormats.LONG_LIFE) {
+        if (new MailReads(writes).logFormat() >= LogFormats.BOUNDED_WORK) {
             raise(writes, Keys.DELETED_ID, Math.max(last.mailbox(), last.email()));
             raise(writes, Keys.DELETED_VALIDITY, last.uidValidity());
         }

@@ -55,7 +55,7 @@ public final class EntryApplier {
         MailReads reads = new MailReads(writes);
         long before = reads.time().toEpochMilli();
         boolean isSetBack = before - stamp > LONGEST_STANDSTILL_MILLIS && stamp >= EARLIEST_MILLIS;
-        if (!isSetBack || reads.logFormat() < LogFormats.LONG_LIFE) {
+        if (!isSetBack || reads.logFormat() < LogFormats.BOUNDED_WORK) {
             return Math.max(before, stamp);
         }
         Remembered.OPERATIONS.rewind(writes);

@@ -32,12 +32,10 @@ public record LogFormats(int highest, Map<Class<? extends Command>, Integer> sin
     /** From this format on, a restore skips the ids that clients may remember. */
     public static final int SKIPPED_IDS = 9;
 
-    /** From this format on, command time follows clocks that were set back by more than a day, and new accounts count on from deleted ones. */
-    public static final int LONG_LIFE = 10;
-
     /**
      * From this format on, the work of one operation and what an account stores beside its mail are bounded (ADR 70), and so are the names below a mailbox that
-     * moves. Old fingerprints of deliveries go as fast as new ones come, and the removal of an account notes how far it is (ADR 67).
+     * moves. Old fingerprints of deliveries go as fast as new ones come, and the removal of an account notes how far it is (ADR 67). Command time follows clocks that were
+     * set back by more than a day, and new accounts count on from deleted ones (ADR 69).
      */
     public static final int BOUNDED_WORK = 10;
 

@@ -41,7 +41,7 @@ class CommandTimeTest {
 
     @Test
     void standsStillWhileClocksAreLessThanADayBehind() {
-        useFormat(LogFormats.LONG_LIFE);
+        useFormat(LogFormats.BOUNDED_WORK);
         apply(START, START, FIRST);
         apply(START.minus(Duration.ofHours(23)), START, new OperationId(0, 2));
 
@@ -50,7 +50,7 @@ class CommandTimeTest {
 
     @Test
     void forgetsOperationsAgainAfterClocksWereYearsAhead() {
-        useFormat(LogFormats.LONG_LIFE);
+        useFormat(LogFormats.BOUNDED_WORK);
         apply(FAR_AHEAD, START, new OperationId(0, 2));
         apply(FAR_AHEAD.plusSeconds(3600), START, new OperationId(0, 3));
 
@@ -64,7 +64,7 @@ class CommandTimeTest {
 
     @Test
     void standsStillWhileClocksHaveLostTheirTime() {
-        useFormat(LogFormats.LONG_LIFE);
+        useFormat(LogFormats.BOUNDED_WORK);
         apply(START, START, FIRST);
 
         apply(Instant.parse("2000-01-01T00:00:00Z"), START, new OperationId(0, 2));

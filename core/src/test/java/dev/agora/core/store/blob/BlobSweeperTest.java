@@ -150,7 +150,7 @@ class BlobSweeperTest {
 
     @Test
     void forgetsWhatWasDeletedWhileClocksWereYearsAhead() {
-        write(new Command.FormatVersion(LogFormats.LONG_LIFE));
+        write(new Command.FormatVersion(LogFormats.BOUNDED_WORK));
         now.updateAndGet(right -> right.plus(TEN_YEARS));
         expunge(1);
         write(new Command.Upload(ACCOUNT, new Body.Stored(blob.blob(), blob.octets())));
@@ -164,7 +164,7 @@ class BlobSweeperTest {
 
     @Test
     void keepsTheGracePeriodAfterClocksWereYearsAhead() {
-        write(new Command.FormatVersion(LogFormats.LONG_LIFE));
+        write(new Command.FormatVersion(LogFormats.BOUNDED_WORK));
         now.updateAndGet(right -> right.plus(TEN_YEARS));
         write(new Command.SetQuota("ann@example.org", 0));
         now.updateAndGet(wrong -> wrong.minus(TEN_YEARS));
