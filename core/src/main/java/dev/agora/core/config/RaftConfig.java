@@ -6,7 +6,7 @@ import java.time.Duration;
  * Settings of {@code raft.*}: how the replicated log behaves.
  *
  * @param electionTimeout silence of the leader after which an election starts ({@code raft.election-timeout})
- * @param commitTimeout time without a majority after which a submitter hears Unknown ({@code raft.commit-timeout})
+ * @param commitTimeout how long one try of a write waits for its commit ({@code raft.commit-timeout})
  * @param batchMaxBytes most bytes per append to a follower ({@code raft.batch-max}); an entry that is larger goes alone
  * @param rpcTimeout silence after which a call between nodes fails ({@code rpc.timeout})
  * @param maxVoters how many nodes vote at most ({@code raft.max-voters})
