@@ -100,7 +100,6 @@ public final class NodeAssembly {
     /** System property of the system tests: {@code log} or {@code bus}, the feed that is cut. */
     private static final String CUT_FEED = "agora.test.cut-feed";
 
-    private static final Duration DESCRIBE_PERIOD = Duration.ofSeconds(2);
 
     private static final Logger log = LoggerFactory.getLogger(NodeAssembly.class);
 
@@ -176,7 +175,7 @@ public final class NodeAssembly {
                         new EpochFile(directory.path())));
         HostPort listening = BusPort.listening(busAddress, cluster.bindAddr());
         Reception reception = new Reception(identity.node(), serve(replication, bus, tls, listening, node), node);
-        describeRegularly(replication);
+        membership.describe(now -> now.withRpc(raft.address(cluster.advertiseAddr())));
         closing.add("membership announcement", membership::stop);
         alarms.started().ifPresent(reason -> {
             throw new IllegalStateException(reason);
@@ -447,19 +446,6 @@ public final class NodeAssembly {
         ClusterCoordinator.Surroundings around = new ClusterCoordinator.Surroundings(
                 replication.membership(), replication.raft().rpc(), busAddress, tls, sources, threads);
         return ClusterCoordinator.start(config.coordinator(), around, bus, rows, replication.secrets(), closing);
-    }
-
-    private void describeRegularly(Replication replication) {
-        Lane lane = closing.add("description", new Lane("description"));
-        HostPort rpc = replication.raft().address(config.cluster().advertiseAddr());
-        var _ = lane.every(DESCRIBE_PERIOD, () -> {
-            long applied = replication.store().appliedIndex();
-            replication
-                    .membership()
-                    .describe(now -> now.appliedIndex() == applied && now.rpc().equals(rpc)
-                            ? now
-                            : now.withRpc(rpc).withAppliedIndex(applied));
-        });
     }
 
     private static void cutFeed(PositionNotifier notifier) {

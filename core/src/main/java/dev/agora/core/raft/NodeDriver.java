@@ -186,6 +186,7 @@ final class NodeDriver implements Joining.Hears {
         if (setAside.isDone()) {
             return;
         }
+        describe();
         MembershipView view = membership.view();
         directory.identity().cluster().ifPresent(cluster -> publish(cluster, view));
         if (directory.identity().replica().isEmpty()) {
@@ -414,7 +415,6 @@ final class NodeDriver implements Joining.Hears {
             return Optional.empty();
         }
         replica.mark(view);
-        describe(division);
         Founder self = directory.identity().founder();
         GroupPlan members = group.members(division);
         boolean wantsVote = settings.replica() == ReplicaKind.VOTER
@@ -442,9 +442,10 @@ final class NodeDriver implements Joining.Hears {
         return Optional.empty();
     }
 
-    private void describe(RaftServer.Division division) {
-        long applied = ratis.status().appliedIndex();
-        if (applied != describedIndex && division.getInfo().isAlive()) {
+    /** Tells gossip how far the store is, also while the replica is closed. */
+    private void describe() {
+        long applied = applier.lastApplied().index();
+        if (applied != describedIndex) {
             describedIndex = applied;
             membership.describe(metadata -> metadata.withAppliedIndex(applied));
         }
