@@ -12,7 +12,7 @@ import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Ratis server as other nodes call it: entries pass through {@link DurableAppends}, chunks of snapshots through {@link IncomingSnapshots}. Called by gRPC's
+ * The Ratis server as its port sees it, and other nodes call it: entries pass through {@link DurableAppends}, chunks of snapshots through {@link IncomingSnapshots}. Called by gRPC's
  * threads; safe for all.
  */
 record PeerServer(RaftServer server, DurableAppends appends, IncomingSnapshots snapshots) implements InvocationHandler {
@@ -36,6 +36,9 @@ record PeerServer(RaftServer server, DurableAppends appends, IncomingSnapshots s
                     ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId());
             return snapshots.take(
                     IncomingSnapshots.folder(server.getDivision(group)), request, server::installSnapshot);
+        }
+        if (method.getName().equals("getProperties")) {
+            return RatisProperties.ofPort(server.getProperties());
         }
         try {
             return method.invoke(server, arguments);

@@ -34,6 +34,9 @@ public final class RatisProperties {
     /** After this time entries are sent again, although their connection has not broken. The largest entry needs that long at 5 Mbit/s. */
     private static final TimeDuration APPEND_TIMEOUT = TimeDuration.valueOf(15, TimeUnit.SECONDS);
 
+    /** Ratis has one timeout for appends and votes. That of votes waits under this key for {@link #ofPort}. */
+    private static final String VOTE_TIMEOUT = "agora.vote-timeout";
+
     private RatisProperties() {}
 
     /** Settings of a server that opens no group by itself; {@link #afterBuild} says where the groups are that it is told to open. */
@@ -57,10 +60,16 @@ public final class RatisProperties {
         return to;
     }
 
-    /** To be called once the server is built. Building opens each group that it finds, and reads the timeout of votes; appends read the same setting later. */
+    /** To be called once the server is built. Building opens each group that it finds. */
     public static void afterBuild(RaftProperties to, Path storage) {
-        RaftServerConfigKeys.Rpc.setRequestTimeout(to, APPEND_TIMEOUT);
         RaftServerConfigKeys.setStorageDir(to, List.of(storage.toFile()));
+    }
+
+    /** The settings of a server as its port is to see them. The port asks for votes; the senders of entries read the server's own. */
+    static RaftProperties ofPort(RaftProperties server) {
+        RaftProperties port = new RaftProperties(server);
+        RaftServerConfigKeys.Rpc.setRequestTimeout(port, server.getTimeDuration(VOTE_TIMEOUT, APPEND_TIMEOUT, TimeUnit.MILLISECONDS));
+        return port;
     }
 
     private static void timeouts(RaftProperties to, RaftConfig settings) {
@@ -69,8 +78,9 @@ public final class RatisProperties {
         RaftServerConfigKeys.Rpc.setTimeoutMax(to, time(election.multipliedBy(3).dividedBy(2)));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMin(to, time(election.dividedBy(5)));
         RaftServerConfigKeys.Rpc.setFirstElectionTimeoutMax(to, time(election.dividedBy(2)));
+        RaftServerConfigKeys.Rpc.setRequestTimeout(to, APPEND_TIMEOUT);
         // A vote goes to the voter's disk before it is answered, so a longer election timeout must wait longer for it.
-        RaftServerConfigKeys.Rpc.setRequestTimeout(to, time(Collections.max(List.of(settings.rpcTimeout(), election))));
+        to.setTimeDuration(VOTE_TIMEOUT, time(Collections.max(List.of(settings.rpcTimeout(), election))));
         // No request comes twice: repeats are told by their operation ids.
         RaftServerConfigKeys.RetryCache.setExpiryTime(to, time(election));
         RaftServerConfigKeys.Write.setElementLimit(to, MAX_PENDING_ENTRIES);
