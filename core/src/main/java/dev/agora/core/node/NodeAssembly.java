@@ -63,7 +63,6 @@ import dev.agora.core.role.AccountPurge;
 import dev.agora.core.role.ClusterTotals;
 import dev.agora.core.role.Roles;
 import dev.agora.core.runtime.Closing;
-import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Ticker;
@@ -81,7 +80,6 @@ import dev.agora.core.wire.jmap.JmapService;
 import dev.agora.spi.TlsMaterial;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -99,7 +97,6 @@ public final class NodeAssembly {
 
     /** System property of the system tests: {@code log} or {@code bus}, the feed that is cut. */
     private static final String CUT_FEED = "agora.test.cut-feed";
-
 
     private static final Logger log = LoggerFactory.getLogger(NodeAssembly.class);
 

@@ -1,6 +1,5 @@
 package dev.agora.core.raft;
 
-import java.util.Optional;
 import dev.agora.core.membership.Membership;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.NodeId;
@@ -11,6 +10,7 @@ import dev.agora.core.raft.readiness.ReadinessBoard;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Ticker;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -1,6 +1,5 @@
 package dev.agora.core.raft;
 
-import dev.agora.core.raft.reads.ServingReplica;
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.Membership;
 import dev.agora.core.membership.Membership.Registration;
@@ -21,6 +20,7 @@ import dev.agora.core.raft.log.RatisLog;
 import dev.agora.core.raft.log.ReplicatedLog;
 import dev.agora.core.raft.peer.PeerNames;
 import dev.agora.core.raft.readiness.ReadinessBoard;
+import dev.agora.core.raft.reads.ServingReplica;
 import dev.agora.core.raft.recovery.Resolution;
 import dev.agora.core.raft.recovery.Resolver;
 import dev.agora.core.raft.recovery.Standing;

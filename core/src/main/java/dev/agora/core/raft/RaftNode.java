@@ -1,6 +1,5 @@
 package dev.agora.core.raft;
 
-import dev.agora.core.raft.readiness.LeaderChurn;
 import dev.agora.core.config.RaftConfig;
 import dev.agora.core.membership.Membership;
 import dev.agora.core.model.HostPort;
@@ -16,6 +15,7 @@ import dev.agora.core.raft.log.ReplicatedLog;
 import dev.agora.core.raft.peer.PeerNames;
 import dev.agora.core.raft.peer.PeerTls;
 import dev.agora.core.raft.progress.ProgressWatch;
+import dev.agora.core.raft.readiness.LeaderChurn;
 import dev.agora.core.raft.readiness.ReadinessBoard;
 import dev.agora.core.raft.reads.ProvenLog;
 import dev.agora.core.raft.reads.ReadIndex;
@@ -104,13 +104,15 @@ public final class RaftNode implements AutoCloseable {
                 isReplica ? () -> Optional.ofNullable(ratis.division()).map(ReadIndex.Group::of) : serving::group,
                 rpc,
                 settings.raft().electionTimeout());
-        this.proven = new ProvenLog(ratis, isReplica ? ratis::status : serving::status, reads, readiness, churn, parts.next());
+        this.proven = new ProvenLog(
+                ratis, isReplica ? ratis::status : serving::status, reads, readiness, churn, parts.next());
         this.driver = new NodeDriver(
                 settings,
                 directory,
                 membership,
                 rpc,
-                new NodeDriver.Parts(lane, around.applier(), parts.replica(), proven, serving, readiness, around.sources()));
+                new NodeDriver.Parts(
+                        lane, around.applier(), parts.replica(), proven, serving, readiness, around.sources()));
         this.keeper = new GroupKeeper(directory, settings.raft(), membership, lane, ratis, group, ticker);
         this.recovery = new Recovery(driver, rpc, lane);
         this.compaction = new LogCompaction(ratis, group, around.applier(), parts.incoming());

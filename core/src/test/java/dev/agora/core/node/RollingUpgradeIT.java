@@ -3,7 +3,6 @@ package dev.agora.core.node;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.agora.core.store.write.OperationWriter;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.CommitOutcome;
@@ -17,6 +16,7 @@ import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.command.NewMessage;
 import dev.agora.core.store.command.OperationResult;
 import dev.agora.core.store.rocks.StoreException;
+import dev.agora.core.store.write.OperationWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -132,7 +132,8 @@ class RollingUpgradeIT {
         OperationWriter old = nodes.start(FRONT_END, OLD).writer();
         Awaitility.await()
                 .atMost(LIMIT)
-                .untilAsserted(() -> assertThat(old.isolation().orElse("")).contains("up to log format 2", "runs format 3"));
+                .untilAsserted(
+                        () -> assertThat(old.isolation().orElse("")).contains("up to log format 2", "runs format 3"));
         assertThat(old.commit(new Command.CreateAccount("bea@example.org", "hash")))
                 .isInstanceOf(CommitOutcome.NotLeader.class);
         nodes.stop(FRONT_END);

@@ -134,9 +134,9 @@ final class VersionedNodes implements AutoCloseable {
         return new Node(id, store, raft, writer, clock, closing);
     }
 
-    private NodeMetadata metadata(HostPort listen, ReplicaKind kind, Optional<ClusterId> cluster, DataId data, int format) {
-        return new NodeMetadata(
-                listen, listen, kind, cluster, data, addresses, "version " + format, format, 0, 0);
+    private NodeMetadata metadata(
+            HostPort listen, ReplicaKind kind, Optional<ClusterId> cluster, DataId data, int format) {
+        return new NodeMetadata(listen, listen, kind, cluster, data, addresses, "version " + format, format, 0, 0);
     }
 
     private RaftNodeSettings settings(HostPort listen, ReplicaKind kind) {

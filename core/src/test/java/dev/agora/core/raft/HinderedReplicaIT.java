@@ -150,7 +150,8 @@ class HinderedReplicaIT {
         cluster.commit("two");
 
         await().atMost(LONG)
-                .untilAsserted(() -> assertThat(follower().node().lag().orElse("")).contains("has applied no entry"));
+                .untilAsserted(
+                        () -> assertThat(follower().node().lag().orElse("")).contains("has applied no entry"));
         assertThat(leader.lag()).isEmpty();
         mended.complete(null);
         await().atMost(LONG)
@@ -231,7 +232,8 @@ class HinderedReplicaIT {
         assertThat(leader.log().submit(new byte[] {'x'}))
                 .succeedsWithin(Duration.ofSeconds(25))
                 .isInstanceOf(CommitOutcome.Unknown.class);
-        await().atMost(LONG).untilAsserted(() -> assertThat(leader.status().role()).isNotEqualTo(LogStatus.Role.LEADER));
+        await().atMost(LONG)
+                .untilAsserted(() -> assertThat(leader.status().role()).isNotEqualTo(LogStatus.Role.LEADER));
         cluster.commit("two");
     }
 }

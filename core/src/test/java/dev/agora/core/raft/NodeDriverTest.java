@@ -3,8 +3,6 @@ package dev.agora.core.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.agora.core.raft.reads.ServingReplica;
-import dev.agora.core.raft.readiness.LeaderChurn;
 import dev.agora.core.config.RaftConfig;
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.Membership;
@@ -23,9 +21,11 @@ import dev.agora.core.raft.log.Machines;
 import dev.agora.core.raft.log.RatisGroup;
 import dev.agora.core.raft.log.RatisLog;
 import dev.agora.core.raft.peer.PeerNames;
+import dev.agora.core.raft.readiness.LeaderChurn;
 import dev.agora.core.raft.readiness.ReadinessBoard;
 import dev.agora.core.raft.reads.ProvenLog;
 import dev.agora.core.raft.reads.ReadIndex;
+import dev.agora.core.raft.reads.ServingReplica;
 import dev.agora.core.raft.replication.NextEntry;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.rpc.RpcException;
@@ -121,8 +121,14 @@ class NodeDriverTest {
                         lane,
                         applier,
                         new Replica.Parts(log, new RatisGroup(log), mark, Optional.empty()),
-                        new ProvenLog(log, log::status, reads, readiness, new LeaderChurn(readiness, Ticker.system()), new NextEntry(Ticker.system())),
-                        new ServingReplica(rpc, lane, Ticker.system(), Duration.ofSeconds(1)),
+                        new ProvenLog(
+                                log,
+                                log::status,
+                                reads,
+                                readiness,
+                                new LeaderChurn(readiness, Ticker.system()),
+                                new NextEntry(Ticker.system())),
+                        new ServingReplica(new NoCalls(), lane, Ticker.system(), Duration.ofSeconds(1)),
                         readiness,
                         new Sources(WallClock.system(), Ticker.system(), RANDOM)));
     }

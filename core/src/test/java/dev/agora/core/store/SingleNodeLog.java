@@ -1,6 +1,5 @@
 package dev.agora.core.store;
 
-import java.util.concurrent.atomic.AtomicInteger;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.log.LogApplier;
@@ -12,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A log of one node that applies what it is given at once, while {@link #hasMajority}; {@link #outcomes} may take the place of an answer after the entry was applied. */
 public final class SingleNodeLog implements ReplicatedLog {

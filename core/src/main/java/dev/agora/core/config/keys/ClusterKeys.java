@@ -145,7 +145,7 @@ final class ClusterKeys {
                                 KeyType.DURATION,
                                 "1000ms",
                                 "How long one try of a write waits for its commit, beside rpc.timeout."
- + " A write without an answer is tried for up to six times their sum, 12 s by default, before its outcome is called unknown.")
+                                        + " A write without an answer is tried for up to six times their sum, 12 s by default, before its outcome is called unknown.")
                         .older("raft-commit-timeout")
                         .between(100, 600_000)
                         .effects("slow writes are reported as unknown", "clients wait long without a quorum"),

@@ -1,12 +1,12 @@
 package dev.agora.core.node.replica;
 
-import dev.agora.core.model.ReplicaKind;
-import dev.agora.core.membership.MembershipView;
 import dev.agora.core.bus.BusListener;
 import dev.agora.core.bus.ClusterBus;
 import dev.agora.core.bus.EventPlace;
 import dev.agora.core.event.ClusterEvent;
+import dev.agora.core.membership.MembershipView;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.store.write.OperationWriter;
 import java.time.Duration;
@@ -59,7 +59,8 @@ public final class UntoldChanges implements BusListener, AutoCloseable {
         if (replication.rows().remote().isPresent()) {
             bus.listen(untold);
         } else {
-            var _ = untold.lane.every(LOOK, () -> untold.look(replication.membership().view()));
+            var _ = untold.lane.every(
+                    LOOK, () -> untold.look(replication.membership().view()));
         }
         return untold;
     }
@@ -85,7 +86,8 @@ public final class UntoldChanges implements BusListener, AutoCloseable {
     /** Gossip tells every node of a replica, also of a dead one, and of a front end only while it lives. */
     private static boolean mayStayUnknown(NodeId writer, MembershipView view) {
         return view.member(writer)
-                .map(member -> member.metadata().replica() == ReplicaKind.NONE && !member.state().isLive())
+                .map(member -> member.metadata().replica() == ReplicaKind.NONE
+                        && !member.state().isLive())
                 .orElse(true);
     }
 

@@ -76,7 +76,8 @@ public final class ProgressWatch implements AutoCloseable {
         long committed = entries.getLastCommittedIndex();
         long applied = ratis.status().appliedIndex();
         boolean isStuck = applying.look(committed, applied, now).compareTo(Lag.LIMIT) >= 0;
-        boolean isBehind = lag.isBehind(committed(division), applied, now) && readiness.now().isolation().isEmpty();
+        boolean isBehind = lag.isBehind(committed(division), applied, now)
+                && readiness.now().isolation().isEmpty();
         noteLag(isBehind ? Optional.of(isStuck ? STUCK : BEHIND) : Optional.empty());
         int voters = ratis.status().voters().size();
         if (isStalled
@@ -116,7 +117,9 @@ public final class ProgressWatch implements AutoCloseable {
     private void noteLag(Optional<String> now) {
         if (now.isPresent() && !now.equals(behind)) {
             log.warn("{}", now.get());
-        } else if (now.isEmpty() && behind.isPresent() && readiness.now().isolation().isEmpty()) {
+        } else if (now.isEmpty()
+                && behind.isPresent()
+                && readiness.now().isolation().isEmpty()) {
             log.info("this replica keeps up with the others again");
         }
         behind = now;

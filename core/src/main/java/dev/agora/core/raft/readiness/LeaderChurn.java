@@ -14,8 +14,9 @@ public final class LeaderChurn {
     static final Duration CALM = Duration.ofSeconds(15);
 
     private static final int LEADERS = 3;
-    private static final String REASON = "the leader changes again and again, and writes fail; look at the voters' disks and the links between"
-            + " them, or raise raft.election-timeout";
+    private static final String REASON =
+            "the leader changes again and again, and writes fail; look at the voters' disks and the links between"
+                    + " them, or raise raft.election-timeout";
 
     private final ReadinessBoard readiness;
     private final Ticker ticker;

@@ -1,10 +1,10 @@
 package dev.agora.core.raft.reads;
 
-import dev.agora.core.raft.readiness.LeaderChurn;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.raft.log.RatisLog;
 import dev.agora.core.raft.log.ReplicatedLog;
+import dev.agora.core.raft.readiness.LeaderChurn;
 import dev.agora.core.raft.readiness.ReadinessBoard;
 import dev.agora.core.raft.replication.NextEntry;
 import java.time.Duration;
@@ -23,7 +23,12 @@ public final class ProvenLog implements ReplicatedLog {
 
     /** A node without a replica has its {@code status} from another one. */
     public ProvenLog(
-            RatisLog ratis, Supplier<LogStatus> status, ReadIndex reads, ReadinessBoard readiness, LeaderChurn churn, NextEntry next) {
+            RatisLog ratis,
+            Supplier<LogStatus> status,
+            ReadIndex reads,
+            ReadinessBoard readiness,
+            LeaderChurn churn,
+            NextEntry next) {
         this.ratis = ratis;
         this.status = status;
         this.reads = reads;

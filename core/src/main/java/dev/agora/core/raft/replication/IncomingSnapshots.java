@@ -1,7 +1,5 @@
 package dev.agora.core.raft.replication;
 
-import org.jspecify.annotations.Nullable;
-import java.util.HashSet;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.log.CheckpointStorage;
 import dev.agora.core.raft.log.RatisLog;
@@ -14,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -24,6 +23,7 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChu
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.function.CheckedFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the whole files of a snapshot that a leader sends, so that a transfer which is broken off can resume, and removes the rest of such a transfer.
@@ -146,7 +146,9 @@ public final class IncomingSnapshots {
         long mostBytes = 0;
         for (Path other : list(folder)) {
             if (!other.equals(present) && String.valueOf(other.getFileName()).startsWith(WHOLE)) {
-                long bytes = list(other).stream().mapToLong(file -> file.toFile().length()).sum();
+                long bytes = list(other).stream()
+                        .mapToLong(file -> file.toFile().length())
+                        .sum();
                 if (bytes > mostBytes) {
                     fullest = other;
                     mostBytes = bytes;

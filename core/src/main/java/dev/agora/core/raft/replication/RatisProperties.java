@@ -68,7 +68,8 @@ public final class RatisProperties {
     /** The settings of a server as its port is to see them. The port asks for votes; the senders of entries read the server's own. */
     static RaftProperties ofPort(RaftProperties server) {
         RaftProperties port = new RaftProperties(server);
-        RaftServerConfigKeys.Rpc.setRequestTimeout(port, server.getTimeDuration(VOTE_TIMEOUT, APPEND_TIMEOUT, TimeUnit.MILLISECONDS));
+        RaftServerConfigKeys.Rpc.setRequestTimeout(
+                port, server.getTimeDuration(VOTE_TIMEOUT, APPEND_TIMEOUT, TimeUnit.MILLISECONDS));
         return port;
     }
 

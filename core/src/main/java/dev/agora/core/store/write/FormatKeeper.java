@@ -1,11 +1,11 @@
 package dev.agora.core.store.write;
 
-import dev.agora.core.model.ReplicaKind;
-import dev.agora.core.membership.MembershipView;
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.Membership;
+import dev.agora.core.membership.MembershipView;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.raft.log.ReplicatedLog;
 import dev.agora.core.runtime.Lane;
@@ -104,7 +104,8 @@ public final class FormatKeeper implements AutoCloseable {
         Stream<NodeId> frontEnds = view.live().stream()
                 .filter(member -> member.metadata().replica() == ReplicaKind.NONE)
                 .map(Member::id);
-        List<NodeId> group = Stream.concat(status.replicas().stream(), frontEnds).distinct().toList();
+        List<NodeId> group =
+                Stream.concat(status.replicas().stream(), frontEnds).distinct().toList();
         Map<NodeId, Integer> announced = view.members().stream()
                 .collect(
                         Collectors.toMap(Member::id, member -> member.metadata().formatVersion(), Math::min));

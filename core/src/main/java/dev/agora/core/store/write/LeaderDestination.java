@@ -20,10 +20,12 @@ record LeaderDestination(NodeRpc rpc, NodeId leader, Duration timeout) implement
     /** Method under which the leader takes a batch. */
     private static final String BATCH = "store-submit-batch";
     /** Answers the calls of other nodes; {@code commit} is given the caller, does not block, and gives an outcome for each operation. */
-    static void serve(NodeRpc rpc, BiFunction<NodeId, List<Operation>, List<CompletableFuture<CommitOutcome<Applied>>>> commit) {
+    static void serve(
+            NodeRpc rpc, BiFunction<NodeId, List<Operation>, List<CompletableFuture<CommitOutcome<Applied>>>> commit) {
         rpc.serveAsync(
                 BATCH,
-                (caller, request) -> all(commit.apply(caller, SubmitCodec.requests(request))).thenApply(SubmitCodec::replies));
+                (caller, request) ->
+                        all(commit.apply(caller, SubmitCodec.requests(request))).thenApply(SubmitCodec::replies));
     }
 
     @Override

@@ -3,27 +3,27 @@ package dev.agora.core.node.replica;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Optional;
+import dev.agora.core.membership.Member;
+import dev.agora.core.membership.MembershipView;
+import dev.agora.core.membership.NodeMetadata;
 import dev.agora.core.model.BootId;
 import dev.agora.core.model.DataId;
-import dev.agora.core.membership.NodeMetadata;
 import dev.agora.core.model.HostPort;
+import dev.agora.core.model.MemberState;
+import dev.agora.core.model.NodeId;
 import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.push.TestMembers;
-import dev.agora.core.membership.MembershipView;
-import dev.agora.core.model.MemberState;
-import dev.agora.core.membership.Member;
-import dev.agora.core.model.NodeId;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** When a node asks for a Resync, with a cluster that finds its leader when the test says so. */
 class UntoldChangesTest {
@@ -93,7 +93,8 @@ class UntoldChangesTest {
 
     private static Member writer(ReplicaKind kind, MemberState state) {
         HostPort nowhere = new HostPort("192.0.2.9", 7911);
-        var metadata = new NodeMetadata(nowhere, nowhere, kind, Optional.empty(), new DataId(1, 9), List.of(), "", 1, 0, 0);
+        var metadata =
+                new NodeMetadata(nowhere, nowhere, kind, Optional.empty(), new DataId(1, 9), List.of(), "", 1, 0, 0);
         return new Member(WRITER, new BootId(1, 9), state, metadata);
     }
 

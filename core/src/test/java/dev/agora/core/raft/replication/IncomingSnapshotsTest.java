@@ -112,9 +112,7 @@ class IncomingSnapshotsTest {
         offer(LEADER, "second", STAMP);
         offer(LEADER, "third", STAMP);
 
-        assertThatIOException()
-                .isThrownBy(() -> send("second", 0, "b.sst"))
-                .withMessageContaining("leaves out");
+        assertThatIOException().isThrownBy(() -> send("second", 0, "b.sst")).withMessageContaining("leaves out");
     }
 
     @Test
@@ -133,8 +131,6 @@ class IncomingSnapshotsTest {
         incoming.expire(folder());
 
         assertThat(folder()).doesNotExist();
-        assertThatIOException()
-                .isThrownBy(() -> send("first", 1, "b.sst"))
-                .withMessageContaining("is over");
+        assertThatIOException().isThrownBy(() -> send("first", 1, "b.sst")).withMessageContaining("is over");
     }
 }

@@ -20,7 +20,8 @@ class RatisPropertiesTest {
 
         var properties = RatisProperties.properties(settings, new HostPort("127.0.0.1", 1), Path.of("raft"));
 
-        assertThat(RaftServerConfigKeys.Rpc.requestTimeout(RatisProperties.ofPort(properties)).toLong(TimeUnit.SECONDS))
+        assertThat(RaftServerConfigKeys.Rpc.requestTimeout(RatisProperties.ofPort(properties))
+                        .toLong(TimeUnit.SECONDS))
                 .isEqualTo(5);
         assertThat(RaftServerConfigKeys.Rpc.requestTimeout(properties).toLong(TimeUnit.SECONDS))
                 .as("the timeout of appends")
