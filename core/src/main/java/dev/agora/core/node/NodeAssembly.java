@@ -172,7 +172,8 @@ public final class NodeAssembly {
                         new EpochFile(directory.path())));
         HostPort listening = BusPort.listening(busAddress, cluster.bindAddr());
         Reception reception = new Reception(identity.node(), serve(replication, bus, tls, listening, node), node);
-        membership.describe(now -> now.withRpc(raft.address(cluster.advertiseAddr())));
+        HostPort bound = raft.address(cluster.advertiseAddr());
+        membership.describe(now -> now.withRpc(bound));
         closing.add("membership announcement", membership::stop);
         alarms.started().ifPresent(reason -> {
             throw new IllegalStateException(reason);

@@ -144,8 +144,8 @@ final class ClusterKeys {
                                 "raft.commit-timeout",
                                 KeyType.DURATION,
                                 "1000ms",
-                                "How long one try of a write waits for its commit, beside rpc.timeout."
-                                        + " A write without an answer is tried for up to six times their sum, 12 s by default, before its outcome is called unknown.")
+                                "How long one try of a write waits for its commit; rpc.timeout is added to it."
+                                        + " A write without an answer is tried for up to six times that sum, 12 s by default, before its outcome is called unknown.")
                         .older("raft-commit-timeout")
                         .between(100, 600_000)
                         .effects("slow writes are reported as unknown", "clients wait long without a quorum"),

@@ -9,7 +9,7 @@ import java.util.Optional;
 
 /** The state that the log builds; called by one thread at a time. */
 public interface LogApplier {
-    /** A file of a checkpoint that is longer than this has the same content in each later checkpoint of this state that has a file of its name and length. It should be a link, so that its time stays. */
+    /** A file of a checkpoint that is longer than this has the same content in each later checkpoint of this state that has a file of its name and length. A copy resumes only with files that keep their modification time, as links do. */
     long MOST_CHANGING_BYTES = 64 * 1024;
     /** The last entry whose effects are stored; read once at start and after an install. */
     AppliedEntry lastApplied();

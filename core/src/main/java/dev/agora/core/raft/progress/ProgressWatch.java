@@ -26,7 +26,7 @@ public final class ProgressWatch implements AutoCloseable {
     private static final String BEHIND = "this replica is " + Lag.LIMIT.toSeconds()
             + " s or more behind the others, so clients cannot read here; if that lasts, look at its disk, processors and network";
     private static final String STUCK = "this replica has applied no entry for " + Lag.LIMIT.toSeconds()
-            + " s or more although its log holds committed ones, so clients cannot read here; look at the device under data.path, and restart the node if that is well";
+            + " s or more although its log holds committed ones, so clients cannot read here; look at the device under data.path, and restart the node if the device works";
     private static final String UNAPPLIED = "it applies none of the entries that are committed, so it answers no write";
     private static final String UNCONFIRMED =
             "the other voters answer its heartbeats and confirm no entry; look at their disks, and whether large packets reach them (MTU)";
