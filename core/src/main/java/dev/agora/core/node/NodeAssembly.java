@@ -63,7 +63,6 @@ import dev.agora.core.role.AccountPurge;
 import dev.agora.core.role.ClusterTotals;
 import dev.agora.core.role.Roles;
 import dev.agora.core.runtime.Closing;
-import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Ticker;
@@ -81,7 +80,6 @@ import dev.agora.core.wire.jmap.JmapService;
 import dev.agora.spi.TlsMaterial;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -99,8 +97,6 @@ public final class NodeAssembly {
 
     /** System property of the system tests: {@code log} or {@code bus}, the feed that is cut. */
     private static final String CUT_FEED = "agora.test.cut-feed";
-
-    private static final Duration DESCRIBE_PERIOD = Duration.ofSeconds(2);
 
     private static final Logger log = LoggerFactory.getLogger(NodeAssembly.class);
 
@@ -176,7 +172,8 @@ public final class NodeAssembly {
                         new EpochFile(directory.path())));
         HostPort listening = BusPort.listening(busAddress, cluster.bindAddr());
         Reception reception = new Reception(identity.node(), serve(replication, bus, tls, listening, node), node);
-        describeRegularly(replication);
+        HostPort bound = raft.address(cluster.advertiseAddr());
+        membership.describe(now -> now.withRpc(bound));
         closing.add("membership announcement", membership::stop);
         alarms.started().ifPresent(reason -> {
             throw new IllegalStateException(reason);
@@ -447,19 +444,6 @@ public final class NodeAssembly {
         ClusterCoordinator.Surroundings around = new ClusterCoordinator.Surroundings(
                 replication.membership(), replication.raft().rpc(), busAddress, tls, sources, threads);
         return ClusterCoordinator.start(config.coordinator(), around, bus, rows, replication.secrets(), closing);
-    }
-
-    private void describeRegularly(Replication replication) {
-        Lane lane = closing.add("description", new Lane("description"));
-        HostPort rpc = replication.raft().address(config.cluster().advertiseAddr());
-        var _ = lane.every(DESCRIBE_PERIOD, () -> {
-            long applied = replication.store().appliedIndex();
-            replication
-                    .membership()
-                    .describe(now -> now.appliedIndex() == applied && now.rpc().equals(rpc)
-                            ? now
-                            : now.withRpc(rpc).withAppliedIndex(applied));
-        });
     }
 
     private static void cutFeed(PositionNotifier notifier) {

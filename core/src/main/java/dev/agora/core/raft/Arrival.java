@@ -10,6 +10,7 @@ import dev.agora.core.raft.readiness.ReadinessBoard;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Ticker;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -106,9 +107,12 @@ final class Arrival {
         }
     }
 
-    /** The same for a node without a replica, which is a guest of the cluster that serves it. */
-    void frontEnd() {
-        if (reads.status().cluster().isEmpty()) {
+    /** The same for a node without a replica, which is a guest of the cluster that serves it, unless there is a {@code refusal}. */
+    void frontEnd(Optional<String> refusal) {
+        if (refusal.isPresent()) {
+            outside();
+            waits(refusal.get());
+        } else if (reads.status().cluster().isEmpty()) {
             waits("looks for a replica that serves it (cluster.replica = none)");
         } else {
             member();

@@ -20,6 +20,7 @@ import dev.agora.core.raft.log.RatisLog;
 import dev.agora.core.raft.log.ReplicatedLog;
 import dev.agora.core.raft.peer.PeerNames;
 import dev.agora.core.raft.readiness.ReadinessBoard;
+import dev.agora.core.raft.reads.ServingReplica;
 import dev.agora.core.raft.recovery.Resolution;
 import dev.agora.core.raft.recovery.Resolver;
 import dev.agora.core.raft.recovery.Standing;
@@ -63,6 +64,7 @@ final class NodeDriver implements Joining.Hears {
     private final Joining joining;
     private final DamagedReplica damaged;
     private final Arrival arrival;
+    private final ServingReplica serving;
     private final FormationDriver formation;
     private final Ticker ticker;
     private final WallClock clock;
@@ -90,6 +92,7 @@ final class NodeDriver implements Joining.Hears {
         this.applier = parts.applier();
         this.ratis = parts.replica().log();
         this.group = parts.replica().group();
+        this.serving = parts.serving();
         this.ticker = parts.sources().ticker();
         this.clock = parts.sources().clock();
         this.replica = new Replica(directory, settings.replica() == ReplicaKind.VOTER, applier, parts.replica());
@@ -114,12 +117,13 @@ final class NodeDriver implements Joining.Hears {
                 directory, settings, rpc, lane, parts.sources().random(), this::founds);
     }
 
-    /** The lane, the state that the log builds, the replica's parts, confirmed reads, where readiness is told, and what time and randomness come from. */
+    /** The lane, the state that the log builds, the replica's parts, confirmed reads, a front end's replica, where readiness is told, and what time and randomness come from. */
     record Parts(
             Lane lane,
             LogApplier applier,
             Replica.Parts replica,
             ReplicatedLog reads,
+            ServingReplica serving,
             ReadinessBoard readiness,
             Sources sources) {}
 
@@ -176,12 +180,13 @@ final class NodeDriver implements Joining.Hears {
     void beat() {
         lane.requireOwner();
         if (settings.replica() == ReplicaKind.NONE) {
-            arrival.frontEnd();
+            arrival.frontEnd(serving.refusal());
             return;
         }
         if (setAside.isDone()) {
             return;
         }
+        describe();
         MembershipView view = membership.view();
         directory.identity().cluster().ifPresent(cluster -> publish(cluster, view));
         if (directory.identity().replica().isEmpty()) {
@@ -410,7 +415,6 @@ final class NodeDriver implements Joining.Hears {
             return Optional.empty();
         }
         replica.mark(view);
-        describe(division);
         Founder self = directory.identity().founder();
         GroupPlan members = group.members(division);
         boolean wantsVote = settings.replica() == ReplicaKind.VOTER
@@ -438,9 +442,10 @@ final class NodeDriver implements Joining.Hears {
         return Optional.empty();
     }
 
-    private void describe(RaftServer.Division division) {
-        long applied = ratis.status().appliedIndex();
-        if (applied != describedIndex && division.getInfo().isAlive()) {
+    /** Tells gossip how far the store is, also while the replica is closed. */
+    private void describe() {
+        long applied = applier.lastApplied().index();
+        if (applied != describedIndex) {
             describedIndex = applied;
             membership.describe(metadata -> metadata.withAppliedIndex(applied));
         }

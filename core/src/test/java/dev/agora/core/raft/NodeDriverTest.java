@@ -21,9 +21,11 @@ import dev.agora.core.raft.log.Machines;
 import dev.agora.core.raft.log.RatisGroup;
 import dev.agora.core.raft.log.RatisLog;
 import dev.agora.core.raft.peer.PeerNames;
+import dev.agora.core.raft.readiness.LeaderChurn;
 import dev.agora.core.raft.readiness.ReadinessBoard;
 import dev.agora.core.raft.reads.ProvenLog;
 import dev.agora.core.raft.reads.ReadIndex;
+import dev.agora.core.raft.reads.ServingReplica;
 import dev.agora.core.raft.replication.NextEntry;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.rpc.RpcException;
@@ -119,7 +121,14 @@ class NodeDriverTest {
                         lane,
                         applier,
                         new Replica.Parts(log, new RatisGroup(log), mark, Optional.empty()),
-                        new ProvenLog(log, log::status, reads, readiness, new NextEntry(Ticker.system())),
+                        new ProvenLog(
+                                log,
+                                log::status,
+                                reads,
+                                readiness,
+                                new LeaderChurn(readiness, Ticker.system()),
+                                new NextEntry(Ticker.system())),
+                        new ServingReplica(new NoCalls(), lane, Ticker.system(), Duration.ofSeconds(1)),
                         readiness,
                         new Sources(WallClock.system(), Ticker.system(), RANDOM)));
     }

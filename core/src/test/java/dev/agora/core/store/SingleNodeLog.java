@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** A log of one node that applies what it is given at once, while {@link #hasMajority}; {@link #outcomes} may take the place of an answer after the entry was applied. */
 public final class SingleNodeLog implements ReplicatedLog {
@@ -31,6 +32,9 @@ public final class SingleNodeLog implements ReplicatedLog {
 
     /** What {@link #isolation()} says. */
     public volatile Optional<String> isolation = Optional.empty();
+
+    /** How many writes were given up. */
+    public final AtomicInteger failedWrites = new AtomicInteger();
 
     private volatile LogApplier applier;
 
@@ -83,6 +87,11 @@ public final class SingleNodeLog implements ReplicatedLog {
     @Override
     public Optional<String> isolation() {
         return isolation;
+    }
+
+    @Override
+    public void writeFailed() {
+        failedWrites.incrementAndGet();
     }
 
     @Override
