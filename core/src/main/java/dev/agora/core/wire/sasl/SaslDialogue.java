@@ -79,6 +79,7 @@ final class SaslDialogue {
         }
         open.put(id, new Login(mechanism.get(), peer));
         return field(fields, "resp=")
+                .filter(response -> !response.isEmpty()) // Exim sends the field empty when its client gave none.
                 .map(response -> goOn(id, response))
                 .orElseGet(() -> challenge(id, mechanism.get().firstChallenge()));
     }

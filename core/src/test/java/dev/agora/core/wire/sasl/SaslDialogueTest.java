@@ -52,6 +52,15 @@ class SaslDialogueTest {
         assertThat(dialogue.answer("CONT\t2\t" + base64("right"))).contains("FAIL\t2\treason=no such login is open");
     }
 
+    /** Exim sends the field even when its client has sent no initial response. */
+    @Test
+    void asksForTheResponseWhenItsFieldIsEmpty() {
+        assertThat(dialogue.answer("AUTH\t1\tPLAIN\tservice=smtp\tnologin\tresp="))
+                .contains("CONT\t1\t");
+        assertThat(dialogue.answer("AUTH\t2\tLOGIN\tservice=smtp\tnologin\tresp="))
+                .contains("CONT\t2\t" + base64("Username:"));
+    }
+
     @Test
     void aFailureIsHeldAgainstTheClientAndABlockedOneIsNotHeard() throws Exception {
         String wrong = "\tresp=" + base64("\0ada\0wrong");
