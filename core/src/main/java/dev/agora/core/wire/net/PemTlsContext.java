@@ -24,6 +24,16 @@ public final class PemTlsContext implements TlsContextSource {
     private static final ApplicationProtocolConfig ACME = new ApplicationProtocolConfig(
             Protocol.ALPN, SelectorFailureBehavior.NO_ADVERTISE, SelectedListenerFailureBehavior.ACCEPT, "acme-tls/1");
 
+    /** Only suites with forward secrecy and authenticated encryption (RFC 9325 §4.1, §4.2). */
+    private static final List<String> SUITES = List.of(
+            "TLS_AES_128_GCM_SHA256",
+            "TLS_AES_256_GCM_SHA384",
+            "TLS_CHACHA20_POLY1305_SHA256",
+            "TLS_ECDHE_ECDSA_WITH_AES_256_GCM_SHA384",
+            "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256",
+            "TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256",
+            "TLS_ECDHE_RSA_WITH_AES_256_GCM_SHA384");
+
     /** Each connection holds this buffer for life, 2 KiB by default. Handshake messages that do not fit go out with the next write. */
     private static final int HANDSHAKE_BUFFER_BYTES = 512;
 
@@ -66,6 +76,7 @@ public final class PemTlsContext implements TlsContextSource {
         try {
             SslContext context = SslContextBuilder.forServer(stream(chain.chainPem()), stream(chain.keyPem()))
                     .protocols("TLSv1.3", "TLSv1.2")
+                    .ciphers(SUITES)
                     .applicationProtocolConfig(protocols)
                     .build();
             if (context instanceof ReferenceCountedOpenSslContext boring) {

@@ -63,6 +63,14 @@ class PemTlsContextTest {
         server.close();
     }
 
+    /** Netty's own list has suites without forward secrecy, and with CBC, for a certificate with an RSA key. */
+    @Test
+    void offersOnlySuitesWithForwardSecrecyAndAuthenticatedEncryption() {
+        assertThat(tls.current().orElseThrow().cipherSuites())
+                .contains("TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256", "TLS_AES_128_GCM_SHA256")
+                .allMatch(suite -> suite.matches("TLS_(ECDHE_\\w+_WITH_)?(AES_\\d+_GCM|CHACHA20_POLY1305)_SHA\\d+"));
+    }
+
     @Test
     void prefersAnAuthorityToANewerSelfSignedCertificate() {
         TlsMaterial issued = new ClusterAuthority(
