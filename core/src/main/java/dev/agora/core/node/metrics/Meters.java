@@ -17,7 +17,6 @@ import io.micrometer.core.instrument.binder.jvm.JvmGcMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmMemoryMetrics;
 import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
 import io.micrometer.core.instrument.binder.system.FileDescriptorMetrics;
-import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
 import io.micrometer.core.instrument.composite.CompositeMeterRegistry;
 import io.micrometer.core.instrument.config.MeterFilter;
@@ -45,7 +44,7 @@ final class Meters implements AutoCloseable {
             .toArray(Duration[]::new);
 
     /** Meters of Micrometer that take a millisecond each to read and tell what others tell too. */
-    private static final List<String> COSTLY = List.of("jvm.threads.states", "process.cpu.usage", "system.");
+    private static final String COSTLY = "jvm.threads.states";
 
     /** Protocols that have sessions. */
     private static final List<String> PROTOCOLS = List.of("imap", "jmap");
@@ -83,7 +82,7 @@ final class Meters implements AutoCloseable {
         this.sources = sources;
         registry.add(prometheus);
         others.forEach(registry::add);
-        COSTLY.forEach(name -> registry.config().meterFilter(MeterFilter.denyNameStartsWith(name)));
+        registry.config().meterFilter(MeterFilter.denyNameStartsWith(COSTLY));
         this.peers = new PeerMeters(sources, registry);
         this.coordinator = new CoordinatorMeters(sources.bus().health(), registry);
         node();
@@ -99,7 +98,6 @@ final class Meters implements AutoCloseable {
                         new JvmMemoryMetrics(),
                         new JvmThreadMetrics(),
                         collections,
-                        new ProcessorMetrics(),
                         new UptimeMetrics(),
                         new FileDescriptorMetrics())
                 .forEach(binder -> binder.bindTo(registry));
@@ -126,6 +124,15 @@ final class Meters implements AutoCloseable {
                         gauge(Metric.HEALTHY, check, () -> truth(checks.get().getOrDefault(check, false))));
         gauge(Metric.DISK_FREE, "", () -> disk(DiskSpace::freeBytes));
         gauge(Metric.DISK_SIZE, "", () -> disk(DiskSpace::totalBytes));
+        counter(Metric.PROCESSOR_TIME, "", Meters::processorSeconds);
+    }
+
+    private static double processorSeconds() {
+        return ProcessHandle.current()
+                .info()
+                .totalCpuDuration()
+                .map(time -> time.toMillis() / 1000.0)
+                .orElse(Double.NaN);
     }
 
     private double disk(ToLongFunction<DiskSpace> part) {

@@ -95,13 +95,13 @@ enum Metric {
             "",
             "1 while the coordinator carries events, 0 while the nodes call each other instead."),
     COORDINATOR_COUNTER(
-            "agora_coordinator_counter_total",
+            "agora_coordinator_counted_total",
             Kind.COUNTER,
             "",
             "name",
             "The counters of the coordinator in use; each name ends in its unit. They may begin at 0 again with a new connection."),
     COORDINATOR_GAUGE(
-            "agora_coordinator_gauge",
+            "agora_coordinator_level",
             Kind.GAUGE,
             "",
             "name",
@@ -168,7 +168,8 @@ enum Metric {
             Kind.COUNTER,
             "datagrams",
             "outcome",
-            "Datagrams of gossip received, by what became of them.");
+            "Datagrams of gossip received, by what became of them."),
+    PROCESSOR_TIME("process_cpu_seconds_total", Kind.COUNTER, "seconds", "", "Processor time that this node has used.");
 
     private final String id;
     private final Kind kind;

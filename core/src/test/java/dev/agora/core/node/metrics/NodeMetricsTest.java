@@ -39,6 +39,17 @@ class NodeMetricsTest {
                 .allMatch(SAMPLE.asMatchPredicate());
     }
 
+    /** Two rules of {@code promtool check metrics}. */
+    @Test
+    void namesNoMetricAfterATypeOrAnAbbreviatedUnit() {
+        assertThat(metrics.scrape()
+                        .lines()
+                        .filter(line -> line.startsWith("# TYPE "))
+                        .map(line -> line.split(" ", -1)[2]))
+                .contains("process_cpu_seconds_total")
+                .noneMatch(name -> name.matches(".*_(counter|gauge|histogram|summary|ns|us|ms|kb|mb)(_.*)?"));
+    }
+
     @ParameterizedTest
     @EnumSource
     void hasEachMetricOfTheTable(Metric metric) {
@@ -92,13 +103,13 @@ class NodeMetricsTest {
     void showsTheCoordinatorsReadingsAndForgetsThoseThatWent() {
         assertThat(metrics.scrape().lines())
                 .contains(
-                        "agora_coordinator_counter_total{name=\"opened_links\"} 2.0",
-                        "agora_coordinator_gauge{name=\"lag_records\"} 9.0");
+                        "agora_coordinator_counted_total{name=\"opened_links\"} 2.0",
+                        "agora_coordinator_level{name=\"lag_records\"} 9.0");
 
         node.readings = List.of(Reading.counter("lag_records", 4));
 
         assertThat(metrics.scrape().lines())
                 .filteredOn(line -> line.startsWith("agora_coordinator_") && line.contains("{name="))
-                .containsExactly("agora_coordinator_counter_total{name=\"lag_records\"} 4.0");
+                .containsExactly("agora_coordinator_counted_total{name=\"lag_records\"} 4.0");
     }
 }
