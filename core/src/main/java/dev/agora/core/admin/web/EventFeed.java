@@ -9,7 +9,6 @@ import dev.agora.core.wire.jmap.call.Json;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -41,7 +40,7 @@ final class EventFeed implements AdminSink {
     static void begin(HttpExchange exchange, AdminStream tail, BooleanSupplier mayRead) {
         EventFeed feed = new EventFeed(exchange, mayRead);
         exchange.onClosed(feed.closed::countDown);
-        exchange.begin(200, AdminReplies.fields(Map.of("Content-Type", "text/event-stream")), OptionalLong.empty());
+        exchange.begin(200, AdminReplies.fields(HttpExchange.EVENT_STREAM), OptionalLong.empty());
         feed.signOfLife();
         Thread.ofVirtual().name("admin-events").start(() -> feed.follow(tail));
     }

@@ -19,6 +19,10 @@ import java.util.function.Consumer;
  * it goes on by {@link #post} and {@link #after}. Confined to the connection's serial thread but for {@link #post}.
  */
 public final class HttpExchange {
+    /** The fields of an answer of server-sent events. Without the second one nginx holds the events back until its buffer is full. */
+    public static final Map<String, String> EVENT_STREAM =
+            Map.of("Content-Type", "text/event-stream", "X-Accel-Buffering", "no");
+
     private static final byte[] LINE_END = {'\r', '\n'};
     private static final byte[] LAST_CHUNK = "0\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
     private static final Duration STREAM_IDLE = Duration.ofDays(1);

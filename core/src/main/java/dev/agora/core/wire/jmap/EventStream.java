@@ -11,7 +11,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.Map;
 import java.util.OptionalLong;
 
 /** Writes an account's changes as server-sent events (RFC 8620 §7.3). Confined to its connection. */
@@ -50,7 +49,7 @@ final class EventStream {
 
     private void begin() {
         exchange.onClosed(this::release);
-        exchange.begin(200, Replies.fields(Map.of("Content-Type", "text/event-stream")), OptionalLong.empty());
+        exchange.begin(200, Replies.fields(HttpExchange.EVENT_STREAM), OptionalLong.empty());
         write(":\n\n");
         feed.look();
         var _ = exchange.after(pause(), this::ping);

@@ -283,6 +283,7 @@ final class AdminSiteTest {
         HttpResponse<String> answer = send("GET", "/events", "", "Cookie", signIn(VIEWER));
 
         assertThat(answer.headers().firstValue("Content-Type")).hasValue("text/event-stream");
+        assertThat(answer.headers().firstValue("X-Accel-Buffering")).hasValue("no");
         assertThat(answer.body()).contains("data: {\"kind\":\"StateChanged\"}");
     }
 

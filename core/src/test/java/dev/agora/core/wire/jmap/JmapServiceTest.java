@@ -248,6 +248,7 @@ final class JmapServiceTest {
         }
         HttpResponse<InputStream> answer = node.send(request, BodyHandlers.ofInputStream());
         assertThat(answer.headers().firstValue("Content-Type")).contains("text/event-stream");
+        assertThat(answer.headers().firstValue("X-Accel-Buffering")).contains("no");
         BufferedReader lines = new BufferedReader(new InputStreamReader(answer.body(), StandardCharsets.UTF_8));
         assertThat(lines.readLine()).isEqualTo(":");
         return lines;
