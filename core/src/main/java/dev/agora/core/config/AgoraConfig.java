@@ -32,6 +32,7 @@ public record AgoraConfig(
         AcmeConfig acme,
         MetricsConfig metrics,
         SecurityConfig security,
+        ProxyConfig proxy,
         LogConfig log,
         CoordinatorConfig coordinator,
         Optional<TlsFiles> clientTls,

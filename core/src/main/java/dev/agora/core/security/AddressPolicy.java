@@ -1,5 +1,6 @@
 package dev.agora.core.security;
 
+import dev.agora.core.config.ProxyConfig;
 import dev.agora.core.config.SecurityConfig;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,9 +23,11 @@ public record AddressPolicy(
         Duration blockFor,
         AddressRanges allowed,
         AddressRanges trusted) {
-    /** What the settings say. MTAs, {@code trustedMtas}, are trusted too, unless that is everybody. */
-    public static AddressPolicy of(SecurityConfig config, List<String> trustedMtas) {
+    /** What the settings say. Proxies are trusted too, and so are MTAs, {@code trustedMtas}, unless that is everybody. */
+    public static AddressPolicy of(SecurityConfig config, ProxyConfig proxy, List<String> trustedMtas) {
         List<String> trusted = new ArrayList<>(config.trustedIps());
+        List.of(proxy.imapIps(), proxy.lmtpIps(), proxy.jmapIps(), proxy.httpIps())
+                .forEach(trusted::addAll);
         trustedMtas.stream()
                 .filter(range -> AddressRange.parse(range).prefix() > 0)
                 .forEach(trusted::add);

@@ -10,6 +10,11 @@ public record AddressRanges(List<AddressRange> ranges) {
         ranges = List.copyOf(ranges);
     }
 
+    /** No address. */
+    public static AddressRanges none() {
+        return new AddressRanges(List.of());
+    }
+
     /** Reads them; the settings were checked before. */
     public static AddressRanges parse(List<String> texts) {
         return new AddressRanges(texts.stream().map(AddressRange::parse).toList());

@@ -52,6 +52,7 @@ class SettingsHaveEffectTest {
             Map.entry("metrics", MetricsConfig.class),
             Map.entry("log", LogConfig.class),
             Map.entry("security", SecurityConfig.class),
+            Map.entry("proxy", ProxyConfig.class),
             Map.entry("coordinator", CoordinatorConfig.class));
 
     /** Accessors whose name is not that of their setting. */

@@ -10,7 +10,7 @@ final class ClientKeys {
     private ClientKeys() {}
 
     static List<ConfigKey.Row> rows() {
-        return Stream.of(jmap(), throttles(), tls(), AcmeKeys.rows(), lmtp(), imap())
+        return Stream.of(jmap(), throttles(), tls(), AcmeKeys.rows(), lmtp(), imap(), proxy())
                 .flatMap(List::stream)
                 .toList();
     }
@@ -109,6 +109,27 @@ final class ClientKeys {
                         KeyType.HOST_PORTS,
                         "",
                         "Host that takes outgoing mail; without one, users can write to users of this cluster only."));
+    }
+
+    private static List<ConfigKey.Row> proxy() {
+        return List.of(
+                balancers("imap", "both ports of IMAP"),
+                balancers("lmtp", "LMTP"),
+                balancers("jmap", "JMAP"),
+                row(
+                        "proxy.http-ips",
+                        KeyType.ADDRESS_RANGES,
+                        "",
+                        "HTTP proxies in front of JMAP and the web interface; each must add its client to X-Forwarded-For."));
+    }
+
+    private static ConfigKey.Row balancers(String protocol, String ports) {
+        return row(
+                "proxy." + protocol + "-ips",
+                KeyType.ADDRESS_RANGES,
+                "",
+                "TCP balancers in front of " + ports
+                        + "; each must name its client by the PROXY protocol, version 1 or 2.");
     }
 
     private static List<ConfigKey.Row> imap() {

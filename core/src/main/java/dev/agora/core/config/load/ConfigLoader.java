@@ -12,6 +12,7 @@ import dev.agora.core.config.LmtpConfig;
 import dev.agora.core.config.LogConfig;
 import dev.agora.core.config.MetricsConfig;
 import dev.agora.core.config.Origin;
+import dev.agora.core.config.ProxyConfig;
 import dev.agora.core.config.PushConfig;
 import dev.agora.core.config.RaftConfig;
 import dev.agora.core.config.ReadsConfig;
@@ -133,6 +134,7 @@ public final class ConfigLoader {
                 acme,
                 metrics(values),
                 security(values),
+                proxy(values),
                 log(values),
                 coordinator,
                 clientTls,
@@ -250,6 +252,14 @@ public final class ConfigLoader {
                 values.list("security.allowed-ips", String.class),
                 values.list("security.trusted-ips", String.class),
                 values.string("security.scram").equals("on"));
+    }
+
+    private static ProxyConfig proxy(Values values) {
+        return new ProxyConfig(
+                values.list("proxy.imap-ips", String.class),
+                values.list("proxy.lmtp-ips", String.class),
+                values.list("proxy.jmap-ips", String.class),
+                values.list("proxy.http-ips", String.class));
     }
 
     private static LogConfig log(Values values) {

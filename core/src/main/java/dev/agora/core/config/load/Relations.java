@@ -54,6 +54,7 @@ final class Relations {
         samePorts("imap.port", "imap.tls-port");
         samePorts("cluster.rpc-port", "cluster.bus-port");
         mailNeedsTrust();
+        proxiesAreNamed();
         clusterNeedsKey();
     }
 
@@ -64,6 +65,15 @@ final class Relations {
             values.refuse(
                     "lmtp.bind-addr",
                     "lets others deliver mail: name your MTA in lmtp.trusted-ips, or 0.0.0.0/0 for everybody who reaches that port");
+        }
+    }
+
+    /** A proxy may claim any address, that of a trusted MTA too. */
+    private void proxiesAreNamed() {
+        for (String key : List.of("proxy.imap-ips", "proxy.lmtp-ips", "proxy.jmap-ips", "proxy.http-ips")) {
+            if (values.list(key, String.class).stream().anyMatch(range -> range.endsWith("/0"))) {
+                values.refuse(key, "lets everybody claim any address: name your proxies");
+            }
         }
     }
 

@@ -2,10 +2,12 @@ package dev.agora.core.node.admin;
 
 import dev.agora.core.admin.web.AdminSite;
 import dev.agora.core.config.AdminConfig;
+import dev.agora.core.config.AgoraConfig;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.node.security.NodeSecurity;
 import dev.agora.core.runtime.Closing;
 import dev.agora.core.runtime.Sources;
+import dev.agora.core.security.AddressRanges;
 import dev.agora.core.security.ProtocolWatch;
 import dev.agora.core.wire.http.HttpServer;
 import dev.agora.core.wire.net.ListenerConfig;
@@ -19,7 +21,8 @@ import java.util.OptionalInt;
 record AdminListener(HttpServer server, String scheme, String host) {
     /** Listens, when the port is free or was not asked for. @throws dev.agora.core.wire.net.ListenException when a port that was set is taken */
     static AdminListener start(
-            AdminConfig admin, Closing closing, NodeSecurity security, AdminSite site, Sources sources) {
+            AgoraConfig config, Closing closing, NodeSecurity security, AdminSite site, Sources sources) {
+        AdminConfig admin = config.admin();
         // On the loopback address passwords do not cross a network, and a browser would warn of a certificate for
         // another name.
         boolean isEncrypted = !isLoopback(admin.bindAddr());
@@ -35,6 +38,7 @@ record AdminListener(HttpServer server, String scheme, String host) {
                         isEncrypted ? security.tls() : TlsContextSource.none(),
                         site,
                         ProtocolWatch.none(),
+                        AddressRanges.parse(config.proxy().httpIps()),
                         sources));
         server.admit(security.blocking()::mayConnect);
         security.blocking().onBlocked(server::expel);

@@ -97,7 +97,7 @@ public final class Administration {
                 new HealthService(health));
         AdminSite site = new AdminSite(
                 open, signIn, new AdminApi(parts.services.objects(), commands, trail), parts.tail::stream);
-        web = Optional.of(AdminListener.start(config.admin(), closing, parts.security, site, sources));
+        web = Optional.of(AdminListener.start(config, closing, parts.security, site, sources));
         closing.add("admin socket", AdminServer.start(config.dataPath(), commands, trail));
     }
 

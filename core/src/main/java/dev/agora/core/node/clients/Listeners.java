@@ -6,6 +6,7 @@ import dev.agora.core.runtime.Closing;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.security.AccessTokens;
 import dev.agora.core.security.AddressBlocking;
+import dev.agora.core.security.AddressRanges;
 import dev.agora.core.security.Authenticator;
 import dev.agora.core.security.ProtocolWatch;
 import dev.agora.core.session.Sessions;
@@ -32,6 +33,7 @@ public record Listeners(LmtpServer lmtp, ImapServer imap, HttpServer jmap, Pushe
         LmtpServer lmtp =
                 closing.add("LMTP", new LmtpServer(config.lmtp(), host, services.mail.delivery(), tls, sources));
         lmtp.admit(services.blocking::mayDeliver);
+        lmtp.behind(AddressRanges.parse(config.proxy().lmtpIps()));
         lmtp.probe();
         ImapServer imap = closing.add(
                 "IMAP",
@@ -48,9 +50,11 @@ public record Listeners(LmtpServer lmtp, ImapServer imap, HttpServer jmap, Pushe
                                 sources),
                         tls));
         imap.admit(services.blocking::mayConnect);
+        imap.behind(AddressRanges.parse(config.proxy().imapIps()));
         imap.probe();
         HttpServer jmap = closing.add("JMAP", JmapListener.prepare(config, maxBytes, sources, services));
         jmap.admit(services.blocking::mayConnect);
+        jmap.behind(AddressRanges.parse(config.proxy().jmapIps()));
         jmap.probe();
         return new Listeners(lmtp, imap, jmap, services.mail.pushers());
     }

@@ -116,7 +116,8 @@ public final class NodeSecurity implements ChangeListener {
         AddressBlocking blocking = closing.add(
                 "address blocks",
                 new AddressBlocking(
-                        AddressPolicy.of(config.security(), config.lmtp().trustedIps()),
+                        AddressPolicy.of(
+                                config.security(), config.proxy(), config.lmtp().trustedIps()),
                         parts.store,
                         parts.writer,
                         relay::publish,

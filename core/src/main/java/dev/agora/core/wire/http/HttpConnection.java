@@ -4,6 +4,7 @@ import dev.agora.core.runtime.Allowance;
 import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.runtime.UncaughtFailures;
 import dev.agora.core.runtime.WallClock;
+import dev.agora.core.security.AddressRanges;
 import dev.agora.core.security.ProtocolWatch;
 import dev.agora.core.wire.net.Connection;
 import dev.agora.core.wire.net.ConnectionHandler;
@@ -31,6 +32,7 @@ final class HttpConnection implements ConnectionHandler, HttpReader.Taker {
     private final HttpService service;
     private final ProtocolWatch watch;
     private final Allowance room;
+    private final ForwardedFor forwarded;
     private final WallClock clock;
     private @Nullable HttpReader reader = new HttpReader();
     private @Nullable HttpExchange exchange;
@@ -39,11 +41,18 @@ final class HttpConnection implements ConnectionHandler, HttpReader.Taker {
     private long dropped;
     private long headOctets;
 
-    HttpConnection(Connection connection, HttpService service, ProtocolWatch watch, Allowance room, WallClock clock) {
+    HttpConnection(
+            Connection connection,
+            HttpService service,
+            ProtocolWatch watch,
+            Allowance room,
+            AddressRanges proxies,
+            WallClock clock) {
         this.connection = connection;
         this.service = service;
         this.watch = watch;
         this.room = room;
+        this.forwarded = new ForwardedFor(connection.peer(), proxies);
         this.clock = clock;
     }
 
@@ -113,7 +122,11 @@ final class HttpConnection implements ConnectionHandler, HttpReader.Taker {
         exchange = begun;
         dropped = 0;
         try {
-            body = service.begin(begun);
+            if (connection.standsFor(forwarded.client(request))) {
+                body = service.begin(begun);
+            } else {
+                refuse(begun, 403, "your address is blocked");
+            }
         } catch (RuntimeException fault) {
             fail(begun, fault);
         }
@@ -174,6 +187,7 @@ final class HttpConnection implements ConnectionHandler, HttpReader.Taker {
         }
         if (whole.isEnded()) {
             exchange = null;
+            var _ = connection.standsFor(forwarded.peer()); // A proxy's next request may be another client's.
         } else {
             whole.closes();
             stream(whole.mostSilence());
@@ -205,7 +219,10 @@ final class HttpConnection implements ConnectionHandler, HttpReader.Taker {
     public void malformed(int status, String text) {
         watch.broken(connection.peer());
         HttpRequest unknown = new HttpRequest("", "", Map.of(), new TreeMap<>());
-        HttpExchange last = new HttpExchange(connection, unknown, clock, false);
+        refuse(new HttpExchange(connection, unknown, clock, false), status, text);
+    }
+
+    private static void refuse(HttpExchange last, int status, String text) {
         last.closes();
         last.send(status, Map.of("Content-Type", "text/plain"), (text + "\n").getBytes(StandardCharsets.UTF_8));
     }

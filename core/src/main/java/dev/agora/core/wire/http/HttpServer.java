@@ -3,6 +3,7 @@ package dev.agora.core.wire.http;
 import dev.agora.core.runtime.Room;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.security.AddressRange;
+import dev.agora.core.security.AddressRanges;
 import dev.agora.core.security.ProtocolWatch;
 import dev.agora.core.wire.net.ListenerConfig;
 import dev.agora.core.wire.net.NetLimits;
@@ -23,6 +24,17 @@ public final class HttpServer extends TcpServer {
     /** A server that does not listen yet. */
     public HttpServer(
             ListenerConfig listener, TlsContextSource tls, HttpService service, ProtocolWatch watch, Sources sources) {
+        this(listener, tls, service, watch, AddressRanges.none(), sources);
+    }
+
+    /** A server that does not listen yet, and believes the {@code X-Forwarded-For} of {@code proxies}. */
+    public HttpServer(
+            ListenerConfig listener,
+            TlsContextSource tls,
+            HttpService service,
+            ProtocolWatch watch,
+            AddressRanges proxies,
+            Sources sources) {
         Room heads = Room.ofStrangers();
         super(
                 listener.name(),
@@ -34,6 +46,7 @@ public final class HttpServer extends TcpServer {
                         service,
                         watch,
                         heads.of(AddressRange.ofClient(connection.peer())),
+                        proxies,
                         sources.clock()),
                 REFUSAL,
                 sources.ticker());

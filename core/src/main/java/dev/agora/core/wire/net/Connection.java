@@ -9,8 +9,11 @@ public interface Connection {
     /** Number of the connection, for logs. */
     long id();
 
-    /** Where the client is. */
+    /** Where the client is; behind a listed proxy, the client that it names. */
     InetAddress peer();
+
+    /** Makes a client of the proxy at the other end the {@link #peer}. Returns false when that client is blocked. */
+    boolean standsFor(InetAddress client);
 
     /** Whether bytes are protected by TLS. */
     boolean isSecure();

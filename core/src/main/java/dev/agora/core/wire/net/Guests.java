@@ -29,12 +29,12 @@ final class Guests {
     }
 
     /** Counts a connection; empty when it is one too many. */
-    Optional<Stay> begin(AddressRange client) {
-        Stay stay = new Stay(client);
+    Optional<Stay> begin(Peer peer) {
+        Stay stay = new Stay(peer);
         // Each of the three counts the connection, and end() takes all of them back.
         int inProcess = OF_PROCESS.incrementAndGet();
         int here = open.incrementAndGet();
-        int ofClient = strangers.merge(client, 1, Integer::sum);
+        int ofClient = strangers.merge(stay.client, 1, Integer::sum);
         boolean isIn = inProcess <= OpenFiles.mostForClients() && here <= most && ofClient <= share;
         if (!isIn) {
             stay.end();
@@ -44,12 +44,18 @@ final class Guests {
 
     /** One connection that is counted. */
     final class Stay {
+        private final Peer peer;
         private final AddressRange client;
         private final AtomicBoolean isStranger = new AtomicBoolean(true);
         private final AtomicBoolean isOpen = new AtomicBoolean(true);
 
-        private Stay(AddressRange client) {
-            this.client = client;
+        private Stay(Peer peer) {
+            this.peer = peer;
+            this.client = AddressRange.ofClient(peer.address());
+        }
+
+        Peer peer() {
+            return peer;
         }
 
         /** Somebody has logged in. */

@@ -83,10 +83,10 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
         this.lastHeard = ticker.nanos();
     }
 
-    /** Begins; on the event loop while the channel is set up. */
-    void install(ConnectionHandler protocol, boolean implicitTls) {
+    /** Begins; on the event loop while the channel is set up. A balancer may have made it secure already. */
+    void install(ConnectionHandler protocol, boolean implicitTls, boolean isSecured) {
         handler = protocol;
-        isSecure = implicitTls;
+        isSecure = implicitTls || isSecured;
         channel.pipeline().addLast(new Inbound(protocol, implicitTls));
         channel.closeFuture().addListener(closed -> {
             isClosing = true;
@@ -108,7 +108,13 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
 
     @Override
     public InetAddress peer() {
-        return channel.remoteAddress().getAddress();
+        return stay.peer().address();
+    }
+
+    @Override
+    public boolean standsFor(InetAddress client) {
+        stay.peer().named(client);
+        return stay.peer().isAdmitted();
     }
 
     @Override

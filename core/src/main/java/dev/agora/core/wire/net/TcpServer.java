@@ -2,7 +2,7 @@ package dev.agora.core.wire.net;
 
 import dev.agora.core.runtime.Repeats;
 import dev.agora.core.runtime.Ticker;
-import dev.agora.core.security.AddressRange;
+import dev.agora.core.security.AddressRanges;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -56,6 +56,8 @@ public class TcpServer implements AutoCloseable {
     private final AtomicBoolean isClosed = new AtomicBoolean();
     /** Published to the event loops. */
     private volatile PeerGate gate = PeerGate.open();
+    /** Published to the event loops. */
+    private volatile AddressRanges balancers = AddressRanges.none();
 
     /**
      * A server that does not listen yet.
@@ -133,6 +135,11 @@ public class TcpServer implements AutoCloseable {
         this.gate = gate;
     }
 
+    /** Expects a header of the PROXY protocol from these addresses, from now on. Blocks and limits then apply to the client that it names. */
+    public void behind(AddressRanges balancers) {
+        this.balancers = balancers;
+    }
+
     /** Cuts the open connections of those whom the gate does not admit any more. */
     public void expel() {
         for (NettyConnection connection : connections) {
@@ -198,8 +205,23 @@ public class TcpServer implements AutoCloseable {
     }
 
     private void accept(ListenerConfig listener, SocketChannel channel) {
-        if (!gate.admits(channel.remoteAddress().getAddress())) {
-            log.debug("{}: {} is turned away, it is blocked", name, channel.remoteAddress());
+        Peer peer = new Peer(channel.remoteAddress().getAddress(), address -> gate.admits(address));
+        if (!balancers.contains(peer.address())) {
+            serve(listener, channel, peer, false);
+            return;
+        }
+        count(listener, channel, peer).ifPresent(waiting -> {
+            waiting.known(); // A balancer brings many clients at once.
+            ProxyHeader.expect(listener.name(), channel, peer, isSecured -> {
+                waiting.end();
+                serve(listener, channel, peer, isSecured);
+            });
+        });
+    }
+
+    private void serve(ListenerConfig listener, SocketChannel channel, Peer peer, boolean isSecured) {
+        if (!peer.isAdmitted()) {
+            log.debug("{}: {} is turned away, it is blocked", name, peer.address());
             var _ = channel.close();
             return;
         }
@@ -208,14 +230,10 @@ public class TcpServer implements AutoCloseable {
             var _ = channel.close();
             return;
         }
-        Optional<Guests.Stay> stay = isClosed.get()
-                ? Optional.empty()
-                : guests.begin(AddressRange.ofClient(channel.remoteAddress().getAddress()));
+        Optional<Guests.Stay> stay = count(listener, channel, peer);
         if (stay.isEmpty()) {
-            refuse(listener, channel);
             return;
         }
-        channel.closeFuture().addListener(closed -> stay.get().end());
         NettyConnection connection =
                 new NettyConnection(name, ids.incrementAndGet(), channel, stay.get(), limits, tls, ticker);
         connections.add(connection);
@@ -223,19 +241,28 @@ public class TcpServer implements AutoCloseable {
         if (listener.implicitTls()) {
             channel.pipeline().addLast(new CertificateSelector(tls));
         }
-        connection.install(protocol.apply(connection), listener.implicitTls());
+        connection.install(protocol.apply(connection), listener.implicitTls(), isSecured);
         // A block may have come between the look above and the entry into the set that expel() walks through.
         expelUnlessAdmitted(connection);
     }
 
-    private void refuse(ListenerConfig listener, SocketChannel channel) {
+    /** Counts a connection until it closes; refuses it when it is one too many. */
+    private Optional<Guests.Stay> count(ListenerConfig listener, SocketChannel channel, Peer peer) {
+        Optional<Guests.Stay> stay = isClosed.get() ? Optional.empty() : guests.begin(peer);
+        stay.ifPresentOrElse(
+                counted -> channel.closeFuture().addListener(closed -> counted.end()),
+                () -> refuse(listener, channel, peer));
+        return stay;
+    }
+
+    private void refuse(ListenerConfig listener, SocketChannel channel, Peer peer) {
         long times = refusals.next();
         if (times > 0) {
             log.warn(
                     "{}: {} connections were refused, the last one of {}: {} are open, which are the most that this node or that address may have",
                     name,
                     times,
-                    channel.remoteAddress(),
+                    peer.address(),
                     connections.size());
         }
         if (listener.implicitTls()) {

@@ -7,6 +7,7 @@ import dev.agora.core.config.ClusterConfig;
 import dev.agora.core.config.EffectiveSetting;
 import dev.agora.core.config.Origin;
 import dev.agora.core.config.PortSetting;
+import dev.agora.core.config.ProxyConfig;
 import dev.agora.core.config.Secret;
 import dev.agora.core.config.Secrets;
 import dev.agora.core.config.keys.ConfigKey;
@@ -362,6 +363,22 @@ class ConfigLoaderTest {
     void defersMailOverQuotaUnlessToldToRefuse() {
         assertThat(loaded().lmtp().refuseOverQuota()).isFalse();
         assertThat(loaded("--lmtp.over-quota=refuse").lmtp().refuseOverQuota()).isTrue();
+    }
+
+    @Test
+    void readsTheProxiesOfEachPortAndRefusesTheWorld() {
+        assertThat(loaded(
+                                "--proxy.imap-ips=10.0.0.1",
+                                "--proxy.lmtp-ips=10.0.0.2",
+                                "--proxy.jmap-ips=10.0.0.3",
+                                "--proxy.http-ips=10.0.0.4")
+                        .proxy())
+                .isEqualTo(new ProxyConfig(
+                        List.of("10.0.0.1"), List.of("10.0.0.2"), List.of("10.0.0.3"), List.of("10.0.0.4")));
+        assertThat(problems(load("--proxy.lmtp-ips=0.0.0.0/0")))
+                .singleElement()
+                .asString()
+                .contains("proxy.lmtp-ips", "name your proxies");
     }
 
     @Test

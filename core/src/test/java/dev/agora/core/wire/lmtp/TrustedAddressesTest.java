@@ -95,6 +95,11 @@ final class TrustedAddressesTest {
         }
 
         @Override
+        public boolean standsFor(InetAddress client) {
+            throw new IllegalStateException("LMTP names no other client");
+        }
+
+        @Override
         public boolean isSecure() {
             return false;
         }
