@@ -23,6 +23,7 @@ public final class MailboxView {
     private UidSet uids;
     private UidSet gone = UidSet.EMPTY;
     private Position upTo;
+    private Position toldModSeq;
 
     /** The view of a client that has just selected {@code content}. */
     public MailboxView(MailboxContent content, boolean isReadOnly) {
@@ -30,6 +31,7 @@ public final class MailboxView {
         this.info = content.info();
         this.uids = content.uids();
         this.upTo = content.position();
+        this.toldModSeq = info.highestModSeq();
     }
 
     /** The mailbox as of the last update. */
@@ -57,9 +59,14 @@ public final class MailboxView {
         return uids.numberOf(uid);
     }
 
-    /** Position up to which the client was told of all changes. */
+    /** Position up to which changes were taken; the client was told of all, except expunges that are owed. */
     public Position upTo() {
         return upTo;
+    }
+
+    /** The MODSEQ from which the client may resynchronise: it is below each change that the client was not told of (RFC 7162 §3.2). */
+    public Position toldModSeq() {
+        return toldModSeq;
     }
 
     /** Whether messages are gone that the client still numbers. */
@@ -100,6 +107,9 @@ public final class MailboxView {
         gone = gone.without(expunged);
         info = changes.info();
         upTo = changes.upTo();
+        if (gone.isEmpty()) {
+            toldModSeq = changes.isComplete() ? info.highestModSeq() : upTo;
+        }
         own.removeIf(range -> !range.last().isAfter(upTo));
         return new MailboxUpdate(before, expunged, changes.arrived(), changed);
     }

@@ -12,6 +12,11 @@ public sealed interface ImapCommand {
     /** What the reply to it begins with. */
     String tag();
 
+    /** What the session loses when it is answered NO. */
+    default Stake stake() {
+        return Stake.NOTHING;
+    }
+
     /** A command that needs no login. */
     sealed interface OfAnybody extends ImapCommand {}
 
@@ -21,13 +26,37 @@ public sealed interface ImapCommand {
     /** A command that needs a selected mailbox. */
     sealed interface OfMailbox extends ImapCommand {}
 
-    /**
-     * A command that takes or returns message numbers. No number may change before it runs, unless it is a UID command
-     * (RFC 9051 §7.5.1).
-     */
+    /** A command that names or finds messages, by number or by UID. */
     sealed interface OfMessages extends OfMailbox {
         /** Whether it goes by UID. */
         boolean uid();
+
+        /** Whether it takes or returns message numbers, so that none may change before it runs (RFC 9051 §5.5, §7.5.1). */
+        default boolean usesNumbers() {
+            return !uid();
+        }
+    }
+
+    /** A command that finds messages. Its key may name numbers even if it returns UIDs. */
+    sealed interface Searching extends OfMessages {
+        /** What the messages must match. */
+        SearchKey key();
+
+        @Override
+        default boolean usesNumbers() {
+            return !uid() || key().has(SearchKey.Numbers.class);
+        }
+    }
+
+    /** A command that changes or copies messages. */
+    sealed interface Changing extends OfMessages {
+        /** The messages. */
+        MessageSet set();
+
+        /** Whether it has {@code *} for the last message number. */
+        default boolean namesLastNumber() {
+            return !uid() && set() instanceof MessageSet.Named(SequenceSet numbers) && numbers.hasLargest();
+        }
     }
 
     /** CAPABILITY. */
@@ -193,28 +222,26 @@ public sealed interface ImapCommand {
      * SEARCH.
      *
      * @param uid whether UIDs are to be returned
-     * @param charset of the texts, which come decoded; as named, in capitals
      * @param returns options of RETURN; empty with {@code extended} false for the form without RETURN; {@code RETURN ()} is ALL
      * @param extended whether to answer by ESEARCH
      * @param page which results PARTIAL returns (RFC 9394)
      */
     record Search(
-            String tag,
-            boolean uid,
-            Optional<String> charset,
-            Set<SearchReturn> returns,
-            boolean extended,
-            Optional<Page> page,
-            SearchKey key)
-            implements OfMessages {
+            String tag, boolean uid, Set<SearchReturn> returns, boolean extended, Optional<Page> page, SearchKey key)
+            implements Searching {
         /** Copies the set. */
         public Search {
             returns = Set.copyOf(returns);
         }
+
+        @Override
+        public Stake stake() {
+            return returns.contains(SearchReturn.SAVE) ? Stake.SAVED_RESULT : Stake.NOTHING;
+        }
     }
 
     /** SORT; {@code uid} when UIDs are to be returned (RFC 5256 §3). */
-    record Sort(String tag, boolean uid, List<SortKey> order, SearchKey key) implements OfMessages {
+    record Sort(String tag, boolean uid, List<SortKey> order, SearchKey key) implements Searching {
         /** Copies the list. */
         public Sort {
             order = List.copyOf(order);
@@ -222,7 +249,7 @@ public sealed interface ImapCommand {
     }
 
     /** THREAD; {@code uid} when UIDs are to be returned (RFC 5256 §3). */
-    record Threads(String tag, boolean uid, ThreadAlgorithm algorithm, SearchKey key) implements OfMessages {}
+    record Threads(String tag, boolean uid, ThreadAlgorithm algorithm, SearchKey key) implements Searching {}
 
     /**
      * FETCH.
@@ -256,16 +283,16 @@ public sealed interface ImapCommand {
      */
     record Store(
             String tag, boolean uid, MessageSet set, FlagChange change, boolean silent, OptionalLong unchangedSince)
-            implements OfMessages {}
+            implements Changing {}
 
     /** REPLACE of one message by a new one, which may go to another mailbox (RFC 8508). */
-    record Replace(String tag, boolean uid, MessageSet set, String mailbox, NewMessage message) implements OfMessages {}
+    record Replace(String tag, boolean uid, MessageSet set, String mailbox, NewMessage message) implements Changing {}
 
     /** COPY; {@code uid} when the set is of UIDs. */
-    record Copy(String tag, boolean uid, MessageSet set, String mailbox) implements OfMailbox {}
+    record Copy(String tag, boolean uid, MessageSet set, String mailbox) implements Changing {}
 
     /** MOVE; {@code uid} when the set is of UIDs. */
-    record Move(String tag, boolean uid, MessageSet set, String mailbox) implements OfMailbox {}
+    record Move(String tag, boolean uid, MessageSet set, String mailbox) implements Changing {}
 
     /** GETQUOTA; the name of a quota root (RFC 9208 §4.1.2). */
     record GetQuota(String tag, String root) implements OfAccount {}

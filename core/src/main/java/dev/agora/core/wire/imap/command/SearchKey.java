@@ -5,13 +5,13 @@ import java.util.List;
 
 /** One criterion of SEARCH (RFC 9051 §6.4.4, RFC 3501 §6.4.4, RFC 5032, RFC 7162 §3.1.5, RFC 8474 §6). */
 public sealed interface SearchKey {
-    /** Whether a key asks by MODSEQ, so that the reply tells the highest one found (RFC 7162 §3.1.5). */
-    static boolean asksModSeq(SearchKey key) {
-        return switch (key) {
-            case And and -> and.keys().stream().anyMatch(SearchKey::asksModSeq);
-            case Or or -> asksModSeq(or.one()) || asksModSeq(or.other());
-            case Not not -> asksModSeq(not.key());
-            default -> key instanceof ModSeq;
+    /** Whether this key, or one inside it, is of a kind. */
+    default boolean has(Class<? extends SearchKey> kind) {
+        return switch (this) {
+            case And and -> and.keys().stream().anyMatch(key -> key.has(kind));
+            case Or or -> or.one().has(kind) || or.other().has(kind);
+            case Not not -> not.key().has(kind);
+            default -> kind.isInstance(this);
         };
     }
 

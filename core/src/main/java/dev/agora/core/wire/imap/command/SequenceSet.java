@@ -41,6 +41,11 @@ public record SequenceSet(List<Range> ranges) {
         return count == 0 || ranges.stream().anyMatch(range -> range.first() > count || range.last() > count);
     }
 
+    /** Whether it has {@code *}. */
+    public boolean hasLargest() {
+        return ranges.stream().anyMatch(range -> range.first() == LARGEST || range.last() == LARGEST);
+    }
+
     /** Whether a set that {@link #resolve} returned names {@code number}; takes logarithmic time. */
     public boolean containsResolved(long number) {
         int low = 0;

@@ -45,7 +45,7 @@ public final class ImapParser {
             return new Parsed(new ImapParser(tokens, tag).command());
         } catch (BadSyntax bad) {
             String text = String.valueOf(bad.getMessage());
-            return bad.isRefusal() ? new ParseRefusal(tag, text) : new ParseFailure(tag, text);
+            return bad.isRefusal() ? new ParseRefusal(tag, text, tokens.stake()) : new ParseFailure(tag, text);
         }
     }
 

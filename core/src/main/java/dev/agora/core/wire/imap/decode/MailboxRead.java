@@ -5,6 +5,7 @@ import dev.agora.core.wire.imap.command.ListReturn;
 import dev.agora.core.wire.imap.command.ListSelection;
 import dev.agora.core.wire.imap.command.QuickResync;
 import dev.agora.core.wire.imap.command.SequenceSet;
+import dev.agora.core.wire.imap.command.Stake;
 import dev.agora.core.wire.imap.command.StatusItem;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +38,7 @@ final class MailboxRead {
     }
 
     static ImapCommand select(String tag, boolean readOnly, Tokens tokens) throws BadSyntax {
+        tokens.putAtStake(Stake.SELECTION);
         String mailbox = tokens.mailbox();
         boolean[] condstore = {false};
         List<QuickResync> resync = new ArrayList<>();

@@ -1,6 +1,7 @@
 package dev.agora.core.wire.imap.decode;
 
 import dev.agora.core.wire.imap.command.ImapCommand;
+import dev.agora.core.wire.imap.command.Stake;
 
 /** The result of parsing a command. */
 public sealed interface ParseResult {
@@ -14,5 +15,5 @@ public sealed interface ParseResult {
      * A well-formed command with an argument that cannot be served: answer NO with the text, which begins with its
      * response code.
      */
-    record ParseRefusal(String tag, String text) implements ParseResult {}
+    record ParseRefusal(String tag, String text, Stake stake) implements ParseResult {}
 }

@@ -9,6 +9,7 @@ import dev.agora.core.wire.imap.command.SearchKey.Date.Relation;
 import dev.agora.core.wire.imap.command.SearchReturn;
 import dev.agora.core.wire.imap.command.SequenceSet;
 import dev.agora.core.wire.imap.command.SortKey;
+import dev.agora.core.wire.imap.command.Stake;
 import dev.agora.core.wire.imap.command.ThreadAlgorithm;
 import java.nio.charset.Charset;
 import java.nio.charset.IllegalCharsetNameException;
@@ -40,7 +41,7 @@ final class SearchRead {
     }
 
     private ImapCommand search(String tag, boolean uid) throws BadSyntax {
-        Optional<String> named = Optional.empty();
+
         Set<SearchReturn> returns = EnumSet.noneOf(SearchReturn.class);
         boolean extended = false;
         String word = startsWithLetter() ? tokens.word() : "";
@@ -59,11 +60,12 @@ final class SearchRead {
         }
         if (word.equals("CHARSET")) {
             tokens.space();
-            named = Optional.of(charset());
+            tokens.putAtStake(returns.contains(SearchReturn.SAVE) ? Stake.SAVED_RESULT : Stake.NOTHING);
+            charset();
             tokens.space();
             word = "";
         }
-        return new ImapCommand.Search(tag, uid, named, returns, extended, page, keys(word));
+        return new ImapCommand.Search(tag, uid, returns, extended, page, keys(word));
     }
 
     /** All keys to the end; {@code word} is the first one's name when it was read already. */
@@ -113,7 +115,7 @@ final class SearchRead {
     }
 
     private SearchKey keysBehindCharset() throws BadSyntax {
-        var _ = charset();
+        charset();
         tokens.space();
         return keys("");
     }
@@ -136,14 +138,13 @@ final class SearchRead {
         throw new BadSyntax("Unknown SEARCH return option");
     }
 
-    private String charset() throws BadSyntax {
+    private void charset() throws BadSyntax {
         String name = new String(tokens.astring(), StandardCharsets.ISO_8859_1).toUpperCase(Locale.ROOT);
         try {
             if (!Charset.isSupported(name)) {
                 throw BadSyntax.refusal(BAD_CHARSET);
             }
             charset = Charset.forName(name);
-            return name;
         } catch (IllegalCharsetNameException illegal) {
             throw BadSyntax.refusal(BAD_CHARSET);
         }
@@ -191,8 +192,8 @@ final class SearchRead {
         return switch (word) {
             case "NOT" -> new SearchKey.Not(key(depth + 1));
             case "OR" -> or(depth);
-            case "KEYWORD" -> new SearchKey.Flag(tokens.atom());
-            case "UNKEYWORD" -> new SearchKey.Not(new SearchKey.Flag(tokens.atom()));
+            case "KEYWORD" -> keyword();
+            case "UNKEYWORD" -> new SearchKey.Not(keyword());
             case "UID" -> uids();
             case "BCC", "CC", "FROM", "SUBJECT", "TO" -> new SearchKey.Header(word, text());
             case "HEADER" -> header();
@@ -224,6 +225,16 @@ final class SearchRead {
         SearchKey one = key(depth + 1);
         tokens.space();
         return new SearchKey.Or(one, key(depth + 1));
+    }
+
+    /** The grammar wants an atom, but some clients quote every argument. */
+    private SearchKey keyword() throws BadSyntax {
+        boolean isQuoted = tokens.skip('"');
+        String name = tokens.atom();
+        if (isQuoted) {
+            tokens.expect('"');
+        }
+        return new SearchKey.Flag(name);
     }
 
     private SearchKey uids() throws BadSyntax {

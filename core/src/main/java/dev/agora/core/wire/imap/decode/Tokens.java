@@ -5,11 +5,13 @@ import dev.agora.core.wire.imap.command.ModifiedUtf7;
 import dev.agora.core.wire.imap.command.Octets;
 import dev.agora.core.wire.imap.command.Page;
 import dev.agora.core.wire.imap.command.SequenceSet;
+import dev.agora.core.wire.imap.command.Stake;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -24,6 +26,7 @@ final class Tokens {
     private final boolean utf8;
     private int part;
     private int at;
+    private Stake stake = Stake.NOTHING;
 
     Tokens(RawCommand raw, boolean utf8) {
         this.raw = raw;
@@ -44,6 +47,15 @@ final class Tokens {
 
     private static boolean isListCharacter(int octet) {
         return octet == '%' || octet == '*' || isAstringCharacter(octet);
+    }
+
+    /** What the session loses if the command is refused, as far as it was read. */
+    Stake stake() {
+        return stake;
+    }
+
+    void putAtStake(Stake risked) {
+        stake = risked;
     }
 
     /** The next octet; -1 at the end of the command or before a literal. */
@@ -303,6 +315,8 @@ final class Tokens {
         if (name.chars().anyMatch(Character::isISOControl)) {
             throw new BadSyntax("Mailbox name with a control character");
         }
+        // As the store keeps names (RFC 9051 §5.1), so that patterns find them.
+        name = Normalizer.normalize(name, Normalizer.Form.NFC);
         boolean isInbox = name.equalsIgnoreCase("INBOX");
         boolean isBelow = name.length() > 5 && name.charAt(5) == '/' && name.regionMatches(true, 0, "INBOX", 0, 5);
         return isInbox || isBelow ? "INBOX" + name.substring(5) : name;

@@ -163,7 +163,7 @@ public final class Client {
         if (!enabled.isCondstore) {
             enabled.isCondstore = true;
             if (selected != null) {
-                out.untagged("OK " + selected.updates().highestModSeq() + "Highest position");
+                selected.updates().tellHighestModSeq();
             }
         }
     }

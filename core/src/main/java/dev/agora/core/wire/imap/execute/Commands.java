@@ -1,7 +1,9 @@
 package dev.agora.core.wire.imap.execute;
 
+import dev.agora.core.model.UidSet;
 import dev.agora.core.runtime.NoRoomException;
 import dev.agora.core.wire.imap.command.ImapCommand;
+import dev.agora.core.wire.imap.command.Stake;
 import dev.agora.core.wire.imap.decode.ImapParser;
 import dev.agora.core.wire.imap.decode.ParseResult;
 import dev.agora.core.wire.imap.decode.RawCommand;
@@ -29,7 +31,10 @@ public final class Commands {
         switch (ImapParser.parse(raw, client.enabled.isUtf8)) {
             case ParseResult.Parsed(ImapCommand command) -> client.during(() -> performInRoom(command));
             case ParseResult.ParseFailure(String tag, String text) -> client.broken(tag, text);
-            case ParseResult.ParseRefusal(String tag, String text) -> client.out.tagged(tag, "NO " + text);
+            case ParseResult.ParseRefusal(String tag, String text, Stake stake) -> {
+                lose(stake);
+                client.out.tagged(tag, "NO " + text);
+            }
         }
     }
 
@@ -50,9 +55,29 @@ public final class Commands {
                 }
             }
             case ImapCommand.OfMailbox mailbox -> {
-                if (isLoggedIn(command.tag()) && hasSelected(command.tag()) && client.mayTouchMail(command.tag())) {
-                    ofMailbox(mailbox);
+                if (isLoggedIn(command.tag()) && hasSelected(command.tag())) {
+                    if (isReadyFor(mailbox)) {
+                        ofMailbox(mailbox);
+                    } else {
+                        lose(mailbox.stake());
+                    }
                 }
+            }
+        }
+    }
+
+    /** Whether this node can carry out a command in the selected mailbox; if not, the command is answered. */
+    private boolean isReadyFor(ImapCommand.OfMailbox command) {
+        return client.mayTouchMail(command.tag())
+                && (!(command instanceof ImapCommand.OfMessages messages) || client.news.tellBefore(messages));
+    }
+
+    private void lose(Stake stake) {
+        if (client.hasSelected()) {
+            switch (stake) {
+                case NOTHING -> {}
+                case SELECTION -> new SelectCommand(client).closeSelected();
+                case SAVED_RESULT -> client.selected().save(UidSet.EMPTY);
             }
         }
     }
@@ -132,16 +157,7 @@ public final class Commands {
             case ImapCommand.Expunge expunge -> new ExpungeCommand(client).expunge(expunge);
             case ImapCommand.Copy copy -> new CopyCommand(client).copy(copy);
             case ImapCommand.Move move -> new CopyCommand(client).move(move);
-            case ImapCommand.OfMessages messages -> {
-                if (client.news.tellBefore(messages)) {
-                    ofMessages(messages);
-                }
-            }
-        }
-    }
 
-    private void ofMessages(ImapCommand.OfMessages command) {
-        switch (command) {
             case ImapCommand.Search search -> new SearchCommand(client).search(search);
             case ImapCommand.Sort sort -> new SortCommand(client).sort(sort);
             case ImapCommand.Threads threads -> new SortCommand(client).threads(threads);

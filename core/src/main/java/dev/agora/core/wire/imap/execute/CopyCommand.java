@@ -20,7 +20,7 @@ final class CopyCommand {
 
     void copy(ImapCommand.Copy copy) {
         Optional<UidSet> uids = mailbox.named(copy.tag(), copy.set(), copy.uid());
-        Optional<MailboxInfo> target = uids.flatMap(named -> target(copy.tag(), named, copy.mailbox()));
+        Optional<MailboxInfo> target = uids.flatMap(named -> target(copy, named, copy.mailbox()));
         if (target.isEmpty()) {
             return;
         }
@@ -38,7 +38,7 @@ final class CopyCommand {
             return;
         }
         Optional<UidSet> uids = mailbox.named(move.tag(), move.set(), move.uid());
-        Optional<MailboxInfo> target = uids.flatMap(named -> target(move.tag(), named, move.mailbox()));
+        Optional<MailboxInfo> target = uids.flatMap(named -> target(move, named, move.mailbox()));
         if (target.isEmpty()) {
             return;
         }
@@ -54,12 +54,22 @@ final class CopyCommand {
     }
 
     /** Where the messages go; empty when the command was answered. */
-    private Optional<MailboxInfo> target(String tag, UidSet uids, String name) {
+    private Optional<MailboxInfo> target(ImapCommand.Changing command, UidSet uids, String name) {
+        String tag = command.tag();
         if (uids.isEmpty()) {
             client.out.tagged(tag, "OK Nothing to do");
             return Optional.empty();
         }
-        return client.mailbox(tag, name, "TRYCREATE");
+        Optional<MailboxInfo> target = client.mailbox(tag, name, "TRYCREATE");
+        // RFC 2180 §4.4.1. A UID that no message has is no fault (RFC 9051 §6.4.9).
+        if (target.isPresent()
+                && !command.uid()
+                && !uids.without(mailbox.present()).isEmpty()) {
+            client.news.tellAll(false);
+            client.out.tagged(tag, "NO [EXPUNGEISSUED] Some of the messages have been deleted");
+            return Optional.empty();
+        }
+        return target;
     }
 
     private void tell(String tag, CopiedUids copied, String text) {

@@ -48,22 +48,43 @@ final class FetchCommand {
                     .vanishedSince(uids, new Position(fetch.changedSince().orElseThrow()));
         }
         UidSet wanted = fetch.page().map(page -> page.of(named.get())).orElse(named.get());
-        UidSet seen = markSeen(wanted);
-        long changedSince = fetch.changedSince().orElse(-1);
-        mailbox.withSummaries(mailbox.changedAmong(wanted, changedSince), (row, summary) -> {
-            if (row.modSeq().value() > changedSince) {
+        UidSet changed = mailbox.changedAmong(wanted, fetch.changedSince().orElse(0));
+        UidSet seen = markSeen(changed);
+        mailbox.withSummaries(changed, (row, summary) -> {
+            if (isChanged(row)) {
                 tell(row, summary, seen.contains(row.uid()));
             }
         });
+        client.news.tellAfter(fetch.uid());
         client.out.tagged(fetch.tag(), telling.reply());
+    }
+
+    private boolean isChanged(MessageRow row) {
+        return row.modSeq().value() > fetch.changedSince().orElse(-1);
     }
 
     private void tell(MessageRow row, Supplier<Optional<EncodedSummary>> summary, boolean isNewlySeen) {
         List<FetchItem> items = new ArrayList<>(fetch.items());
-        if (isNewlySeen && !items.contains(FetchItem.Simple.FLAGS)) {
-            items.add(FetchItem.Simple.FLAGS);
+        if (isNewlySeen) {
+            mailbox.updates().flagItems(false, false).stream()
+                    .filter(item -> !fetch.items().contains(item))
+                    .forEach(items::add);
         }
         telling.tell(row, summary, items);
+    }
+
+    /** Those that CHANGEDSINCE lets through. */
+    private UidSet changedOf(UidSet uids) {
+        if (fetch.changedSince().isEmpty()) {
+            return uids;
+        }
+        UidSet.Builder changed = new UidSet.Builder();
+        mailbox.messages(uids, row -> {
+            if (isChanged(row)) {
+                changed.add(row.uid().value());
+            }
+        });
+        return changed.build();
     }
 
     /** Sets {@code \Seen} where an item does so; the messages that got it. A failure leaves them unseen: reading goes on. */
@@ -71,7 +92,7 @@ final class FetchCommand {
         if (mailbox.view().isReadOnly() || fetch.items().stream().noneMatch(FetchItem::setsSeen)) {
             return UidSet.EMPTY;
         }
-        UidSet unseen = named.without(mailbox.withFlag("\\Seen"));
+        UidSet unseen = changedOf(named.without(mailbox.withFlag("\\Seen")));
         FlagChange seen = new FlagChange(FlagChange.Mode.ADD, Set.of("\\Seen"));
         if (!unseen.isEmpty()
                 && client.mail.store(client.account(), mailbox.id(), unseen, seen, Optional.empty())

@@ -47,15 +47,14 @@ final class ListCommand {
             return;
         }
         List<MailboxInfo> all = client.mail.mailboxes(client.account());
-        all.forEach(info -> keep(MAILBOX_OCTETS, info.name()));
+        client.workspace().take(octets(all));
         names = all.stream().map(MailboxInfo::name).collect(Collectors.toCollection(TreeSet::new));
         if (!list.returns().metadata().isEmpty()) {
             metadata = client.mail.metadata(client.account());
             metadata.forEach(entry ->
                     keep(NAME_OCTETS + entry.value().map(value -> value.length).orElse(0), entry.name()));
         }
-        List<String> subscribed =
-                list.selection().subscribed() || list.selection().recursiveMatch() ? subscriptions() : List.of();
+        List<String> subscribed = list.selection().subscribed() ? subscriptions() : List.of();
         List<MailboxPattern> patterns = list.patterns().stream()
                 .map(pattern -> new MailboxPattern(list.reference() + pattern))
                 .toList();
@@ -66,10 +65,17 @@ final class ListCommand {
                 client.drainWhenLarge();
             }
         }
-        if (list.selection().subscribed()) {
+        if (!list.selection().specialUse()) {
             listMissing(subscribed, parents, patterns);
         }
         client.ok(list.tag(), "LIST");
+    }
+
+    /** The memory that a list of mailboxes takes. */
+    static long octets(Collection<MailboxInfo> mailboxes) {
+        return mailboxes.stream()
+                .mapToLong(info -> MAILBOX_OCTETS + 2L * info.name().length())
+                .sum();
     }
 
     private List<String> subscriptions() {

@@ -5,7 +5,6 @@ import dev.agora.core.mail.MessageRow;
 import dev.agora.core.mime.EncodedSummary;
 import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.mime.Summary;
-import dev.agora.core.model.Position;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.wire.imap.command.SearchKey;
 import dev.agora.core.wire.imap.content.MessageContent;
@@ -17,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the messages of the selected mailbox that match a key. Confined to one command. */
 final class MessageSearch {
-    private static final Position LATEST = new Position(Long.MAX_VALUE);
 
     private final Client client;
     private final SelectedMailbox mailbox;
@@ -36,7 +34,7 @@ final class MessageSearch {
     Optional<UidSet> find(String tag, SearchKey key) {
         return matching(tag, key).map(found -> {
             // Read after the search, so that an expunge during the search counts too.
-            UidSet present = mailbox.presentAt(LATEST);
+            UidSet present = mailbox.present();
             lacksExpunged = present.size() < mailbox.uids().size();
             return found.and(present);
         });
@@ -48,7 +46,7 @@ final class MessageSearch {
     }
 
     private Optional<UidSet> matching(String tag, SearchKey key) {
-        if (SearchKey.asksModSeq(key)) {
+        if (key.has(SearchKey.ModSeq.class)) {
             client.useCondstore();
         }
         TextHints hints = new TextHints(client.services.search(), client.account());

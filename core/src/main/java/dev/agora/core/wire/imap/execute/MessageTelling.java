@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 final class MessageTelling {
     private final Client client;
     private final SelectedMailbox mailbox;
-    private final FetchWriter writer;
+
     private boolean isComplete = true;
     private boolean allThere = true;
     private Optional<String> unavailable = Optional.empty();
@@ -28,7 +28,6 @@ final class MessageTelling {
     MessageTelling(Client client, SelectedMailbox mailbox) {
         this.client = client;
         this.mailbox = mailbox;
-        this.writer = new FetchWriter(client.out);
     }
 
     /** Tells items of one message; to a client that knows MODSEQ flags with theirs (RFC 7162 §3.2). */
@@ -42,11 +41,7 @@ final class MessageTelling {
         FetchWriter.Need need = FetchWriter.need(items);
         Optional<MessageContent> content = content(row, summary, need);
         if (content.isPresent() || need == FetchWriter.Need.ROW) {
-            if (items.contains(FetchItem.Simple.FLAGS)) {
-                mailbox.updates().learn(row.flags());
-            }
-            isComplete &=
-                    writer.fetch(mailbox.view().numberOf(row.uid()), row, mailbox.isRecent(row.uid()), items, content);
+            isComplete &= mailbox.updates().fetch(row, items, content);
         }
     }
 

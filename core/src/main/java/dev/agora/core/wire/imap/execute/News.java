@@ -129,8 +129,20 @@ final class News {
             }
             awaited = freshness == Freshness.NEWEST ? heard : awaited;
         }
-        tell(arrived() || isHeard, command.uid(), command.uid());
+        // A client that deletes 1:* does not mean mail that it has not heard of.
+        if (!(command instanceof ImapCommand.Changing changing && changing.namesLastNumber())) {
+            tell(arrived() || isHeard, !command.usesNumbers(), command.uid());
+        }
         return true;
+    }
+
+    /** Ends a FETCH or STORE. If it showed a MODSEQ beyond what the client was told, the client gets the changes up to it, or a lower HIGHESTMODSEQ. */
+    void tellAfter(boolean byUid) {
+        Updates updates = client.selected().updates();
+        if (updates.hasShownTooMuch()) {
+            tell(true, byUid, byUid);
+            updates.holdBack();
+        }
     }
 
     /**

@@ -31,8 +31,6 @@ import java.util.TreeSet;
  */
 final class Notifications {
     private static final int MOST_OWN = 64;
-    /** What a known mailbox takes in memory beside its name. */
-    private static final int MAILBOX_OCTETS = 256;
 
     private final Client client;
     private final List<EventGroup> groups;
@@ -72,10 +70,7 @@ final class Notifications {
     /** Takes room for the known mailboxes; false, and nothing is taken, when the sessions of the account have too little left. */
     boolean takeRoom() {
         close();
-        boolean isTaken = known.isEmpty()
-                || room.take(known.values().stream()
-                        .mapToLong(info -> MAILBOX_OCTETS + 2L * info.name().length())
-                        .sum());
+        boolean isTaken = known.isEmpty() || room.take(ListCommand.octets(known.values()));
         if (!isTaken) {
             close();
         }
@@ -173,9 +168,9 @@ final class Notifications {
 
     private void tellName(MailboxInfo old, MailboxInfo info, Map<MailboxId, MailboxInfo> before) {
         boolean isRenamed = !old.name().equals(info.name()) && !followsParent(old, info, before);
-        if (isRenamed && wants(info, MailEvent.MAILBOX_NAME)) {
+        if (isRenamed && wantsEither(old, info, MailEvent.MAILBOX_NAME)) {
             writer.renamed(attributes(info), info.name(), old.name());
-        } else if (old.isSubscribed() != info.isSubscribed() && wants(info, MailEvent.SUBSCRIPTION_CHANGE)) {
+        } else if (old.isSubscribed() != info.isSubscribed() && wantsEither(old, info, MailEvent.SUBSCRIPTION_CHANGE)) {
             writer.list(attributes(info), info.name());
         }
     }
@@ -239,6 +234,11 @@ final class Notifications {
 
     private boolean wants(MailboxInfo info, MailEvent event) {
         return groups.stream().anyMatch(group -> group.events().contains(event) && holds(group.scope(), info));
+    }
+
+    /** A change may take a mailbox out of those that are watched, or bring it in. */
+    private boolean wantsEither(MailboxInfo old, MailboxInfo info, MailEvent event) {
+        return wants(old, event) || wants(info, event);
     }
 
     private static boolean holds(Scope scope, MailboxInfo info) {

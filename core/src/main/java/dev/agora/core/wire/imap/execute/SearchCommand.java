@@ -5,7 +5,6 @@ import dev.agora.core.wire.imap.command.ImapCommand;
 import dev.agora.core.wire.imap.command.SearchKey;
 import dev.agora.core.wire.imap.command.SearchReturn;
 import dev.agora.core.wire.imap.encode.MailboxWriter;
-import java.util.EnumSet;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -24,15 +23,15 @@ final class SearchCommand {
 
     void search(ImapCommand.Search search) {
         Optional<UidSet> found = messages.find(search.tag(), search.key());
+        UidSet named = found.map(all -> named(search, all)).orElse(UidSet.EMPTY);
+        if (search.returns().contains(SearchReturn.SAVE)) {
+            mailbox.save(named);
+        }
         if (found.isEmpty()) {
             return;
         }
-        if (search.returns().contains(SearchReturn.SAVE)) {
-            mailbox.save(toSave(search, found.get()));
-        }
-        OptionalLong modSeq = SearchKey.asksModSeq(search.key())
-                ? highestModSeq(found.get(), search.returns())
-                : OptionalLong.empty();
+        OptionalLong modSeq =
+                search.key().has(SearchKey.ModSeq.class) ? mailbox.highestModSeq(named) : OptionalLong.empty();
         UidSet numbers = search.uid() ? found.get() : mailbox.numbers(found.get());
         MailboxWriter writer = new MailboxWriter(client.out);
         if (!search.extended() && !client.enabled.isRev2) {
@@ -44,13 +43,13 @@ final class SearchCommand {
         messages.ok(search.tag(), "SEARCH");
     }
 
-    /** All that was found, or only what the reply names when it names some (RFC 9051 §6.4.4.1, RFC 9394 §3.2). */
-    private static UidSet toSave(ImapCommand.Search search, UidSet found) {
+    /** All that was found, or only what the reply names when it names some (RFC 9051 §6.4.4.1, RFC 9394 §3.2, RFC 7162 §3.1.10). */
+    private static UidSet named(ImapCommand.Search search, UidSet found) {
         Set<SearchReturn> returns = search.returns();
         if (found.isEmpty()
                 || returns.contains(SearchReturn.ALL)
                 || returns.contains(SearchReturn.COUNT)
-                || returns.equals(Set.of(SearchReturn.SAVE))) {
+                || Set.of(SearchReturn.SAVE).containsAll(returns)) {
             return found;
         }
         UidSet some = search.page().map(page -> page.of(found)).orElse(UidSet.EMPTY);
@@ -61,12 +60,5 @@ final class SearchCommand {
         UidSet first = returns.contains(SearchReturn.MIN) ? UidSet.of(found.first()) : UidSet.EMPTY;
         UidSet last = returns.contains(SearchReturn.MAX) ? UidSet.of(found.last()) : UidSet.EMPTY;
         return first.or(last);
-    }
-
-    /** Of what the reply names: of the first or last message alone when only those were asked for (RFC 7162 §3.1.10). */
-    private OptionalLong highestModSeq(UidSet found, Set<SearchReturn> returns) {
-        boolean isOfEnds = !returns.isEmpty()
-                && EnumSet.of(SearchReturn.MIN, SearchReturn.MAX).containsAll(returns);
-        return mailbox.highestModSeq(isOfEnds && !found.isEmpty() ? ends(found, returns) : found);
     }
 }

@@ -29,10 +29,7 @@ final class SelectCommand {
             client.out.tagged(select.tag(), "BAD QRESYNC was not enabled");
             return;
         }
-        if (client.hasSelected()) {
-            client.unselect();
-            client.out.untagged("OK [CLOSED] The mailbox before is closed");
-        }
+        closeSelected();
         Optional<MailboxInfo> info = client.mailbox(select.tag(), select.mailbox(), "NONEXISTENT");
         if (info.isEmpty()) {
             return;
@@ -55,6 +52,14 @@ final class SelectCommand {
         client.out.tagged(select.tag(), select.readOnly() ? "OK [READ-ONLY] Examined" : "OK [READ-WRITE] Selected");
     }
 
+    /** A SELECT closes the mailbox before it, also when it fails. */
+    void closeSelected() {
+        if (client.hasSelected()) {
+            client.unselect();
+            client.out.untagged("OK [CLOSED] The mailbox before is closed");
+        }
+    }
+
     private void describe(SelectedMailbox mailbox, MailboxContent content) {
         mailbox.updates().flagsInUse(content.keywords());
         client.out.untagged(content.uids().size() + " EXISTS");
@@ -66,7 +71,7 @@ final class SelectCommand {
         MailboxInfo info = content.info();
         client.out.untagged("OK [UIDVALIDITY " + info.uidValidity() + "] UIDs are valid");
         client.out.untagged("OK [UIDNEXT " + info.uidNext() + "] Next UID");
-        client.out.untagged("OK [HIGHESTMODSEQ " + Updates.modSeq(info) + "] Highest position");
+        client.out.untagged("OK [HIGHESTMODSEQ " + mailbox.updates().modSeq() + "] Highest position");
         client.out.untagged("OK [MAILBOXID (" + Ids.of(info.id()) + ")] Id of the mailbox");
         if (client.enabled.isRev2) {
             new MailboxWriter(client.out).list(List.of(), info.name());

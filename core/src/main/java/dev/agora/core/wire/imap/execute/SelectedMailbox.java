@@ -81,6 +81,11 @@ final class SelectedMailbox {
         return view.present().without(client.mail.gone(client.account(), id(), view.upTo(), position));
     }
 
+    /** Those that are still there now. */
+    UidSet present() {
+        return presentAt(new Position(Long.MAX_VALUE));
+    }
+
     /** Those with a system flag. */
     UidSet withFlag(String flag) {
         return client.mail.withFlag(client.account(), id(), flag).and(uids());

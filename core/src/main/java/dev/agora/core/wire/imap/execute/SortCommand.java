@@ -51,7 +51,7 @@ final class SortCommand {
             });
             // RFC 7162 §3.1.9.
             OptionalLong modSeq =
-                    SearchKey.asksModSeq(sort.key()) ? mailbox.highestModSeq(found.get()) : OptionalLong.empty();
+                    sort.key().has(SearchKey.ModSeq.class) ? mailbox.highestModSeq(found.get()) : OptionalLong.empty();
             writer.sort(rows.ids(), modSeq);
             messages.ok(sort.tag(), "SORT");
         }

@@ -1,7 +1,6 @@
 package dev.agora.core.wire.imap.execute;
 
 import dev.agora.core.mail.MailboxChanges;
-import dev.agora.core.mail.MailboxInfo;
 import dev.agora.core.mail.MessageRow;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.UidSet;
@@ -9,6 +8,7 @@ import dev.agora.core.session.MailboxUpdate;
 import dev.agora.core.session.MailboxView;
 import dev.agora.core.wire.imap.command.FetchItem;
 import dev.agora.core.wire.imap.command.SequenceSet;
+import dev.agora.core.wire.imap.content.MessageContent;
 import dev.agora.core.wire.imap.encode.FetchWriter;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -32,6 +32,9 @@ final class Updates {
 
     /** New messages whose items the client wants and has not got yet (RFC 5465 §5.2). */
     private UidSet unfetched = UidSet.EMPTY;
+
+    /** The highest MODSEQ of a message that the client was shown since its last HIGHESTMODSEQ. */
+    private long shownModSeq;
 
     /** Keywords that the client was told of. */
     private final Set<String> keywords = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
@@ -78,6 +81,24 @@ final class Updates {
             tellArrived();
             isComplete = changes.get().isComplete() || client.connection.isClosing();
         }
+        holdBack();
+    }
+
+    /** Whether the client was shown a MODSEQ from which it must not resynchronise, because it may lack an earlier change. */
+    boolean hasShownTooMuch() {
+        return shownModSeq > mailbox.view().toldModSeq().value();
+    }
+
+    /** A client goes on from the highest MODSEQ that it saw, unless HIGHESTMODSEQ names a lower one (RFC 7162 §3.2, §6). */
+    void holdBack() {
+        if (hasShownTooMuch()) {
+            tellHighestModSeq();
+        }
+    }
+
+    void tellHighestModSeq() {
+        client.out.untagged("OK " + highestModSeq() + "Highest position");
+        shownModSeq = 0;
     }
 
     private void tell(MailboxUpdate update, Manner manner) {
@@ -149,14 +170,25 @@ final class Updates {
 
     /** Tells these items of a message, which need no more than its row. */
     void flags(MessageRow row, List<FetchItem> items) {
-        learn(row.flags());
-        fetches.fetch(mailbox.view().numberOf(row.uid()), row, mailbox.isRecent(row.uid()), items, Optional.empty());
+        var _ = fetch(row, items, Optional.empty());
+    }
+
+    /** Tells these items of a message; false when one was left out for its unknown encoding. */
+    boolean fetch(MessageRow row, List<FetchItem> items, Optional<MessageContent> content) {
+        if (items.contains(FetchItem.Simple.FLAGS)) {
+            learn(row.flags());
+        }
+        if (items.contains(FetchItem.Simple.MODSEQ)) {
+            shownModSeq = Math.max(shownModSeq, row.modSeq().value());
+        }
+        return fetches.fetch(mailbox.view().numberOf(row.uid()), row, mailbox.isRecent(row.uid()), items, content);
     }
 
     /** What a FETCH response about flags holds for this client; {@code silent} leaves the flags out (RFC 7162 §3.1.3). */
     List<FetchItem> flagItems(boolean withUid, boolean silent) {
         List<FetchItem> items = new ArrayList<>();
-        if (withUid || client.enabled.isQresync) {
+        // RFC 7162 §3.1, RFC 9051 §7.5.2.
+        if (withUid || client.enabled.isCondstore || client.enabled.isRev2) {
             items.add(FetchItem.Simple.UID);
         }
         if (!silent) {
@@ -173,7 +205,8 @@ final class Updates {
         UidSet gone = client.mail
                 .gone(client.account(), mailbox.id(), since, mailbox.view().upTo())
                 .without(mailbox.uids());
-        vanished("(EARLIER) ", named.ofUids(gone));
+        // RFC 7162 §3.2.6: * reaches to the last UID that was given out.
+        vanished("(EARLIER) ", named.resolve(mailbox.info().uidNext() - 1).ofUids(gone));
     }
 
     private void vanished(String earlier, UidSet uids) {
@@ -184,11 +217,11 @@ final class Updates {
 
     /** The response code with the mailbox's MODSEQ as far as the client was told (RFC 7162 §3.2.7); empty for a client that does not know it. */
     String highestModSeq() {
-        return client.enabled.isCondstore ? "[HIGHESTMODSEQ " + modSeq(mailbox.info()) + "] " : "";
+        return client.enabled.isCondstore ? "[HIGHESTMODSEQ " + modSeq() + "] " : "";
     }
 
     /** RFC 7162 §7: a MODSEQ is at least 1. */
-    static long modSeq(MailboxInfo mailbox) {
-        return Math.max(1, mailbox.highestModSeq().value());
+    long modSeq() {
+        return Math.max(1, mailbox.view().toldModSeq().value());
     }
 }
