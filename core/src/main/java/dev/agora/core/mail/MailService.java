@@ -50,13 +50,13 @@ public interface MailService {
     Optional<MailboxContent> content(AccountId account, MailboxId mailbox);
 
     /**
-     * What changed in a mailbox after a position; empty when it was deleted. Costs what changed, not what the mailbox holds.
+     * The next portion of what changed in a mailbox; empty when it was deleted. Costs what changed, not what the mailbox holds.
      *
      * @param known positions, ascending, whose changes of flags the caller knows: they are left out
      * @param uidNext the first UID that the caller knows nothing of
      */
     Optional<MailboxChanges> changes(
-            AccountId account, MailboxId mailbox, Position since, List<PositionRange> known, long uidNext);
+            AccountId account, MailboxId mailbox, ChangeCursor cursor, List<PositionRange> known, long uidNext);
 
     /**
      * Visits messages in ascending order of UID until the visitor returns false. Those that left the mailbox lately are still to be had, for a session that

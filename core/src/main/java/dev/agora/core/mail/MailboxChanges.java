@@ -8,7 +8,7 @@ import java.util.SortedSet;
 /**
  * The changes of a mailbox after a position, in order. If there are many, it holds only the first ones.
  *
- * @param upTo position up to which these are all changes: the next ones are asked for from there on
+ * @param upTo position up to which the log was read: the next portion begins there
  * @param isComplete whether there are no more
  * @param arrived UIDs of messages that came, and are there
  * @param gone UIDs of messages that left

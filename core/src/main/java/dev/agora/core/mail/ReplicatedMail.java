@@ -150,21 +150,21 @@ public final class ReplicatedMail implements MailService {
 
     @Override
     public Optional<MailboxChanges> changes(
-            AccountId account, MailboxId mailbox, Position since, List<PositionRange> known, long uidNext) {
+            AccountId account, MailboxId mailbox, ChangeCursor cursor, List<PositionRange> known, long uidNext) {
         return store.read(reads -> reads.mailbox(account, mailbox).map(found -> {
             MailboxInfo info = info(found, reads.nameOf(account, found));
             Position now = position(reads, account);
-            if (!found.changes().messages().isAfter(since)) {
+            if (!found.changes().messages().isAfter(cursor.since())) {
                 return new MailboxChanges(
                         info, now, true, UidSet.EMPTY, UidSet.EMPTY, List.of(), Collections.emptySortedSet());
             }
             MessageReads messages = reads.messages(account);
             List<MessageRow> changed = new ArrayList<>();
-            Position[] reached = {since};
-            messages.changedSince(since, known, email -> {
+            Position[] reached = {cursor.reached()};
+            messages.changedSince(cursor.reached(), known, email -> {
                 reached[0] = email.changes().last();
                 email.in(mailbox)
-                        .filter(place -> email.modSeq(mailbox).isAfter(since))
+                        .filter(place -> email.modSeq(mailbox).isAfter(cursor.since()))
                         .ifPresent(place -> changed.add(row(mailbox, place.uid(), email)));
                 return changed.size() < PORTION;
             });
@@ -174,7 +174,7 @@ public final class ReplicatedMail implements MailService {
                     isComplete ? now : reached[0],
                     isComplete,
                     messages.uids(mailbox, Bit.PRESENT, uidNext),
-                    messages.vanished(mailbox, since, now),
+                    messages.vanished(mailbox, cursor.reached(), now),
                     changed,
                     found.keywords());
         }));

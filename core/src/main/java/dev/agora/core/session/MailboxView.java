@@ -107,8 +107,8 @@ public final class MailboxView {
         gone = gone.without(expunged);
         info = changes.info();
         upTo = changes.upTo();
-        if (gone.isEmpty()) {
-            toldModSeq = changes.isComplete() ? info.highestModSeq() : upTo;
+        if (changes.isComplete() && gone.isEmpty()) {
+            toldModSeq = info.highestModSeq();
         }
         own.removeIf(range -> !range.last().isAfter(upTo));
         return new MailboxUpdate(before, expunged, changes.arrived(), changed);

@@ -1,5 +1,6 @@
 package dev.agora.core.wire.imap.execute;
 
+import dev.agora.core.mail.ChangeCursor;
 import dev.agora.core.mail.MailboxChanges;
 import dev.agora.core.mail.MailboxContent;
 import dev.agora.core.mail.MailboxInfo;
@@ -79,16 +80,17 @@ final class SelectCommand {
     }
 
     private void tellSince(SelectedMailbox mailbox, QuickResync resync) {
-        Position from = new Position(resync.modSeq());
+        Position since = new Position(resync.modSeq());
         SequenceSet known = resync.known().orElseGet(SequenceSet::all);
-        mailbox.updates().vanishedSince(known, from);
+        mailbox.updates().vanishedSince(known, since);
         UidSet wanted = known.ofUids(mailbox.uids());
+        Position reached = since;
         boolean isComplete = false;
         while (!isComplete && !client.connection.isClosing()) {
             Optional<MailboxChanges> changes = client.mail.changes(
                     client.account(),
                     mailbox.id(),
-                    from,
+                    new ChangeCursor(since, reached),
                     List.of(),
                     mailbox.info().uidNext());
             for (MessageRow row : changes.map(MailboxChanges::changed).orElse(List.of())) {
@@ -97,7 +99,7 @@ final class SelectCommand {
                     client.drainWhenLarge();
                 }
             }
-            from = changes.map(MailboxChanges::upTo).orElse(from);
+            reached = changes.map(MailboxChanges::upTo).orElse(reached);
             isComplete = changes.map(MailboxChanges::isComplete).orElse(true);
         }
     }

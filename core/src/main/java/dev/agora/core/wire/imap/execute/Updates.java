@@ -1,5 +1,6 @@
 package dev.agora.core.wire.imap.execute;
 
+import dev.agora.core.mail.ChangeCursor;
 import dev.agora.core.mail.MailboxChanges;
 import dev.agora.core.mail.MessageRow;
 import dev.agora.core.model.Position;
@@ -62,7 +63,7 @@ final class Updates {
             Optional<MailboxChanges> changes = client.mail.changes(
                     client.account(),
                     mailbox.id(),
-                    view.upTo(),
+                    new ChangeCursor(view.toldModSeq(), view.upTo()),
                     view.own(),
                     view.info().uidNext());
             if (changes.isEmpty()) {
