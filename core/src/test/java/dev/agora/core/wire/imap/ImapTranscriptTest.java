@@ -223,10 +223,12 @@ final class ImapTranscriptTest {
         try (Socket socket = connect()) {
             send(socket, "a LOGIN anna secret\r\nb APPEND INBOX {1+}\r\nx\r\nc EXAMINE INBOX\r\n");
             readUntil(socket, "Examined\r\n");
+            send(socket, "s SEARCH RETURN (SAVE) ALL\r\n");
+            readUntil(socket, "completed\r\n");
             node.log.unapplied = 1;
             hearOfAChange();
 
-            send(socket, "d FETCH 1 FLAGS\r\n");
+            send(socket, "d SEARCH RETURN (SAVE) ALL\r\n");
             assertThat(readUntil(socket, "\r\n")).startsWith("d NO [UNAVAILABLE] this node is behind");
 
             // The cluster confirms that nothing is missing, so the same position is not asked about again.
@@ -234,8 +236,8 @@ final class ImapTranscriptTest {
             send(socket, "e FETCH 1 FLAGS\r\n");
             readUntil(socket, "e OK");
             node.log.unapplied = 1;
-            send(socket, "f FETCH 1 FLAGS\r\ng LOGOUT\r\n");
-            assertThat(readUntil(socket, "g OK")).contains("f OK");
+            send(socket, "f FETCH $ FLAGS\r\ng LOGOUT\r\n");
+            assertThat(readUntil(socket, "g OK")).contains("f OK").doesNotContain("FLAGS");
         }
     }
 

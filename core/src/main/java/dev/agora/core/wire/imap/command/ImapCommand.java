@@ -12,11 +12,6 @@ public sealed interface ImapCommand {
     /** What the reply to it begins with. */
     String tag();
 
-    /** What the session loses when it is answered NO. */
-    default Stake stake() {
-        return Stake.NOTHING;
-    }
-
     /** A command that needs no login. */
     sealed interface OfAnybody extends ImapCommand {}
 
@@ -52,11 +47,6 @@ public sealed interface ImapCommand {
     sealed interface Changing extends OfMessages {
         /** The messages. */
         MessageSet set();
-
-        /** Whether it has {@code *} for the last message number. */
-        default boolean namesLastNumber() {
-            return !uid() && set() instanceof MessageSet.Named(SequenceSet numbers) && numbers.hasLargest();
-        }
     }
 
     /** CAPABILITY. */
@@ -232,11 +222,6 @@ public sealed interface ImapCommand {
         /** Copies the set. */
         public Search {
             returns = Set.copyOf(returns);
-        }
-
-        @Override
-        public Stake stake() {
-            return returns.contains(SearchReturn.SAVE) ? Stake.SAVED_RESULT : Stake.NOTHING;
         }
     }
 

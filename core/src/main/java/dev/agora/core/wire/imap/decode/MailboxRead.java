@@ -5,7 +5,6 @@ import dev.agora.core.wire.imap.command.ListReturn;
 import dev.agora.core.wire.imap.command.ListSelection;
 import dev.agora.core.wire.imap.command.QuickResync;
 import dev.agora.core.wire.imap.command.SequenceSet;
-import dev.agora.core.wire.imap.command.Stake;
 import dev.agora.core.wire.imap.command.StatusItem;
 import java.util.ArrayList;
 import java.util.List;

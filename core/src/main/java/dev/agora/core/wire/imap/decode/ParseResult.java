@@ -1,7 +1,6 @@
 package dev.agora.core.wire.imap.decode;
 
 import dev.agora.core.wire.imap.command.ImapCommand;
-import dev.agora.core.wire.imap.command.Stake;
 
 /** The result of parsing a command. */
 public sealed interface ParseResult {

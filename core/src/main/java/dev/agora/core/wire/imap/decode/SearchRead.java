@@ -9,7 +9,6 @@ import dev.agora.core.wire.imap.command.SearchKey.Date.Relation;
 import dev.agora.core.wire.imap.command.SearchReturn;
 import dev.agora.core.wire.imap.command.SequenceSet;
 import dev.agora.core.wire.imap.command.SortKey;
-import dev.agora.core.wire.imap.command.Stake;
 import dev.agora.core.wire.imap.command.ThreadAlgorithm;
 import java.nio.charset.Charset;
 import java.nio.charset.IllegalCharsetNameException;
@@ -41,7 +40,6 @@ final class SearchRead {
     }
 
     private ImapCommand search(String tag, boolean uid) throws BadSyntax {
-
         Set<SearchReturn> returns = EnumSet.noneOf(SearchReturn.class);
         boolean extended = false;
         String word = startsWithLetter() ? tokens.word() : "";

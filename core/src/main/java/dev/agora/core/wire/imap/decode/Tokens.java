@@ -5,7 +5,6 @@ import dev.agora.core.wire.imap.command.ModifiedUtf7;
 import dev.agora.core.wire.imap.command.Octets;
 import dev.agora.core.wire.imap.command.Page;
 import dev.agora.core.wire.imap.command.SequenceSet;
-import dev.agora.core.wire.imap.command.Stake;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;

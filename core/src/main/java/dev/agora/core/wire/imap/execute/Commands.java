@@ -3,10 +3,11 @@ package dev.agora.core.wire.imap.execute;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.runtime.NoRoomException;
 import dev.agora.core.wire.imap.command.ImapCommand;
-import dev.agora.core.wire.imap.command.Stake;
+import dev.agora.core.wire.imap.command.SearchReturn;
 import dev.agora.core.wire.imap.decode.ImapParser;
 import dev.agora.core.wire.imap.decode.ParseResult;
 import dev.agora.core.wire.imap.decode.RawCommand;
+import dev.agora.core.wire.imap.decode.Stake;
 
 /**
  * Dispatches each command to the class that carries it out. The switches have no {@code default}: a new case of
@@ -58,8 +59,9 @@ public final class Commands {
                 if (isLoggedIn(command.tag()) && hasSelected(command.tag())) {
                     if (isReadyFor(mailbox)) {
                         ofMailbox(mailbox);
-                    } else {
-                        lose(mailbox.stake());
+                    } else if (mailbox instanceof ImapCommand.Search search
+                            && search.returns().contains(SearchReturn.SAVE)) {
+                        lose(Stake.SAVED_RESULT);
                     }
                 }
             }
@@ -157,7 +159,6 @@ public final class Commands {
             case ImapCommand.Expunge expunge -> new ExpungeCommand(client).expunge(expunge);
             case ImapCommand.Copy copy -> new CopyCommand(client).copy(copy);
             case ImapCommand.Move move -> new CopyCommand(client).move(move);
-
             case ImapCommand.Search search -> new SearchCommand(client).search(search);
             case ImapCommand.Sort sort -> new SortCommand(client).sort(sort);
             case ImapCommand.Threads threads -> new SortCommand(client).threads(threads);

@@ -19,7 +19,7 @@ final class CopyCommand {
     }
 
     void copy(ImapCommand.Copy copy) {
-        Optional<UidSet> uids = mailbox.named(copy.tag(), copy.set(), copy.uid());
+        Optional<UidSet> uids = mailbox.named(copy);
         Optional<MailboxInfo> target = uids.flatMap(named -> target(copy, named, copy.mailbox()));
         if (target.isEmpty()) {
             return;
@@ -37,7 +37,7 @@ final class CopyCommand {
         if (mailbox.refusesChange(move.tag())) {
             return;
         }
-        Optional<UidSet> uids = mailbox.named(move.tag(), move.set(), move.uid());
+        Optional<UidSet> uids = mailbox.named(move);
         Optional<MailboxInfo> target = uids.flatMap(named -> target(move, named, move.mailbox()));
         if (target.isEmpty()) {
             return;

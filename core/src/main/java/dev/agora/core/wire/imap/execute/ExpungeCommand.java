@@ -19,7 +19,7 @@ final class ExpungeCommand {
             return;
         }
         WriteResult<Long> result =
-                expunge(expunge.uids().map(named -> mailbox.named(named, true)).orElseGet(mailbox::uids));
+                expunge(expunge.uids().map(mailbox::namedByUid).orElseGet(mailbox::uids));
         if (result instanceof WriteResult.Done<Long>) {
             client.news.tellAll(expunge.uids().isPresent());
         }

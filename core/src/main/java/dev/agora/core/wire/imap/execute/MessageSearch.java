@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Finds the messages of the selected mailbox that match a key. Confined to one command. */
 final class MessageSearch {
-
     private final Client client;
     private final SelectedMailbox mailbox;
     private @Nullable String unavailable;

@@ -20,7 +20,6 @@ import java.util.function.Supplier;
 final class MessageTelling {
     private final Client client;
     private final SelectedMailbox mailbox;
-
     private boolean isComplete = true;
     private boolean allThere = true;
     private Optional<String> unavailable = Optional.empty();

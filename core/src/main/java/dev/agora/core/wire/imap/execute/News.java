@@ -129,10 +129,8 @@ final class News {
             }
             awaited = freshness == Freshness.NEWEST ? heard : awaited;
         }
-        // A client that deletes 1:* does not mean mail that it has not heard of.
-        if (!(command instanceof ImapCommand.Changing changing && changing.namesLastNumber())) {
-            tell(arrived() || isHeard, !command.usesNumbers(), command.uid());
-        }
+        client.selected().beginCommand();
+        tell(arrived() || isHeard, !command.usesNumbers(), command.uid());
         return true;
     }
 

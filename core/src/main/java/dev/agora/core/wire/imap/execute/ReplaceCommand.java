@@ -24,7 +24,7 @@ final class ReplaceCommand {
         if (mailbox.refusesChange(replace.tag())) {
             return;
         }
-        Optional<UidSet> named = mailbox.named(replace.tag(), replace.set(), replace.uid());
+        Optional<UidSet> named = mailbox.named(replace);
         if (named.isEmpty()) {
             return;
         }

@@ -9,6 +9,7 @@ import dev.agora.core.model.UidSet;
 import dev.agora.core.runtime.Turns;
 import dev.agora.core.search.FoundEmails;
 import dev.agora.core.session.MailboxView;
+import dev.agora.core.wire.imap.command.ImapCommand;
 import dev.agora.core.wire.imap.command.MessageSet;
 import dev.agora.core.wire.imap.command.SequenceSet;
 import dev.agora.core.wire.imap.content.MessageContent;
@@ -30,6 +31,9 @@ final class SelectedMailbox {
     private UidSet recent = UidSet.EMPTY;
 
     private UidSet saved = UidSet.EMPTY;
+
+    /** How many messages the client numbered when it sent the present command. */
+    private int knownCount;
 
     /** Clients fetch a large message in pieces; it is taken apart once. Forgotten when memory runs short, for there may be many clients. */
     private SoftReference<LastRead> lastRead = new SoftReference<>(null);
@@ -116,21 +120,41 @@ final class SelectedMailbox {
         return uids.isEmpty() ? OptionalLong.empty() : OptionalLong.of(highest[0]);
     }
 
-    /** The messages that a command names, as far as the client numbers them. */
-    UidSet named(MessageSet set, boolean uid) {
+    /** The messages that a set of UIDs names, as far as the client numbers them. */
+    UidSet namedByUid(MessageSet set) {
         return switch (set) {
             case MessageSet.Saved _ -> saved.and(uids());
-            case MessageSet.Named(SequenceSet given) -> uid ? given.ofUids(uids()) : given.ofNumbers(uids());
+            case MessageSet.Named(SequenceSet given) -> given.ofUids(uids());
         };
     }
 
-    /** The same; empty when the command was answered: a number that no message has is a mistake of the client (RFC 9051 §9 seq-number), a UID is not. */
+    /** The messages that a command names; empty when it was answered: a number that no message has is a mistake of the client (RFC 9051 §9 seq-number), a UID is not. */
     Optional<UidSet> named(String tag, MessageSet set, boolean uid) {
-        if (!uid && set instanceof MessageSet.Named(SequenceSet numbers) && numbers.exceeds(uids().size())) {
+        return named(tag, set, uid, uids());
+    }
+
+    /** The same for a change. There {@code *} is the last number that the client knew: who deletes {@code 1:*} does not mean mail that came meanwhile. */
+    Optional<UidSet> named(ImapCommand.Changing command) {
+        boolean namesLast = !command.uid()
+                && command.set() instanceof MessageSet.Named(SequenceSet numbers)
+                && numbers.hasLargest();
+        return named(command.tag(), command.set(), command.uid(), namesLast ? uids().first(knownCount) : uids());
+    }
+
+    private Optional<UidSet> named(String tag, MessageSet set, boolean uid, UidSet numbered) {
+        if (uid || !(set instanceof MessageSet.Named(SequenceSet numbers))) {
+            return Optional.of(namedByUid(set));
+        }
+        if (numbers.exceeds(numbered.size())) {
             client.bad(tag, "No such message number");
             return Optional.empty();
         }
-        return Optional.of(named(set, uid));
+        return Optional.of(numbers.ofNumbers(numbered));
+    }
+
+    /** To be called before a command tells of new messages. */
+    void beginCommand() {
+        knownCount = uids().size();
     }
 
     /** The result of the last search that was to be kept. */

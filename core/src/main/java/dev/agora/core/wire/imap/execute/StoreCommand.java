@@ -32,7 +32,7 @@ final class StoreCommand {
         if (mailbox.refusesChange(store.tag())) {
             return;
         }
-        Optional<UidSet> named = mailbox.named(store.tag(), store.set(), store.uid());
+        Optional<UidSet> named = mailbox.named(store);
         if (named.isEmpty()) {
             return;
         }

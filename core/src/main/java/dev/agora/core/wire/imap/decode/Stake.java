@@ -1,4 +1,4 @@
-package dev.agora.core.wire.imap.command;
+package dev.agora.core.wire.imap.decode;
 
 /** What a session loses when a command is answered NO, so that commands which were sent behind it do not act on older state. */
 public enum Stake {
