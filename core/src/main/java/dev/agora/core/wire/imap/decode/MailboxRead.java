@@ -37,6 +37,7 @@ final class MailboxRead {
     }
 
     static ImapCommand select(String tag, boolean readOnly, Tokens tokens) throws BadSyntax {
+        tokens.putAtStake(Stake.SELECTION);
         String mailbox = tokens.mailbox();
         boolean[] condstore = {false};
         List<QuickResync> resync = new ArrayList<>();

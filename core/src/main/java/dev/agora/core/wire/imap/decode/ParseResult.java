@@ -14,5 +14,5 @@ public sealed interface ParseResult {
      * A well-formed command with an argument that cannot be served: answer NO with the text, which begins with its
      * response code.
      */
-    record ParseRefusal(String tag, String text) implements ParseResult {}
+    record ParseRefusal(String tag, String text, Stake stake) implements ParseResult {}
 }

@@ -129,8 +129,18 @@ final class News {
             }
             awaited = freshness == Freshness.NEWEST ? heard : awaited;
         }
-        tell(arrived() || isHeard, command.uid(), command.uid());
+        client.selected().beginCommand();
+        tell(arrived() || isHeard, !command.usesNumbers(), command.uid());
         return true;
+    }
+
+    /** Ends a FETCH or STORE. If it showed a MODSEQ beyond what the client was told, the client gets the changes up to it, or a lower HIGHESTMODSEQ. */
+    void tellAfter(boolean byUid) {
+        Updates updates = client.selected().updates();
+        if (updates.hasShownTooMuch()) {
+            tell(true, byUid, byUid);
+            updates.holdBack();
+        }
     }
 
     /**

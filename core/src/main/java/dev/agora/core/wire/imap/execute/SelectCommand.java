@@ -1,5 +1,6 @@
 package dev.agora.core.wire.imap.execute;
 
+import dev.agora.core.mail.ChangeCursor;
 import dev.agora.core.mail.MailboxChanges;
 import dev.agora.core.mail.MailboxContent;
 import dev.agora.core.mail.MailboxInfo;
@@ -29,10 +30,7 @@ final class SelectCommand {
             client.out.tagged(select.tag(), "BAD QRESYNC was not enabled");
             return;
         }
-        if (client.hasSelected()) {
-            client.unselect();
-            client.out.untagged("OK [CLOSED] The mailbox before is closed");
-        }
+        closeSelected();
         Optional<MailboxInfo> info = client.mailbox(select.tag(), select.mailbox(), "NONEXISTENT");
         if (info.isEmpty()) {
             return;
@@ -55,6 +53,14 @@ final class SelectCommand {
         client.out.tagged(select.tag(), select.readOnly() ? "OK [READ-ONLY] Examined" : "OK [READ-WRITE] Selected");
     }
 
+    /** A SELECT closes the mailbox before it, also when it fails. */
+    void closeSelected() {
+        if (client.hasSelected()) {
+            client.unselect();
+            client.out.untagged("OK [CLOSED] The mailbox before is closed");
+        }
+    }
+
     private void describe(SelectedMailbox mailbox, MailboxContent content) {
         mailbox.updates().flagsInUse(content.keywords());
         client.out.untagged(content.uids().size() + " EXISTS");
@@ -66,7 +72,7 @@ final class SelectCommand {
         MailboxInfo info = content.info();
         client.out.untagged("OK [UIDVALIDITY " + info.uidValidity() + "] UIDs are valid");
         client.out.untagged("OK [UIDNEXT " + info.uidNext() + "] Next UID");
-        client.out.untagged("OK [HIGHESTMODSEQ " + Updates.modSeq(info) + "] Highest position");
+        client.out.untagged("OK [HIGHESTMODSEQ " + mailbox.updates().modSeq() + "] Highest position");
         client.out.untagged("OK [MAILBOXID (" + Ids.of(info.id()) + ")] Id of the mailbox");
         if (client.enabled.isRev2) {
             new MailboxWriter(client.out).list(List.of(), info.name());
@@ -74,16 +80,17 @@ final class SelectCommand {
     }
 
     private void tellSince(SelectedMailbox mailbox, QuickResync resync) {
-        Position from = new Position(resync.modSeq());
+        Position since = new Position(resync.modSeq());
         SequenceSet known = resync.known().orElseGet(SequenceSet::all);
-        mailbox.updates().vanishedSince(known, from);
+        mailbox.updates().vanishedSince(known, since);
         UidSet wanted = known.ofUids(mailbox.uids());
+        Position reached = since;
         boolean isComplete = false;
         while (!isComplete && !client.connection.isClosing()) {
             Optional<MailboxChanges> changes = client.mail.changes(
                     client.account(),
                     mailbox.id(),
-                    from,
+                    new ChangeCursor(since, reached),
                     List.of(),
                     mailbox.info().uidNext());
             for (MessageRow row : changes.map(MailboxChanges::changed).orElse(List.of())) {
@@ -92,7 +99,7 @@ final class SelectCommand {
                     client.drainWhenLarge();
                 }
             }
-            from = changes.map(MailboxChanges::upTo).orElse(from);
+            reached = changes.map(MailboxChanges::upTo).orElse(reached);
             isComplete = changes.map(MailboxChanges::isComplete).orElse(true);
         }
     }
