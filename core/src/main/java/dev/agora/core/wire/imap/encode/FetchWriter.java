@@ -62,7 +62,7 @@ public final class FetchWriter {
     }
 
     /**
-     * Writes one response.
+     * Writes one response, or none when all items are left out.
      *
      * @param sequence its message number
      * @param isRecent whether the session counts it as recent
@@ -71,7 +71,6 @@ public final class FetchWriter {
      */
     public boolean fetch(
             long sequence, MessageRow row, boolean isRecent, List<FetchItem> items, Optional<MessageContent> content) {
-        out.raw("* " + sequence + " FETCH (");
         boolean isComplete = true;
         boolean isFirst = true;
         for (FetchItem item : items) {
@@ -79,7 +78,7 @@ public final class FetchWriter {
                 isComplete = false;
                 continue;
             }
-            out.raw(isFirst ? "" : " ");
+            out.raw(isFirst ? "* " + sequence + " FETCH (" : " ");
             isFirst = false;
             switch (item) {
                 case Simple simple -> simple(simple, row, isRecent, content);
@@ -88,7 +87,9 @@ public final class FetchWriter {
                 case FetchItem.BinarySize size -> binarySize(size, content.orElseThrow());
             }
         }
-        out.raw(")").end();
+        if (!isFirst) {
+            out.raw(")").end();
+        }
         return isComplete;
     }
 

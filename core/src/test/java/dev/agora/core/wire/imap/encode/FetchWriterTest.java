@@ -34,6 +34,9 @@ class FetchWriterTest {
                         fetch.items(),
                         Optional.of(MessageContent.of(bytes)));
         String written = out.drain();
+        if (!complete && written.isEmpty()) {
+            return "no response";
+        }
         assertThat(written).startsWith("* 3 FETCH (").endsWith(")\r\n");
         return (complete ? "" : "incomplete ") + written.substring(11, written.length() - 3);
     }
@@ -143,6 +146,13 @@ class FetchWriterTest {
     void leavesOutBinaryOfAnUnknownEncoding() {
         assertThat(fetch("Content-Transfer-Encoding: x-foo\r\n\r\nx", "(BINARY[1] UID)"))
                 .isEqualTo("incomplete UID 7");
+    }
+
+    /** RFC 9051 §9 msg-att has one item at least. */
+    @Test
+    void writesNoResponseWhenAllItemsAreLeftOut() {
+        assertThat(fetch("Content-Transfer-Encoding: x-foo\r\n\r\nx", "(BINARY[1] BINARY.SIZE[1])"))
+                .isEqualTo("no response");
     }
 
     @Test
