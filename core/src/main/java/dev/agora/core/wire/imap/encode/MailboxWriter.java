@@ -104,18 +104,19 @@ public final class MailboxWriter {
         out.end();
     }
 
-    /** The one quota root of a mailbox. */
-    public void quotaRoot(String mailbox) {
-        out.raw("* QUOTAROOT ").mailbox(mailbox).raw(" \"\"").end();
+    /** The one quota root of a mailbox, or none when the account has no limit: a QUOTA line must name a resource (RFC 9208 §7). */
+    public void quotaRoot(String mailbox, StorageUse use) {
+        out.raw("* QUOTAROOT ")
+                .mailbox(mailbox)
+                .raw(use.quota().isPresent() ? " \"\"" : "")
+                .end();
+        quota(use);
     }
 
-    /** What is taken and may be taken, in units of 1024 octets (RFC 9208 §5.1); nothing without a bound. */
+    /** What is taken and may be taken, in units of 1024 octets (RFC 9208 §5.1); nothing without a limit. */
     public void quota(StorageUse use) {
-        String limits = use.quota().isEmpty()
-                ? ""
-                : "STORAGE " + (use.octets() + KIBIBYTE - 1) / KIBIBYTE + " "
-                        + use.quota().getAsLong() / KIBIBYTE;
-        out.raw("* QUOTA \"\" (" + limits + ")").end();
+        long taken = Math.ceilDiv(use.octets(), KIBIBYTE);
+        use.quota().ifPresent(most -> out.untagged("QUOTA \"\" (STORAGE " + taken + " " + most / KIBIBYTE + ")"));
     }
 
     /** A SORT line, in the order found; with the highest MODSEQ of the messages when the search asked by MODSEQ. */

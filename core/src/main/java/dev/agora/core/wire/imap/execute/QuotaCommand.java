@@ -1,5 +1,6 @@
 package dev.agora.core.wire.imap.execute;
 
+import dev.agora.core.mail.StorageUse;
 import dev.agora.core.wire.imap.command.ImapCommand;
 import dev.agora.core.wire.imap.encode.MailboxWriter;
 
@@ -14,19 +15,22 @@ final class QuotaCommand {
     }
 
     void quota(ImapCommand.GetQuota get) {
-        if (!get.root().isEmpty()) {
-            client.out.tagged(get.tag(), "NO [NONEXISTENT] No such quota root");
-        } else if (client.catchUp(get.tag())) {
-            writer.quota(client.mail.storage(client.account()));
+        if (!client.catchUp(get.tag())) {
+            return;
+        }
+        StorageUse use = client.mail.storage(client.account());
+        if (get.root().isEmpty() && use.quota().isPresent()) {
+            writer.quota(use);
             client.ok(get.tag(), "GETQUOTA");
+        } else {
+            client.out.tagged(get.tag(), "NO [NONEXISTENT] No such quota root");
         }
     }
 
     /** RFC 9208 §4.1.2: the mailbox need not exist. */
     void quotaRoot(ImapCommand.GetQuotaRoot get) {
         if (client.catchUp(get.tag())) {
-            writer.quotaRoot(get.mailbox());
-            writer.quota(client.mail.storage(client.account()));
+            writer.quotaRoot(get.mailbox(), client.mail.storage(client.account()));
             client.ok(get.tag(), "GETQUOTAROOT");
         }
     }
