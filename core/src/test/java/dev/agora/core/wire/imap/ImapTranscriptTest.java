@@ -168,9 +168,11 @@ final class ImapTranscriptTest {
             readUntil(socket, "c OK");
             node.log.leaveBehind(leader);
 
-            send(socket, "d STORE 1 +FLAGS.SILENT (\\Seen)\r\ne SEARCH UNSEEN\r\nf LOGOUT\r\n");
+            send(socket, "d STORE 1 +FLAGS.SILENT (\\Seen)\r\ne SEARCH UNSEEN\r\nf SELECT Sent\r\ng EXPUNGE\r\n");
 
-            assertThat(readUntil(socket, "f OK")).contains("d OK", "e NO [UNAVAILABLE] this node is behind");
+            assertThat(readUntil(socket, "f NO [UNAVAILABLE]"))
+                    .contains("d OK", "e NO [UNAVAILABLE] this node is behind", "* OK [CLOSED]");
+            assertThat(readUntil(socket, "first\r\n")).contains("g BAD Select a mailbox first");
         }
     }
 

@@ -78,14 +78,14 @@ public sealed interface ImapCommand {
     record Namespace(String tag) implements OfAccount {}
 
     /**
-     * SELECT, or EXAMINE.
+     * SELECT, or EXAMINE. It needs a login, but is no {@link OfAccount}: it leaves the selected mailbox before it asks whether mail may be read.
      *
      * @param readOnly whether it is EXAMINE
      * @param condstore whether the parameter CONDSTORE was given (RFC 7162 §3.1.8)
      * @param resync the parameter QRESYNC
      */
     record Select(String tag, String mailbox, boolean readOnly, boolean condstore, Optional<QuickResync> resync)
-            implements OfAccount {}
+            implements ImapCommand {}
 
     /** CREATE; the special uses asked for, {@code \Sent} (RFC 6154 §3), empty for none. */
     record Create(String tag, String mailbox, List<String> uses) implements OfAccount {

@@ -33,24 +33,26 @@ public final class ImapParser {
     /**
      * Reads one command.
      *
-     * @param utf8 whether mailbox names are UTF-8, after ENABLE IMAP4rev2 or UTF8=ACCEPT; else modified UTF-7
+     * @param utf8 whether mailbox names are UTF-8, after ENABLE IMAP4rev2 or UTF8=ACCEPT; else those in US-ASCII are modified UTF-7
      */
     public static ParseResult parse(RawCommand raw, boolean utf8) {
         Tokens tokens = new Tokens(raw, utf8);
         String tag = "*";
+        String name = "";
         try {
             String read = tokens.tag();
             tokens.space();
             tag = read;
-            return new Parsed(new ImapParser(tokens, tag).command());
+            name = tokens.word();
+            return new Parsed(new ImapParser(tokens, tag).command(name));
         } catch (BadSyntax bad) {
             String text = String.valueOf(bad.getMessage());
-            return bad.isRefusal() ? new ParseRefusal(tag, text) : new ParseFailure(tag, text);
+            boolean isSelect = name.equals("SELECT") || name.equals("EXAMINE");
+            return bad.isRefusal() ? new ParseRefusal(tag, text, isSelect) : new ParseFailure(tag, text);
         }
     }
 
-    private ImapCommand command() throws BadSyntax {
-        String name = tokens.word();
+    private ImapCommand command(String name) throws BadSyntax {
         ImapCommand command = bare(name);
         if (command == null) {
             Tokens.Item<ImapCommand> arguments = argued(name);

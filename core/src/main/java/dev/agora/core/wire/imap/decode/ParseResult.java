@@ -13,6 +13,8 @@ public sealed interface ParseResult {
     /**
      * A well-formed command with an argument that cannot be served: answer NO with the text, which begins with its
      * response code.
+     *
+     * @param isSelect whether it is SELECT or EXAMINE, which leave the selected mailbox even when they fail
      */
-    record ParseRefusal(String tag, String text) implements ParseResult {}
+    record ParseRefusal(String tag, String text, boolean isSelect) implements ParseResult {}
 }

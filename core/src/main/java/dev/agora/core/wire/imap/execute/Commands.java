@@ -29,7 +29,12 @@ public final class Commands {
         switch (ImapParser.parse(raw, client.enabled.isUtf8)) {
             case ParseResult.Parsed(ImapCommand command) -> client.during(() -> performInRoom(command));
             case ParseResult.ParseFailure(String tag, String text) -> client.broken(tag, text);
-            case ParseResult.ParseRefusal(String tag, String text) -> client.out.tagged(tag, "NO " + text);
+            case ParseResult.ParseRefusal(String tag, String text, boolean isSelect) -> {
+                if (isSelect) {
+                    new SelectCommand(client).leaveSelected();
+                }
+                client.out.tagged(tag, "NO " + text);
+            }
         }
     }
 
@@ -44,6 +49,11 @@ public final class Commands {
     private void perform(ImapCommand command) {
         switch (command) {
             case ImapCommand.OfAnybody anybody -> ofAnybody(anybody);
+            case ImapCommand.Select select -> {
+                if (isLoggedIn(command.tag())) {
+                    new SelectCommand(client).select(select);
+                }
+            }
             case ImapCommand.OfAccount account -> {
                 if (isLoggedIn(command.tag()) && client.mayTouchMail(command.tag())) {
                     ofAccount(account);
@@ -104,7 +114,6 @@ public final class Commands {
             case ImapCommand.GetQuota get -> new QuotaCommand(client).quota(get);
             case ImapCommand.GetQuotaRoot get -> new QuotaCommand(client).quotaRoot(get);
             case ImapCommand.Compress compress -> compress(compress);
-            case ImapCommand.Select select -> new SelectCommand(client).select(select);
             case ImapCommand.Create create -> new MailboxCommands(client).create(create);
             case ImapCommand.Delete delete -> new MailboxCommands(client).delete(delete);
             case ImapCommand.Rename rename -> new MailboxCommands(client).rename(rename);

@@ -29,9 +29,9 @@ final class SelectCommand {
             client.out.tagged(select.tag(), "BAD QRESYNC was not enabled");
             return;
         }
-        if (client.hasSelected()) {
-            client.unselect();
-            client.out.untagged("OK [CLOSED] The mailbox before is closed");
+        leaveSelected();
+        if (!client.mayTouchMail(select.tag())) {
+            return;
         }
         Optional<MailboxInfo> info = client.mailbox(select.tag(), select.mailbox(), "NONEXISTENT");
         if (info.isEmpty()) {
@@ -53,6 +53,14 @@ final class SelectCommand {
                 .filter(resync -> resync.uidValidity() == mailbox.info().uidValidity())
                 .ifPresent(resync -> tellSince(mailbox, resync));
         client.out.tagged(select.tag(), select.readOnly() ? "OK [READ-ONLY] Examined" : "OK [READ-WRITE] Selected");
+    }
+
+    /** Comes before any NO: commands that the client has sent behind a failed SELECT must not reach the mailbox before (RFC 9051 §6.3.2). */
+    void leaveSelected() {
+        if (client.hasSelected()) {
+            client.unselect();
+            client.out.untagged("OK [CLOSED] The mailbox before is closed");
+        }
     }
 
     private void describe(SelectedMailbox mailbox, MailboxContent content) {
