@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.function.IntPredicate;
 
 /** Reads the tokens of one command from left to right (RFC 9051 §9). Confined to its parse. */
@@ -273,33 +274,40 @@ final class Tokens {
     }
 
     String mailbox() throws BadSyntax {
-        return mailboxName(astring());
+        return checkedName(decodedName(shortText(astring()))
+                .orElseThrow(() -> BadSyntax.refusal("[CANNOT] The name is not modified UTF-7")));
     }
 
     /** A pattern of LIST. */
     String listPattern() throws BadSyntax {
         byte[] bytes = peek() == '"' || isLiteral() ? string() : run(Tokens::isListCharacter);
-        requireShort(bytes);
-        // One that is no name matches none.
-        boolean isName = utf8
-                || ModifiedUtf7.decode(decode(bytes, StandardCharsets.UTF_8)).isPresent();
-        return isName ? mailboxName(bytes) : decode(bytes, StandardCharsets.UTF_8);
+        String sent = shortText(bytes);
+        Optional<String> name = decodedName(sent);
+        // One that is no name is taken as it is.
+        return name.isPresent() ? checkedName(name.get()) : sent;
     }
 
-    private static void requireShort(byte[] name) throws BadSyntax {
+    private static String shortText(byte[] name) throws BadSyntax {
         if (name.length > LONGEST_NAME) {
             throw new BadSyntax("Mailbox name above " + LONGEST_NAME + " octets");
         }
+        return decode(name, StandardCharsets.UTF_8);
     }
 
-    private String mailboxName(byte[] bytes) throws BadSyntax {
-        requireShort(bytes);
-        String name = decode(bytes, StandardCharsets.UTF_8);
-        if (!utf8) {
-            name = ModifiedUtf7.decode(name)
-                    .orElseThrow(() -> BadSyntax.refusal(
-                            "[CANNOT] The name is not modified UTF-7; names in UTF-8 need ENABLE IMAP4rev2"));
+    /**
+     * Empty when the name should be modified UTF-7 and is not. A name beyond US-ASCII can only be UTF-8, so it is taken without ENABLE too: go-imap sends
+     * that to each server that offers IMAP4rev2, and escapes only the ampersand.
+     */
+    private Optional<String> decodedName(String sent) {
+        if (utf8) {
+            return Optional.of(sent);
         }
+        return sent.chars().allMatch(letter -> letter < 0x80)
+                ? ModifiedUtf7.decode(sent)
+                : Optional.of(sent.replace("&-", "&"));
+    }
+
+    private static String checkedName(String name) throws BadSyntax {
         if (name.chars().anyMatch(Character::isISOControl)) {
             throw new BadSyntax("Mailbox name with a control character");
         }

@@ -30,6 +30,7 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reading commands. */
@@ -122,13 +123,15 @@ class ImapParserTest {
                 .isEqualTo(new ImapCommand.Status("a", "x", List.of(StatusItem.MESSAGES, StatusItem.UIDNEXT)));
     }
 
-    @Test
-    void readsUtf8NamesOnlyWhenEnabled() {
+    /** Without ENABLE, go-imap sends UTF-8 and still escapes the ampersand. */
+    @ParameterizedTest
+    @CsvSource({"true, ü &- x, ü &- x", "true, R&D, R&D", "false, ü &- x, ü & x", "false, ü & x, ü & x"})
+    void readsNamesInUtf8(boolean isEnabled, String sent, String name) {
         RawCommand raw = new RawCommand(
-                List.of(Octets.owning("a CREATE \"ü & x\"".getBytes(StandardCharsets.UTF_8))), List.of());
-        assertThat(ImapParser.parse(raw, true))
-                .isEqualTo(new ParseResult.Parsed(new ImapCommand.Create("a", "ü & x", List.of())));
-        assertThat(ImapParser.parse(raw, false)).isInstanceOf(ParseResult.ParseRefusal.class);
+                List.of(Octets.owning(("a CREATE \"" + sent + "\"").getBytes(StandardCharsets.UTF_8))), List.of());
+
+        assertThat(ImapParser.parse(raw, isEnabled))
+                .isEqualTo(new ParseResult.Parsed(new ImapCommand.Create("a", name, List.of())));
     }
 
     @Test
