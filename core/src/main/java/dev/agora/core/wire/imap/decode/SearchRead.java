@@ -255,6 +255,13 @@ final class SearchRead {
     }
 
     private String text() throws BadSyntax {
-        return Tokens.decode(tokens.astring(), charset);
+        byte[] octets = tokens.astring();
+        try {
+            return Tokens.decode(octets, charset);
+        } catch (BadSyntax malformed) {
+            // A literal may hold any octets, so this is a search that cannot be done, and no syntax error (RFC 9051
+            // §6.4.4).
+            throw BadSyntax.refusal("[CANNOT] " + malformed.getMessage());
+        }
     }
 }

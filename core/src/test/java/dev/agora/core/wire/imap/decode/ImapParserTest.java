@@ -134,6 +134,15 @@ class ImapParserTest {
                 .isEqualTo(new ParseResult.Parsed(new ImapCommand.Create("a", name, List.of())));
     }
 
+    /** Jakarta Mail sends Latin-1 after ENABLE UTF8=ACCEPT. After NO it searches by itself; after BAD it gives up. */
+    @Test
+    void refusesASearchTextThatIsNotInItsCharset() {
+        RawCommand raw = new RawCommand(
+                List.of(Octets.owning("a SEARCH SUBJECT \"ü\"".getBytes(StandardCharsets.ISO_8859_1))), List.of());
+
+        assertThat(ImapParser.parse(raw, true)).isInstanceOf(ParseResult.ParseRefusal.class);
+    }
+
     @Test
     void readsListInBothForms() {
         assertThat(command("LIST \"\" *"))
