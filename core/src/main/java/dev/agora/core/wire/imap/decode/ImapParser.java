@@ -33,7 +33,7 @@ public final class ImapParser {
     /**
      * Reads one command.
      *
-     * @param utf8 whether mailbox names are UTF-8, after ENABLE IMAP4rev2 or UTF8=ACCEPT; else modified UTF-7
+     * @param utf8 whether mailbox names are UTF-8, after ENABLE IMAP4rev2 or UTF8=ACCEPT; else those in US-ASCII are modified UTF-7
      */
     public static ParseResult parse(RawCommand raw, boolean utf8) {
         Tokens tokens = new Tokens(raw, utf8);

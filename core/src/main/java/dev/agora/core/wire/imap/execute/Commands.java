@@ -50,6 +50,11 @@ public final class Commands {
     private void perform(ImapCommand command) {
         switch (command) {
             case ImapCommand.OfAnybody anybody -> ofAnybody(anybody);
+            case ImapCommand.Select select -> {
+                if (isLoggedIn(command.tag())) {
+                    new SelectCommand(client).select(select);
+                }
+            }
             case ImapCommand.OfAccount account -> {
                 if (isLoggedIn(command.tag()) && client.mayTouchMail(command.tag())) {
                     ofAccount(account);
@@ -131,7 +136,6 @@ public final class Commands {
             case ImapCommand.GetQuota get -> new QuotaCommand(client).quota(get);
             case ImapCommand.GetQuotaRoot get -> new QuotaCommand(client).quotaRoot(get);
             case ImapCommand.Compress compress -> compress(compress);
-            case ImapCommand.Select select -> new SelectCommand(client).select(select);
             case ImapCommand.Create create -> new MailboxCommands(client).create(create);
             case ImapCommand.Delete delete -> new MailboxCommands(client).delete(delete);
             case ImapCommand.Rename rename -> new MailboxCommands(client).rename(rename);

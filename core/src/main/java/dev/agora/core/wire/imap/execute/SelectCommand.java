@@ -31,6 +31,9 @@ final class SelectCommand {
             return;
         }
         closeSelected();
+        if (!client.mayTouchMail(select.tag())) {
+            return;
+        }
         Optional<MailboxInfo> info = client.mailbox(select.tag(), select.mailbox(), "NONEXISTENT");
         if (info.isEmpty()) {
             return;
@@ -53,7 +56,7 @@ final class SelectCommand {
         client.out.tagged(select.tag(), select.readOnly() ? "OK [READ-ONLY] Examined" : "OK [READ-WRITE] Selected");
     }
 
-    /** A SELECT closes the mailbox before it, also when it fails. */
+    /** Comes before any NO: commands that the client has sent behind a failed SELECT must not reach the mailbox before (RFC 9051 §6.3.2). */
     void closeSelected() {
         if (client.hasSelected()) {
             client.unselect();
