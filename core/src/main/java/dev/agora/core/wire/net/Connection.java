@@ -51,6 +51,6 @@ public interface Connection {
     /** Runs {@code task} between the handler's other calls; dropped when the connection is gone. Never blocks; any thread. */
     void post(Runnable task);
 
-    /** Runs {@code task} like {@link #post} after {@code delay}; the result cancels it. */
+    /** Runs {@code task} like {@link #post} after {@code delay}; the result cancels it, and so does the end of the connection. */
     Runnable after(Duration delay, Runnable task);
 }

@@ -95,8 +95,8 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
                 timer.cancel(false);
             }
             tasks.execute(() -> {
-                protocol.closed();
                 endCompression();
+                protocol.closed();
             });
         });
     }
@@ -293,6 +293,10 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
                         }),
                         delay.toNanos(),
                         TimeUnit.NANOSECONDS);
+        // A timer holds the whole connection in memory until it is due.
+        ChannelFutureListener cancel = _ -> timer.cancel(false);
+        channel.closeFuture().addListener(cancel);
+        timer.addListener(_ -> channel.closeFuture().removeListener(cancel));
         return () -> timer.cancel(false);
     }
 

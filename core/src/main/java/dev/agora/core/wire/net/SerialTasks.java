@@ -1,7 +1,6 @@
 package dev.agora.core.wire.net;
 
 import dev.agora.core.runtime.UnavailableException;
-import io.netty.util.internal.OutOfDirectMemoryError;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -55,12 +54,12 @@ final class SerialTasks {
             log.debug("{}: the server has closed, a task is dropped", name);
         } catch (UnavailableException away) {
             turnAway("This node cannot reach the mail at the moment: try again", String.valueOf(away.getMessage()));
-        } catch (RuntimeException | StackOverflowError fault) {
-            log.error("{}: a task failed; the connection is closed", name, fault);
-            turnAway("Internal error: see this node's log", fault.getClass().getName());
-        } catch (OutOfDirectMemoryError full) {
+        } catch (OutOfMemoryError full) { // Of buffers outside the heap: a full heap ends the node.
             log.warn("{}: the connection is closed, there is no memory for what it sends: {}", name, full.getMessage());
             owner.cut();
+        } catch (RuntimeException | Error fault) { // Else no later task would run, not even the one that cleans up.
+            log.error("{}: a task failed; the connection is closed", name, fault);
+            turnAway("Internal error: see this node's log", fault.getClass().getName());
         }
     }
 

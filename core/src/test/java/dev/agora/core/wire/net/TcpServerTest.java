@@ -2,10 +2,12 @@ package dev.agora.core.wire.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.model.HostPort;
 import dev.agora.core.runtime.Ticker;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -14,7 +16,9 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** Listening and the limit of connections. */
@@ -124,6 +128,39 @@ final class TcpServerTest {
         }
     }
 
+    @Test
+    void saysGoodbyeWhenTheProtocolMeetsAnError() throws IOException {
+        try (TcpServer server = server(0, true, 10)) {
+            server.start();
+            try (Socket client = connect(server)) {
+                client.getOutputStream().write('E');
+
+                assertThat(new String(client.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
+                        .endsWith("Internal error: see this node's log");
+            }
+        }
+    }
+
+    @Test
+    void letsGoOfAClosedConnectionThoughItsTimerIsNotDue() throws IOException {
+        List<WeakReference<Connection>> made = new CopyOnWriteArrayList<>();
+        try (TcpServer server = server(0, true, limits(10), connection -> {
+            made.add(new WeakReference<>(connection));
+            var _ = connection.after(Duration.ofDays(1), connection::close);
+            return new Greeting(connection);
+        })) {
+            server.start();
+            try (Socket client = connect(server)) {
+                assertThat(client.getInputStream().read()).isEqualTo('h');
+            }
+
+            await().until(() -> {
+                System.gc();
+                return made.getFirst().refersTo(null);
+            });
+        }
+    }
+
     private static Socket connect(TcpServer server) throws IOException {
         Socket socket = new Socket(
                 InetAddress.getLoopbackAddress(), server.boundPort("test").orElseThrow());
@@ -131,21 +168,23 @@ final class TcpServerTest {
         return socket;
     }
 
-    private static TcpServer server(int port, boolean isRequired, int most) {
-        ListenerConfig listener =
-                new ListenerConfig("test", new HostPort("127.0.0.1", port), false, "test.port", isRequired);
-        Duration minute = Duration.ofMinutes(1);
-        return new TcpServer(
-                "test",
-                List.of(listener),
-                new NetLimits(most, 4096, minute, minute, 1),
-                TlsContextSource.none(),
-                Greeting::new,
-                "full\r\n",
-                Ticker.system());
+    private static NetLimits limits(int most) {
+        return new NetLimits(most, 4096, Duration.ofMinutes(1), Duration.ofMinutes(1), 1);
     }
 
-    /** Says h and why it ends, and fails on an exclamation mark. */
+    private static TcpServer server(int port, boolean isRequired, int most) {
+        return server(port, isRequired, limits(most), Greeting::new);
+    }
+
+    private static TcpServer server(
+            int port, boolean isRequired, NetLimits limits, Function<Connection, ConnectionHandler> protocol) {
+        ListenerConfig listener =
+                new ListenerConfig("test", new HostPort("127.0.0.1", port), false, "test.port", isRequired);
+        return new TcpServer(
+                "test", List.of(listener), limits, TlsContextSource.none(), protocol, "full\r\n", Ticker.system());
+    }
+
+    /** Says h and why it ends, and fails on an exclamation mark or an E. */
     private record Greeting(Connection connection) implements ConnectionHandler {
         @Override
         public void opened() {
@@ -154,8 +193,12 @@ final class TcpServerTest {
 
         @Override
         public void received(ByteBuffer input) {
-            if (input.get() == '!') {
+            byte word = input.get();
+            if (word == '!') {
                 throw new IllegalStateException("a fault of the protocol");
+            }
+            if (word == 'E') {
+                throw new InternalError("a mapped file cannot be read");
             }
         }
 
