@@ -4,8 +4,10 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.Position;
 import dev.agora.core.notify.PositionNotifier;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -53,9 +55,10 @@ public final class Sessions {
     /** The protocol, account and credential of a session. */
     public record Who(String protocol, AccountId account, String credential) {}
 
-    /** One user's session. */
+    /** One user's session. Its watches are confined to its connection. */
     public final class Session implements AutoCloseable {
         private final Who who;
+        private final List<Watch> watches = new ArrayList<>(1);
 
         /** Published to the connection; null while the session may go on. */
         private volatile @Nullable String reason;
@@ -98,21 +101,27 @@ public final class Sessions {
 
         /** The same for changes of any of these types in an account that the user may read. */
         public Watch watch(AccountId account, Set<ChangeType> types, Runnable changed) {
-            return new Watch(account, types, changed);
+            Watch watch = new Watch(this, account, types, changed);
+            watches.add(watch);
+            return watch;
         }
 
+        /** Ends the session and its watches. */
         @Override
         public void close() {
             open.remove(this);
+            List.copyOf(watches).forEach(Watch::close);
         }
     }
 
     /** A subscription to an account's changes. After one notification, further changes wait until {@link #rearm}. */
     public final class Watch implements AutoCloseable {
         private final AtomicBoolean isDirty = new AtomicBoolean();
+        private final Session session;
         private final PositionNotifier.Registration registration;
 
-        private Watch(AccountId account, Set<ChangeType> wanted, Runnable changed) {
+        private Watch(Session session, AccountId account, Set<ChangeType> wanted, Runnable changed) {
+            this.session = session;
             registration = notifier.listen(account, (types, position) -> {
                 if (!Collections.disjoint(types, wanted) && isDirty.compareAndSet(false, true)) {
                     changed.run();
@@ -128,6 +137,7 @@ public final class Sessions {
         @Override
         public void close() {
             registration.close();
+            session.watches.remove(this);
         }
     }
 }

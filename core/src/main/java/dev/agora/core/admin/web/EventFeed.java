@@ -40,7 +40,7 @@ final class EventFeed implements AdminSink {
     /** Answers a request with a stream that ends when the browser goes, or may read no more. */
     static void begin(HttpExchange exchange, AdminStream tail, BooleanSupplier mayRead) {
         EventFeed feed = new EventFeed(exchange, mayRead);
-        exchange.onClosed(feed.closed::countDown);
+        exchange.onOver(feed.closed::countDown);
         exchange.begin(200, AdminReplies.fields(Map.of("Content-Type", "text/event-stream")), OptionalLong.empty());
         feed.signOfLife();
         Thread.ofVirtual().name("admin-events").start(() -> feed.follow(tail));

@@ -23,6 +23,9 @@ final class HttpConnection implements ConnectionHandler, HttpReader.Taker {
     /** A head as short as this needs no allowance: whoever wants something small gets it. */
     private static final int FREE_OCTETS = 2048;
 
+    /** The reader keeps no more of one request. */
+    private static final int MOST_KEPT = 64 * 1024;
+
     private static final Duration BODY_TIME = Duration.ofMinutes(15);
     /** Bytes that are read and dropped after an early answer, so that the client gets to see it. */
     private static final long MOST_DROPPED = 64L << 20;
@@ -37,7 +40,10 @@ final class HttpConnection implements ConnectionHandler, HttpReader.Taker {
     private HttpBody body = HttpBody.IGNORED;
     private @Nullable Runnable deadline;
     private long dropped;
-    private long headOctets;
+    private long requestOctets;
+
+    /** The longest request since somebody logged in. The reader's buffers stay as large, so its room stays taken. */
+    private long counted = FREE_OCTETS;
 
     HttpConnection(Connection connection, HttpService service, ProtocolWatch watch, Allowance room, WallClock clock) {
         this.connection = connection;
@@ -75,7 +81,7 @@ final class HttpConnection implements ConnectionHandler, HttpReader.Taker {
         if (exchange == null && deadline == null) {
             expect(HEAD_TIME);
         }
-        if (exchange == null && !hasRoom(input.remaining())) {
+        if ((exchange == null || !exchange.isKnown()) && !hasRoom(input.remaining())) {
             connection.close();
             return;
         }
@@ -83,8 +89,10 @@ final class HttpConnection implements ConnectionHandler, HttpReader.Taker {
     }
 
     private boolean hasRoom(int octets) {
-        headOctets += octets;
-        return headOctets <= FREE_OCTETS || room.take(octets);
+        requestOctets = Math.min(MOST_KEPT, requestOctets + octets);
+        long more = requestOctets - counted;
+        counted = Math.max(counted, requestOctets);
+        return more <= 0 || room.take(more);
     }
 
     /** A stream has the connection to itself. */
@@ -106,8 +114,6 @@ final class HttpConnection implements ConnectionHandler, HttpReader.Taker {
 
     @Override
     public void head(HttpRequest request, boolean isOldClient) {
-        headOctets = 0;
-        room.giveBack();
         expect(BODY_TIME);
         HttpExchange begun = new HttpExchange(connection, request, clock, isOldClient);
         exchange = begun;
@@ -116,6 +122,10 @@ final class HttpConnection implements ConnectionHandler, HttpReader.Taker {
             body = service.begin(begun);
         } catch (RuntimeException fault) {
             fail(begun, fault);
+        }
+        if (begun.isKnown()) {
+            counted = FREE_OCTETS;
+            room.giveBack();
         }
         boolean waits =
                 request.field("Expect").filter("100-continue"::equalsIgnoreCase).isPresent();
@@ -161,6 +171,7 @@ final class HttpConnection implements ConnectionHandler, HttpReader.Taker {
             return;
         }
         settle();
+        requestOctets = 0;
         if (whole.isBegun()) {
             abort();
         } else {

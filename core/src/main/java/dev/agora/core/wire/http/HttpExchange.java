@@ -28,10 +28,11 @@ public final class HttpExchange {
     private final WallClock clock;
     private final boolean isOldClient;
     private boolean keepsConnection;
+    private boolean isKnown;
     private boolean isBegun;
     private boolean isEnded;
     private boolean isChunked;
-    private Runnable onClosed = () -> {};
+    private Runnable release = () -> {};
     private Consumer<ByteBuffer> listener = bytes -> {};
     private Duration mostSilence = STREAM_IDLE;
 
@@ -51,7 +52,12 @@ public final class HttpExchange {
 
     /** Whoever asks has logged in. */
     public void known() {
+        isKnown = true;
         connection.known();
+    }
+
+    boolean isKnown() {
+        return isKnown;
     }
 
     /** Where the client is. */
@@ -146,6 +152,7 @@ public final class HttpExchange {
         if (!keepsConnection) {
             connection.close();
         }
+        release.run();
     }
 
     /** Runs {@code task} on the connection's thread, unless it is gone; for all threads. */
@@ -158,9 +165,13 @@ public final class HttpExchange {
         return connection.after(delay, task);
     }
 
-    /** Calls {@code closed} when the connection is gone before the answer was whole. */
-    public void onClosed(Runnable closed) {
-        onClosed = closed;
+    /** Calls {@code over} once, when the answer is whole or the connection is gone; after those that were given earlier. */
+    public void onOver(Runnable over) {
+        Runnable earlier = release;
+        release = () -> {
+            earlier.run();
+            over.run();
+        };
     }
 
     /** Hands what the client says on, after an answer that makes the connection a stream, to {@code taker}; ends the connection when it is silent for so long. */
@@ -180,7 +191,7 @@ public final class HttpExchange {
     void closed() {
         if (!isEnded) {
             isEnded = true;
-            onClosed.run();
+            release.run();
         }
     }
 }

@@ -6,13 +6,16 @@ import io.netty.handler.codec.DecoderResult;
 import io.netty.handler.codec.TooLongFrameException;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpDecoderConfig;
+import io.netty.handler.codec.http.HttpMessage;
 import io.netty.handler.codec.http.HttpObject;
 import io.netty.handler.codec.http.HttpRequestDecoder;
 import io.netty.handler.codec.http.HttpVersion;
 import io.netty.handler.codec.http.LastHttpContent;
 import io.netty.handler.codec.http.QueryStringDecoder;
+import io.netty.util.AsciiString;
 import io.netty.util.ReferenceCountUtil;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -27,9 +30,14 @@ import java.util.TreeMap;
 final class HttpReader implements AutoCloseable {
     private static final int LONGEST_LINE = 8 * 1024;
     private static final int MOST_HEADER_OCTETS = 32 * 1024;
+
+    /** A field of five octets takes two hundred in memory. */
+    private static final int MOST_FIELDS = 100;
+
+    private static final int MOST_PARAMETERS = 32;
     private static final int PIECE_OCTETS = 64 * 1024;
 
-    private final EmbeddedChannel decoder = new EmbeddedChannel(new HttpRequestDecoder(new HttpDecoderConfig()
+    private final EmbeddedChannel decoder = new EmbeddedChannel(new Decoder(new HttpDecoderConfig()
             .setMaxInitialLineLength(LONGEST_LINE)
             .setMaxHeaderSize(MOST_HEADER_OCTETS)
             .setMaxChunkSize(PIECE_OCTETS)
@@ -106,7 +114,7 @@ final class HttpReader implements AutoCloseable {
             taker.malformed(400, "a body is chunked, or has a Content-Length");
             return;
         }
-        QueryStringDecoder target = new QueryStringDecoder(head.uri());
+        QueryStringDecoder target = new QueryStringDecoder(head.uri(), StandardCharsets.UTF_8, true, MOST_PARAMETERS);
         Map<String, String> query = new HashMap<>();
         try {
             target.parameters().forEach((name, values) -> query.put(name, values.getLast()));
@@ -120,5 +128,28 @@ final class HttpReader implements AutoCloseable {
     @Override
     public void close() {
         decoder.finishAndReleaseAll();
+    }
+
+    /** Counts the fields of each request, with those of its trailer. */
+    private static final class Decoder extends HttpRequestDecoder {
+        private int fields;
+
+        Decoder(HttpDecoderConfig config) {
+            super(config);
+        }
+
+        @Override
+        protected HttpMessage createMessage(String[] firstLine) throws Exception {
+            fields = 0;
+            return super.createMessage(firstLine);
+        }
+
+        @Override
+        protected AsciiString splitHeaderName(byte[] line, int start, int length) {
+            if (++fields > MOST_FIELDS) {
+                throw new TooLongFrameException("a request has at most " + MOST_FIELDS + " fields");
+            }
+            return super.splitHeaderName(line, start, length);
+        }
     }
 }

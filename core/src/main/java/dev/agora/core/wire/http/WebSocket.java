@@ -4,6 +4,7 @@ import dev.agora.core.runtime.Allowance;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.CodecException;
 import io.netty.handler.codec.http.websocketx.CloseWebSocketFrame;
@@ -47,7 +48,6 @@ public final class WebSocket {
     private final Allowance room;
     private final Taker taker;
     private final EmbeddedChannel codec;
-    private boolean isOver;
 
     /** Receives the client's text messages. */
     public interface Taker {
@@ -71,7 +71,12 @@ public final class WebSocket {
                 new WebSocket13FrameEncoder(false),
                 new WebSocket13FrameDecoder(strict),
                 new Utf8FrameValidator(),
-                new WebSocketFrameAggregator(mostOctets));
+                new WebSocketFrameAggregator(mostOctets) {
+                    @Override
+                    public void channelInactive(ChannelHandlerContext context) {
+                        // Netty would throw when a client goes within a text. It releases the half text in any case.
+                    }
+                });
     }
 
     /** Whether a request wants to become a WebSocket in which {@code protocol} is spoken; one that does not has been answered. */
@@ -140,7 +145,7 @@ public final class WebSocket {
                 OptionalLong.empty());
         WebSocket socket = new WebSocket(exchange, mostOctets, room, taker);
         exchange.listen(MOST_SILENCE, socket::read);
-        exchange.onClosed(socket::over);
+        exchange.onOver(socket::over);
         var _ = exchange.after(PING_PERIOD, socket::ping);
         return socket;
     }
@@ -237,16 +242,12 @@ public final class WebSocket {
                 send(new CloseWebSocketFrame(status));
             }
             exchange.end();
-            over();
         }
     }
 
     private void over() {
-        if (!isOver) {
-            isOver = true;
-            room.giveBack();
-            codec.finishAndReleaseAll();
-            taker.closed();
-        }
+        room.giveBack();
+        codec.finishAndReleaseAll();
+        taker.closed();
     }
 }

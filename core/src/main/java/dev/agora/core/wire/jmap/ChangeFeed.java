@@ -40,9 +40,10 @@ final class ChangeFeed implements AutoCloseable {
 
     /** The dependencies of a feed. */
     record Parts(MailObjects mail, Sessions sessions, Authenticator authenticator, Ticker ticker, Duration throttle) {
-        /** Opens the session of a client that stays; {@code end} runs on its connection when the user may not go on. */
+        /** Opens a session that lasts as long as the exchange; {@code end} runs on its connection when the user may not go on. */
         Sessions.Session open(HttpExchange exchange, User user, Runnable end) {
             Sessions.Session session = sessions.open(new Sessions.Who("jmap", user.account(), user.credential()));
+            exchange.onOver(session::close);
             session.onEnd(_ -> exchange.post(end));
             if (!authenticator.isCurrent(user.account(), user.credential())) {
                 session.end(Sessions.REVOKED);

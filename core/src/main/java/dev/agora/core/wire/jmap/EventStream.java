@@ -1,7 +1,6 @@
 package dev.agora.core.wire.jmap;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.agora.core.session.Sessions;
 import dev.agora.core.wire.http.HttpExchange;
 import dev.agora.core.wire.http.HttpRequest;
 import dev.agora.core.wire.jmap.call.ChangeTypes;
@@ -22,7 +21,6 @@ final class EventStream {
     private final HttpExchange exchange;
     private final boolean endsWithState;
     private final long ping;
-    private final Sessions.Session session;
     private final ChangeFeed feed;
 
     private EventStream(HttpExchange exchange, User user, ChangeFeed.Parts parts) {
@@ -31,12 +29,11 @@ final class EventStream {
         this.endsWithState = request.parameter("closeafter").equals("state");
         String wish = request.parameter("ping");
         this.ping = wish.matches("[0-9]{1,9}") ? Math.min(LONGEST_PING, Long.parseLong(wish)) : 0;
-        this.session = parts.open(exchange, user, this::end);
         String types = request.parameter("types");
         this.feed = new ChangeFeed(
                 exchange,
                 user,
-                session,
+                parts.open(exchange, user, exchange::end),
                 ChangeTypes.Wanted.of(ChangeTypes.of(types), Arrays.stream(types.split(",", -1))),
                 request.field("Last-Event-ID").orElse(""),
                 parts,
@@ -49,43 +46,36 @@ final class EventStream {
     }
 
     private void begin() {
-        exchange.onClosed(this::release);
+        exchange.onOver(feed::close);
         exchange.begin(200, Replies.fields(Map.of("Content-Type", "text/event-stream")), OptionalLong.empty());
         write(":\n\n");
         feed.look();
-        var _ = exchange.after(pause(), this::ping);
+        schedulePing();
     }
 
-    private Duration pause() {
-        return ping == 0 ? KEPT_OPEN : Duration.ofSeconds(ping);
+    /** A stream may end with its first state, and its connection may serve further requests. */
+    private void schedulePing() {
+        if (!exchange.isEnded()) {
+            var _ = exchange.after(ping == 0 ? KEPT_OPEN : Duration.ofSeconds(ping), this::ping);
+        }
     }
 
     private void tell(ObjectNode change, String mark) {
         write("event: state\nid: " + mark + "\ndata: " + new String(Json.write(change), StandardCharsets.UTF_8)
                 + "\n\n");
         if (endsWithState) {
-            end();
+            exchange.end();
         }
     }
 
     private void ping() {
         if (!exchange.isEnded()) {
             write(ping == 0 ? ":\n\n" : "event: ping\ndata: {\"interval\":" + ping + "}\n\n");
-            var _ = exchange.after(pause(), this::ping);
+            schedulePing();
         }
     }
 
     private void write(String text) {
         exchange.write(ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
-    }
-
-    private void end() {
-        release();
-        exchange.end();
-    }
-
-    private void release() {
-        feed.close();
-        session.close();
     }
 }

@@ -106,6 +106,5 @@ final class JmapSocket implements WebSocket.Taker {
     @Override
     public void closed() {
         disable();
-        session.close();
     }
 }

@@ -196,7 +196,18 @@ final class HttpServerTest {
     }
 
     @Test
-    void boundsTheHeadsOfAnAddressTogether() throws IOException {
+    void boundsTheFieldsOfEachRequest() throws IOException {
+        String head = "GET /a HTTP/1.1\r\nHost: x\r\n" + "a:b\r\n".repeat(99);
+
+        assertThat(talk(head + "\r\n" + head + "\r\n" + head + "Connection: close\r\n\r\n"))
+                .containsSubsequence("200 OK", "200 OK", "HTTP/1.1 431 ");
+    }
+
+    /** The head is unfinished, or whole while the body does not come, or the same octets are a trailer. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"X: %s", "X: %s\r\nContent-Length: 1\r\n\r\n", "Transfer-Encoding: chunked\r\n\r\n0\r\nX: %s"})
+    void boundsTheHeadsOfAnAddressTogether(String fields) throws IOException {
         List<Socket> flood = new ArrayList<>();
         try {
             int cut = 0;
@@ -206,7 +217,7 @@ final class HttpServerTest {
                 flood.add(socket);
                 socket.setSoTimeout(client < 200 ? 1 : 2_000);
                 socket.getOutputStream()
-                        .write(("GET / HTTP/1.1\r\nHost: x\r\nX: " + "a".repeat(30_000))
+                        .write(("GET / HTTP/1.1\r\nHost: x\r\n" + fields.replace("%s", "a".repeat(30_000)))
                                 .getBytes(StandardCharsets.US_ASCII));
                 cut += client < 200 || isOpen(socket) ? 0 : 1;
             }

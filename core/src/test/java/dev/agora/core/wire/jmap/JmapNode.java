@@ -31,6 +31,7 @@ import dev.agora.core.session.Sessions;
 import dev.agora.core.store.NoOtherNodes;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.OperationResult;
+import dev.agora.core.store.remote.StoreUnreachableException;
 import dev.agora.core.submission.OwnUsers;
 import dev.agora.core.wire.http.HttpServer;
 import dev.agora.core.wire.jmap.call.Json;
@@ -74,6 +75,11 @@ final class JmapNode implements AutoCloseable {
 
     final AccessTokens tokens;
 
+    final Sessions sessions;
+
+    /** Whether the store seems to be away when a session begins. */
+    volatile boolean failsNewSessions;
+
     private final Authenticator authenticator = new Anna();
     private final HttpServer server;
     private final Pushers pushers;
@@ -104,6 +110,7 @@ final class JmapNode implements AutoCloseable {
         node.notifier.listen(account, (types, position) -> pushers.changed(account, types, position));
         tokens = new AccessTokens(
                 new SecretSealer(RING, RandomSource.secure()::bytes), authenticator, WallClock.system());
+        sessions = new Sessions(node.notifier);
         JmapService service = new JmapService(
                 new JmapSettings(CONFIG, MOST_OCTETS, servesOldReads),
                 new JmapService.Services(
@@ -114,7 +121,7 @@ final class JmapNode implements AutoCloseable {
                         PUSH_KEY,
                         authenticator,
                         tokens,
-                        new Sessions(node.notifier),
+                        sessions,
                         cluster,
                         Sources.system()));
         server = new HttpServer(
@@ -131,6 +138,14 @@ final class JmapNode implements AutoCloseable {
         @Override
         public LoginOutcome verify(String name, String password) {
             return password.equals("secret") ? recognize(account, "first") : new LoginOutcome.Denied();
+        }
+
+        @Override
+        public boolean isCurrent(AccountId whose, String credential) {
+            if (failsNewSessions) {
+                throw new StoreUnreachableException("no replica answers");
+            }
+            return true;
         }
 
         @Override

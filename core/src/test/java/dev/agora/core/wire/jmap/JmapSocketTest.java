@@ -1,6 +1,7 @@
 package dev.agora.core.wire.jmap;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agora.core.security.AccessTokens;
@@ -162,6 +163,28 @@ final class JmapSocketTest {
 
         var _ = open().sendClose(WebSocket.NORMAL_CLOSURE, "bye");
         assertThat(words.next()).isEqualTo("closed 1000");
+    }
+
+    @Test
+    void endsTheSessionOfAClientThatGoesWithinAText() throws IOException {
+        WebSocket socket = open();
+        socket.sendText("{\"@type\":", false).join();
+        await().until(() -> node.sessions.count() == 1);
+
+        socket.sendClose(WebSocket.NORMAL_CLOSURE, "").join();
+
+        await().until(() -> node.sessions.count() == 0);
+    }
+
+    @Test
+    void keepsNoSessionOfAStreamThatCannotBegin() throws IOException {
+        node.failsNewSessions = true;
+
+        HttpResponse<String> refusal =
+                node.send(node.request("/jmap/eventsource?types=*"), HttpResponse.BodyHandlers.ofString());
+
+        assertThat(refusal.statusCode()).isEqualTo(503);
+        await().until(() -> node.sessions.count() == 0);
     }
 
     @Test

@@ -58,9 +58,6 @@ final class News {
 
     void close() {
         use(null);
-        if (watch != null) {
-            watch.close();
-        }
     }
 
     /** Whether there was word of a change; of other mailboxes it is told at once, where that is wanted. */
