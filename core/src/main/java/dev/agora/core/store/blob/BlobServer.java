@@ -54,14 +54,24 @@ final class BlobServer {
     }
 
     WriteState write(NodeId caller, Chunk chunk) {
+        Path incoming = files.incoming(chunk.blob(), caller);
+        CompletableFuture<Boolean> running =
+                checks.get(incoming); // Asked first: it may store the blob and end meanwhile.
         if (files.pin(chunk.blob(), chunk.octets())) {
             return WriteState.STORED;
         }
-        Path incoming = files.incoming(chunk.blob(), caller);
-        if (!checks.containsKey(incoming)) {
+        if (running == null) {
             append(incoming, chunk);
         }
-        return chunk.isLast() ? check(incoming, chunk.blob()) : WriteState.MORE;
+        if (!chunk.isLast()) {
+            return WriteState.MORE;
+        }
+        return outcome(running != null ? running : check(incoming, chunk.blob()), chunk.blob());
+    }
+
+    /** Whether the check of some blob is under way. */
+    boolean isChecking() {
+        return !checks.isEmpty();
     }
 
     Optional<ByteBuffer> read(Wanted wanted) {
@@ -107,9 +117,11 @@ final class BlobServer {
         }
     }
 
-    private WriteState check(Path incoming, BlobId blob) {
-        CompletableFuture<Boolean> check = checks.computeIfAbsent(incoming, path -> {
+    /** A check is forgotten when it ends, for its caller may never ask again. */
+    private CompletableFuture<Boolean> check(Path incoming, BlobId blob) {
+        return checks.computeIfAbsent(incoming, path -> {
             CompletableFuture<Boolean> running = new CompletableFuture<>();
+            CompletableFuture<Boolean> forgotten = running.whenComplete((_, _) -> checks.remove(path));
             Thread.ofVirtual().name("blob-check").start(() -> {
                 try {
                     running.complete(store(path, blob));
@@ -117,16 +129,16 @@ final class BlobServer {
                     running.completeExceptionally(failed);
                 }
             });
-            return running;
+            return forgotten;
         });
+    }
+
+    private WriteState outcome(CompletableFuture<Boolean> check, BlobId blob) {
         try {
-            boolean isSound = check.get(patience.toNanos(), TimeUnit.NANOSECONDS);
-            checks.remove(incoming, check);
-            return isSound ? WriteState.STORED : WriteState.DAMAGED;
+            return check.get(patience.toNanos(), TimeUnit.NANOSECONDS) ? WriteState.STORED : WriteState.DAMAGED;
         } catch (TimeoutException slow) {
             return WriteState.CHECKING;
         } catch (ExecutionException failed) {
-            checks.remove(incoming, check);
             throw new IllegalStateException("blob " + blob + " cannot be stored: " + failed.getCause(), failed);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

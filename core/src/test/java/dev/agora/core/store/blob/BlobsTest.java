@@ -257,6 +257,24 @@ class BlobsTest {
                 .contains(ByteBuffer.wrap(bytes, 2 * BlobCodec.CHUNK_BYTES, 17).slice());
     }
 
+    @Test
+    void storesABlobAgainWhoseFirstCheckNobodyWaitedFor() throws IOException {
+        BlobFiles files = nodes.get(0).files;
+        BlobServer server = new BlobServer(files, Duration.ZERO);
+        LargeBlob blob = blob(bytes);
+
+        for (int round = 0; round < 2; round++) {
+            Files.deleteIfExists(files.path(blob.blob()));
+            for (int offset = 0; offset < OCTETS; offset += BlobCodec.CHUNK_BYTES) {
+                var _ = server.write(
+                        new NodeId(9), chunk(blob, offset, Math.min(BlobCodec.CHUNK_BYTES, OCTETS - offset)));
+            }
+
+            await().until(() -> !server.isChecking());
+            assertThat(files.has(blob.blob(), OCTETS)).isTrue();
+        }
+    }
+
     private Chunk chunk(LargeBlob blob, int offset, int count) {
         return new Chunk(
                 blob.blob(),
