@@ -7,11 +7,18 @@ import java.time.Duration;
  *
  * @param connections most connections at a time
  * @param outboxBytes sent bytes that may wait for the client before its session waits
+ * @param unreadBytes the same for all connections of the process together, see {@link Outbox}
  * @param slowest how long a client may leave a full outbox unread before it is cut
  * @param idle how long it may be silent at first; see {@link Connection#idleTimeout}
  * @param threads event loop threads
  */
-public record NetLimits(int connections, int outboxBytes, Duration slowest, Duration idle, int threads) {
+public record NetLimits(
+        int connections, int outboxBytes, long unreadBytes, Duration slowest, Duration idle, int threads) {
+    private static final int MOST_CONNECTIONS = 50_000;
+
+    /** A connection takes up to a third of this, and no budget counts it. */
+    private static final int HEAP_BYTES_EACH = 32 * 1024;
+
     /** Checks the ranges. */
     public NetLimits {
         if (connections < 1 || outboxBytes < 1024 || threads < 1) {
@@ -23,6 +30,12 @@ public record NetLimits(int connections, int outboxBytes, Duration slowest, Dura
 
     /** The usual bounds with the given silence allowed at first. */
     public static NetLimits standard(Duration idle) {
-        return new NetLimits(50_000, 1 << 20, Duration.ofMinutes(1), idle, 2);
+        return standard(idle, Runtime.getRuntime().maxMemory());
+    }
+
+    /** The same for a heap of this size, which is also the JVM's limit for buffers outside the heap. */
+    static NetLimits standard(Duration idle, long heapBytes) {
+        int connections = (int) Math.min(MOST_CONNECTIONS, heapBytes / HEAP_BYTES_EACH);
+        return new NetLimits(connections, 1 << 20, heapBytes / 4, Duration.ofMinutes(1), idle, 2);
     }
 }

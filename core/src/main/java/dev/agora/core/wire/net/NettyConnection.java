@@ -3,7 +3,6 @@ package dev.agora.core.wire.net;
 import dev.agora.core.runtime.Ticker;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -43,6 +42,7 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
     private final TlsContextSource tls;
     private final Ticker ticker;
     private final SerialTasks tasks;
+    private final Outbox outbox;
     private @Nullable ConnectionHandler handler;
 
     /** Owned by the serial thread; null while there is nothing to send. */
@@ -79,6 +79,7 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
         this.tls = tls;
         this.ticker = ticker;
         this.tasks = new SerialTasks(name + "-" + id, this);
+        this.outbox = new Outbox(channel, limits);
         this.idleNanos = limits.idle().toNanos();
         this.lastHeard = ticker.nanos();
     }
@@ -134,7 +135,7 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
         ByteArrayOutputStream buffer = gathered;
         if (bytes.length >= GATHER_BYTES) {
             flush();
-            write(Unpooled.wrappedBuffer(bytes));
+            write(ByteBuffer.wrap(bytes));
             return;
         }
         if (buffer == null) {
@@ -154,7 +155,7 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
         }
         if (bytes.remaining() >= GATHER_BYTES) {
             flush();
-            write(Unpooled.wrappedBuffer(bytes));
+            write(bytes);
             return;
         }
         byte[] copy = new byte[bytes.remaining()];
@@ -167,27 +168,23 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
         ByteArrayOutputStream buffer = gathered;
         if (buffer != null) {
             gathered = null;
-            write(Unpooled.wrappedBuffer(buffer.toByteArray()));
+            write(ByteBuffer.wrap(buffer.toByteArray()));
         }
     }
 
-    private void write(ByteBuf bytes) {
+    private void write(ByteBuffer bytes) {
         Compression packing = compression;
         if (packing == null) {
             transmit(bytes);
         } else {
-            packing.deflate(bytes.nioBuffer(), piece -> transmit(Unpooled.wrappedBuffer(piece)));
+            packing.deflate(bytes.duplicate(), piece -> transmit(ByteBuffer.wrap(piece)));
         }
     }
 
-    private void transmit(ByteBuf bytes) {
+    private void transmit(ByteBuffer bytes) {
         hasAnswered = true;
-        ChannelFuture written = channel.writeAndFlush(bytes);
-        if (channel.isWritable() || written.isDone()) {
-            return;
-        }
-        if (!written.awaitUninterruptibly(limits.slowest().toMillis())) {
-            ClosingLog.closed(id, peer(), "The client is too slow: it read nothing for " + limits.slowest());
+        if (!isClosing && !outbox.send(bytes)) {
+            ClosingLog.closed(id, peer(), "The client is too slow: it does not read what it asked for");
             cut();
         }
     }
@@ -402,9 +399,9 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
         /** Sends what was gathered and asks for the next bytes; the usual short answer wakes the event loop once for both. */
         private void answerAndRead() {
             ByteArrayOutputStream answer = gathered;
-            if (answer != null && compression == null && channel.isWritable()) {
+            if (answer != null && compression == null && outbox.hasRoom()) {
                 gathered = null;
-                var _ = channel.write(Unpooled.wrappedBuffer(answer.toByteArray()));
+                var _ = outbox.add(ByteBuffer.wrap(answer.toByteArray()));
             } else {
                 flush();
             }

@@ -50,7 +50,7 @@ class PemTlsContextTest {
         server = new TcpServer(
                 "test",
                 List.of(new ListenerConfig("test", new HostPort("127.0.0.1", 0), true, "test.port", true)),
-                new NetLimits(10, 4096, minute, minute, 1),
+                new NetLimits(10, 4096, Long.MAX_VALUE, minute, minute, 1),
                 tls,
                 Greeting::new,
                 "",

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.model.HostPort;
+import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Ticker;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
@@ -15,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -161,6 +163,48 @@ final class TcpServerTest {
         }
     }
 
+    @Test
+    void cutsWhoDoesNotReadWhenAllOutboxesAreFull() throws IOException {
+        NetLimits full = new NetLimits(10, Integer.MAX_VALUE, 0, Duration.ofDays(1), Duration.ofDays(1), 1);
+        try (TcpServer server = server(0, true, full, Greeting::new)) {
+            server.start();
+            try (Socket client = connect(server)) {
+                assertThat(client.getInputStream().read()).isEqualTo('h');
+
+                client.getOutputStream().write('L');
+
+                await().until(() -> server.connections() == 0);
+            }
+        }
+    }
+
+    @Test
+    void sendsALongAnswerWholeAndInOrder() throws IOException {
+        try (TcpServer server = server(0, true, 10)) {
+            server.start();
+            try (Socket client = connect(server)) {
+                assertThat(client.getInputStream().read()).isEqualTo('h');
+
+                client.getOutputStream().write('L');
+
+                byte[] expected = longAnswer();
+                assertThat(Arrays.mismatch(client.getInputStream().readNBytes(expected.length), expected))
+                        .isEqualTo(-1);
+            }
+        }
+    }
+
+    @Test
+    void takesFewerConnectionsWithASmallHeap() {
+        assertThat(NetLimits.standard(Duration.ZERO, 256L << 20).connections()).isEqualTo(8_192);
+        assertThat(NetLimits.standard(Duration.ZERO, 4L << 30).connections()).isEqualTo(50_000);
+    }
+
+    /** More than the buffers of the system take. */
+    private static byte[] longAnswer() {
+        return RandomSource.seeded(1).bytes(30_000_001);
+    }
+
     private static Socket connect(TcpServer server) throws IOException {
         Socket socket = new Socket(
                 InetAddress.getLoopbackAddress(), server.boundPort("test").orElseThrow());
@@ -169,7 +213,7 @@ final class TcpServerTest {
     }
 
     private static NetLimits limits(int most) {
-        return new NetLimits(most, 4096, Duration.ofMinutes(1), Duration.ofMinutes(1), 1);
+        return new NetLimits(most, 4096, Long.MAX_VALUE, Duration.ofMinutes(1), Duration.ofMinutes(1), 1);
     }
 
     private static TcpServer server(int port, boolean isRequired, int most) {
@@ -184,7 +228,7 @@ final class TcpServerTest {
                 "test", List.of(listener), limits, TlsContextSource.none(), protocol, "full\r\n", Ticker.system());
     }
 
-    /** Says h and why it ends, and fails on an exclamation mark or an E. */
+    /** Says h and why it ends, answers an L at length, and fails on an exclamation mark or an E. */
     private record Greeting(Connection connection) implements ConnectionHandler {
         @Override
         public void opened() {
@@ -196,6 +240,9 @@ final class TcpServerTest {
             byte word = input.get();
             if (word == '!') {
                 throw new IllegalStateException("a fault of the protocol");
+            }
+            if (word == 'L') {
+                connection.send(longAnswer());
             }
             if (word == 'E') {
                 throw new InternalError("a mapped file cannot be read");

@@ -1,0 +1,61 @@
+package dev.agora.core.wire.net;
+
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelPromise;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+
+/**
+ * The bytes that a connection has sent and that the system has not taken yet. They lie outside the heap, where the log and the other nodes need memory too.
+ * So when all outboxes together hold half of {@link NetLimits#unreadBytes}, each takes one piece at a time; beyond the whole, a client has a second to read
+ * its piece. Confined to the connection's serial thread.
+ */
+final class Outbox {
+    private static final int PIECE_BYTES = 64 * 1024;
+    private static final Duration HURRY = Duration.ofSeconds(1);
+
+    /** The memory is the process's, so all servers count here. */
+    private static final AtomicLong OF_PROCESS = new AtomicLong();
+
+    private final Channel channel;
+    private final NetLimits limits;
+
+    Outbox(Channel channel, NetLimits limits) {
+        this.channel = channel;
+        this.limits = limits;
+    }
+
+    /** Whether a sender may go on without waiting for the client. */
+    boolean hasRoom() {
+        return channel.isWritable() && OF_PROCESS.get() <= limits.unreadBytes() / 2;
+    }
+
+    /** Adds bytes, which leave with the channel's next flush. When they cannot be sent, the connection ends: the client must not get a stream with a hole. */
+    ChannelFuture add(ByteBuffer bytes) {
+        int count = bytes.remaining();
+        OF_PROCESS.addAndGet(count);
+        ChannelPromise written = channel.newPromise().addListener(outcome -> {
+            OF_PROCESS.addAndGet(-count);
+            if (!outcome.isSuccess()) {
+                var _ = channel.close();
+            }
+        });
+        return channel.write(Unpooled.wrappedBuffer(bytes), written);
+    }
+
+    /** Sends bytes, and waits while there is no room; false when the client is too slow. */
+    boolean send(ByteBuffer bytes) {
+        for (int from = bytes.position(); from < bytes.limit() && channel.isOpen(); from += PIECE_BYTES) {
+            ChannelFuture written = add(bytes.slice(from, Math.min(PIECE_BYTES, bytes.limit() - from)));
+            channel.flush();
+            Duration patience = OF_PROCESS.get() > limits.unreadBytes() ? HURRY : limits.slowest();
+            if (!hasRoom() && !written.awaitUninterruptibly(patience.toMillis())) {
+                return false;
+            }
+        }
+        return true;
+    }
+}
