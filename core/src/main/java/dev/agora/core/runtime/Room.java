@@ -6,12 +6,28 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A memory budget that all clients share, with a limit for each address or account. So a flood of incomplete requests
- * exhausts neither the heap nor other clients' shares. Safe for all threads.
+ * exhausts neither the heap nor other clients' shares. The last quarter is kept for those who hold little (ADR 75). Safe for all threads.
  */
 public final class Room {
-    private static final long MOST_OF_STRANGERS = 32L << 20;
-    private static final int STRANGERS = 8;
-    private static final int USERS = 2;
+    /** The users have the heap divided by this. */
+    public static final int USERS_PART = 3;
+
+    private static final long HEAP = Runtime.getRuntime().maxMemory();
+
+    /** A sixteenth of the heap, and 32 MiB at most. */
+    public static final long SMALL_OCTETS = Math.min(32L << 20, HEAP / 16);
+
+    /** For all that users send, sort and are answered, by whatever protocol. There is one for the process, as there is one heap. */
+    public static final Room USERS = ofUsers(HEAP / USERS_PART);
+
+    /** For all clients that have not logged in. */
+    public static final Room STRANGERS = ofStrangers(SMALL_OCTETS);
+
+    /** For the answers to administrators, who must be served while users fill their room. */
+    public static final Room ADMINISTRATORS = ofUsers(HEAP / 8);
+
+    /** A holder has little while it has no more than the whole divided by this. */
+    private static final int LITTLE_PART = 64;
 
     private final long all;
     private final long share;
@@ -23,19 +39,14 @@ public final class Room {
         this.share = all / holders;
     }
 
-    /** For clients that have not logged in: 32 MiB, less with a small heap, and an eighth of it for each address. */
-    public static Room ofStrangers() {
-        return new Room(Math.min(MOST_OF_STRANGERS, Runtime.getRuntime().maxMemory() / 8), STRANGERS);
+    /** So many octets for all together, and an eighth of them for each address. */
+    public static Room ofStrangers(long octets) {
+        return new Room(octets, 8);
     }
 
-    /** For users: a quarter of the heap, and half of it for each account. */
-    public static Room ofUsers() {
-        return ofUsers(Runtime.getRuntime().maxMemory() / 4);
-    }
-
-    /** The same with so many octets for all together. */
+    /** So many octets for all together, and half of them for each account. */
     public static Room ofUsers(long octets) {
-        return new Room(octets, USERS);
+        return new Room(octets, 2);
     }
 
     /** Room for one thing of a holder's. */
@@ -59,18 +70,23 @@ public final class Room {
 
         @Override
         public boolean take(long octets) {
-            held += octets;
-            long together = taken.addAndGet(octets);
-            Long own = shares.merge(holder, octets, (one, more) -> one + more == 0 ? null : Long.valueOf(one + more));
-            return together <= all && (own == null || own <= share);
+            long more = Math.max(octets, -held);
+            held += more;
+            long together = taken.addAndGet(more);
+            Long own = shares.compute(holder, (_, before) -> {
+                long now = (before == null ? 0 : before) + more;
+                return now == 0 ? null : Long.valueOf(now);
+            });
+            if (own == null || own <= all / LITTLE_PART) {
+                return together <= all;
+            }
+            return own <= share && together <= all - all / 4;
         }
 
         @Override
         public void giveBack() {
             if (held > 0) {
-                taken.addAndGet(-held);
-                shares.computeIfPresent(holder, (_, own) -> own > held ? Long.valueOf(own - held) : null);
-                held = 0;
+                var _ = take(-held);
             }
         }
     }

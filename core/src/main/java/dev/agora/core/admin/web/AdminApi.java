@@ -37,7 +37,7 @@ public final class AdminApi {
                 methods.add(new Call(method, work(method, commands), trail));
             }
         }
-        this.processor = new JmapProcessor(mail, methods, Room.ofUsers());
+        this.processor = new JmapProcessor(mail, methods, Room.ADMINISTRATORS);
     }
 
     private static AdminStream work(AdminMethod method, AdminServer.Commands commands) {

@@ -23,7 +23,6 @@ public final class HttpServer extends TcpServer {
     /** A server that does not listen yet. */
     public HttpServer(
             ListenerConfig listener, TlsContextSource tls, HttpService service, ProtocolWatch watch, Sources sources) {
-        Room heads = Room.ofStrangers();
         super(
                 listener.name(),
                 List.of(listener),
@@ -33,7 +32,7 @@ public final class HttpServer extends TcpServer {
                         connection,
                         service,
                         watch,
-                        heads.of(AddressRange.ofClient(connection.peer())),
+                        Room.STRANGERS.of(AddressRange.ofClient(connection.peer())),
                         sources.clock()),
                 REFUSAL,
                 sources.ticker());

@@ -19,7 +19,7 @@ public final class ImapServer extends TcpServer {
 
     /** A server that does not listen yet. */
     public ImapServer(ImapSettings settings, ImapServices services, TlsContextSource tls) {
-        this(settings, services, tls, new Shared(Room.ofUsers()));
+        this(settings, services, tls, new Shared(Room.USERS));
     }
 
     ImapServer(ImapSettings settings, ImapServices services, TlsContextSource tls, Shared shared) {

@@ -12,6 +12,6 @@ import dev.agora.core.runtime.Room;
  */
 record Shared(Room strangers, Room users, Room kept, CommandPlaces places) {
     Shared(Room kept) {
-        this(Room.ofStrangers(), Room.ofUsers(), kept, new CommandPlaces());
+        this(Room.STRANGERS, Room.USERS, kept, new CommandPlaces());
     }
 }

@@ -1,5 +1,6 @@
 package dev.agora.core.wire.jmap;
 
+import dev.agora.core.runtime.Room;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.wire.jmap.call.Json;
 import java.time.Duration;
@@ -21,7 +22,7 @@ final class HeldErrands {
     /** How long it gets its answer again, should it ask twice. */
     static final Duration REPEATS = Duration.ofSeconds(10);
 
-    private static final long MOST_OCTETS = 32L << 20;
+    private static final long MOST_OCTETS = Room.SMALL_OCTETS;
     private static final int TOKEN_BYTES = 16;
 
     private final Sources sources;

@@ -51,7 +51,6 @@ public final class JmapService implements HttpService {
     private final Routing routing;
     private final ChangeFeed.Parts events;
     private final ChangeFeed.Parts socketEvents;
-    private final Room room = Room.ofUsers();
     private final UnderWay uploads = new UnderWay(JmapSettings.MOST_UPLOADS);
     private final UnderWay downloads = new UnderWay(JmapSettings.MOST_DOWNLOADS);
 
@@ -101,7 +100,7 @@ public final class JmapService implements HttpService {
         Requests requests = new Requests(
                 settings,
                 mail,
-                new JmapProcessor(mail, methods, Room.ofUsers()),
+                new JmapProcessor(mail, methods, Room.USERS),
                 session,
                 new UnderWay(JmapSettings.MOST_REQUESTS),
                 new KeyedRequests(mail, services.sources),
@@ -150,7 +149,7 @@ public final class JmapService implements HttpService {
                     throw RequestError.of("notJSON", "the content type must be application/json");
                 }
                 Optional<String> key = exchange.request().field("Idempotency-Key");
-                Allowance held = room.of(user.account());
+                Allowance held = Room.USERS.of(user.account());
                 return body(exchange, held, request -> answer(exchange, Errand.of(user, key, request), held));
             }
             case "jmap/continue" -> {
@@ -171,7 +170,7 @@ public final class JmapService implements HttpService {
             case "jmap/ws" -> {
                 User user = linked(exchange);
                 if (WebSocket.isWanted(exchange, JmapSocket.PROTOCOL)) {
-                    var _ = new JmapSocket(exchange, user, routing, socketEvents, room.of(user.account()));
+                    var _ = new JmapSocket(exchange, user, routing, socketEvents, Room.USERS.of(user.account()));
                 }
             }
             default -> throw RequestError.http(404, "there is nothing here: JMAP begins at /.well-known/jmap");
@@ -189,7 +188,7 @@ public final class JmapService implements HttpService {
         if (owner.isEmpty()) {
             return HttpBody.unread(() -> Replies.answer(exchange, routing.fetch(place, MissingNode.getInstance())));
         }
-        Allowance held = room.of(owner.get());
+        Allowance held = Room.USERS.of(owner.get());
         return body(exchange, held, repeated -> send(exchange, routing.fetch(place, repeated), held));
     }
 

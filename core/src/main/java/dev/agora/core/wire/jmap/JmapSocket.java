@@ -11,7 +11,6 @@ import dev.agora.core.wire.jmap.call.ChangeTypes;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.RequestError;
 import dev.agora.core.wire.jmap.call.User;
-import java.io.IOException;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +46,7 @@ final class JmapSocket implements WebSocket.Taker {
     public void text(byte[] text) {
         Optional<String> id = Optional.empty();
         try {
-            JsonNode message = read(text);
+            JsonNode message = JsonBody.parse(text, room);
             id = Optional.ofNullable(message.path("id").textValue());
             switch (message.path(TYPE).asText()) {
                 case "Request" -> {
@@ -61,14 +60,6 @@ final class JmapSocket implements WebSocket.Taker {
             }
         } catch (RequestError error) {
             send("RequestError", id, error.json());
-        }
-    }
-
-    private static JsonNode read(byte[] text) throws RequestError {
-        try {
-            return Json.request(text);
-        } catch (IOException malformed) {
-            throw RequestError.notJson(malformed);
         }
     }
 

@@ -22,7 +22,7 @@ class HalfCommandsTest {
 
     @Test
     void boundsAnAddressAndLeavesTheOthersTheirShare() {
-        Room room = Room.ofStrangers();
+        Room room = Room.ofStrangers(32 << 20);
 
         long refused = refused(room, FrameLimits.beforeLogin(), "a ID (" + "x".repeat(60_000));
 
@@ -60,6 +60,18 @@ class HalfCommandsTest {
 
         assertThat(next(framer, "")).isEmpty();
         assertThat(room.taken()).isZero();
+    }
+
+    @Test
+    void countsTheBufferOfALiteralThatHasJustDoubled() {
+        Room room = Room.ofUsers(8 << 20);
+        ImapFramer framer = new ImapFramer(FrameLimits.afterLogin(1 << 20), room.of("anna"));
+
+        assertThat(next(framer, "a SEARCH BODY {250000+}\r\n" + "x".repeat(120_000)))
+                .isEmpty();
+        assertThat(next(framer, "x")).isEmpty();
+
+        assertThat(room.taken()).isGreaterThanOrEqualTo(240_000);
     }
 
     private long refused(Room room, FrameLimits limits, String half) {

@@ -37,7 +37,7 @@ final class FailedWritesTest {
         JmapMethod outer = new Write("outer", context -> context.also(implicit, Json.object()));
         JmapRequest.Call call = new JmapRequest.Call("outer", Json.object(), "0");
         try (JmapNode node = new JmapNode(folder)) {
-            JsonNode response = new JmapProcessor(node.node.objects, List.of(outer), Room.ofUsers())
+            JsonNode response = new JmapProcessor(node.node.objects, List.of(outer), Room.USERS)
                     .process(
                             new JmapRequest(Set.of(Capability.CORE), List.of(call, call), Optional.empty()),
                             new User(node.account, "anna@example.org", "first"));

@@ -138,7 +138,8 @@ public final class ImapFramer {
         int count = Math.min(input.remaining(), literalOctets - used);
         Spool open = spool;
         if (open != null) {
-            count(Math.min(count, Math.max(0, Spool.MOST_IN_MEMORY - used))); // The rest goes to a file.
+            // The spool's buffer grows by doubling, and the rest goes to a file.
+            count(2 * Math.clamp(Spool.MOST_IN_MEMORY / 2 - used, 0, count));
             open.write(input, count);
         } else {
             ensureRoom(count, literalOctets);
@@ -294,10 +295,11 @@ public final class ImapFramer {
     }
 
     private void ensureRoom(int count, int most) {
-        count(count);
         if (used + count > room.length) {
             long doubled = Math.max(2L * room.length, FIRST_ROOM);
-            room = Arrays.copyOf(room, (int) Math.max((long) used + count, Math.min(doubled, most)));
+            int length = (int) Math.max((long) used + count, Math.min(doubled, most));
+            count(length - room.length);
+            room = Arrays.copyOf(room, length);
         }
     }
 
