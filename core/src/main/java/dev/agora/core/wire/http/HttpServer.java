@@ -35,7 +35,6 @@ public final class HttpServer extends TcpServer {
             ProtocolWatch watch,
             AddressRanges proxies,
             Sources sources) {
-        Room heads = Room.ofStrangers();
         super(
                 listener.name(),
                 List.of(listener),
@@ -45,7 +44,7 @@ public final class HttpServer extends TcpServer {
                         connection,
                         service,
                         watch,
-                        heads.of(AddressRange.ofClient(connection.peer())),
+                        Room.STRANGERS.of(AddressRange.ofClient(connection.peer())),
                         proxies,
                         sources.clock()),
                 REFUSAL,
