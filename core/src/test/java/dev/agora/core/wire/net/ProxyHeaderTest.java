@@ -49,7 +49,7 @@ final class ProxyHeaderTest {
                 List.of(
                         new ListenerConfig("plain", any, false, "test.port", true),
                         new ListenerConfig("tls", any, true, "test.tls-port", true)),
-                new NetLimits(100, 4096, minute, minute, 1),
+                new NetLimits(100, 4096, 1 << 20, minute, minute, 1),
                 tls,
                 Echo::new,
                 "full\n",
