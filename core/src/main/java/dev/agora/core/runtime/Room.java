@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * A memory budget that all clients share, with a limit for each address or account. So a flood of incomplete requests
- * exhausts neither the heap nor other clients' shares. The last quarter is kept for those who hold little (ADR 75). Safe for all threads.
+ * exhausts neither the heap nor other clients' shares. The last quarter is kept for those who hold little (ADR 73). Safe for all threads.
  */
 public final class Room {
     /** The users have the heap divided by this. */

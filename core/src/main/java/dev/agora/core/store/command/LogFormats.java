@@ -39,7 +39,7 @@ public record LogFormats(int highest, Map<Class<? extends Command>, Integer> sin
      */
     public static final int BOUNDED_WORK = 10;
 
-    /** From this format on, an upload beyond the quota deletes the account's oldest uploads (ADR 77). */
+    /** From this format on, an upload beyond the quota deletes the account's oldest uploads (ADR 74). */
     public static final int UPLOADS_GIVE_WAY = 11;
 
     /** The formats of this version. */

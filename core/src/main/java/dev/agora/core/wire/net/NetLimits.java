@@ -8,7 +8,7 @@ import java.time.Duration;
  * @param connections most connections at a time
  * @param outboxBytes sent bytes that may wait for the client before its session waits
  * @param unreadBytes the same for all connections of the process together, see {@link Outbox}
- * @param slowest how long a client may leave a full outbox unread before it is cut
+ * @param slowest how long a client may read no piece of a full outbox before it is cut
  * @param idle how long it may be silent at first; see {@link Connection#idleTimeout}
  * @param threads event loop threads
  */

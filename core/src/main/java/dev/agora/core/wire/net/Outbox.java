@@ -6,6 +6,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelPromise;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
@@ -22,6 +23,7 @@ final class Outbox {
 
     private final Channel channel;
     private final NetLimits limits;
+    private final AtomicInteger piecesGone = new AtomicInteger(); // Counted by the event loop.
 
     Outbox(Channel channel, NetLimits limits) {
         this.channel = channel;
@@ -39,6 +41,7 @@ final class Outbox {
         OF_PROCESS.addAndGet(count);
         ChannelPromise written = channel.newPromise().addListener(outcome -> {
             OF_PROCESS.addAndGet(-count);
+            piecesGone.incrementAndGet();
             if (!outcome.isSuccess()) {
                 var _ = channel.close();
             }
@@ -51,11 +54,23 @@ final class Outbox {
         for (int from = bytes.position(); from < bytes.limit() && channel.isOpen(); from += PIECE_BYTES) {
             ChannelFuture written = add(bytes.slice(from, Math.min(PIECE_BYTES, bytes.limit() - from)));
             channel.flush();
-            Duration patience = OF_PROCESS.get() > limits.unreadBytes() ? HURRY : limits.slowest();
-            if (!hasRoom() && !written.awaitUninterruptibly(patience.toMillis())) {
+            if (!hasRoom() && !awaitWhileReading(written)) {
                 return false;
             }
         }
         return true;
+    }
+
+    /** A phone may need minutes for a full outbox, so the wait begins again whenever a piece has left. */
+    private boolean awaitWhileReading(ChannelFuture written) {
+        int before;
+        do {
+            before = piecesGone.get();
+            Duration patience = OF_PROCESS.get() > limits.unreadBytes() ? HURRY : limits.slowest();
+            if (written.awaitUninterruptibly(patience.toMillis())) {
+                return true;
+            }
+        } while (piecesGone.get() != before);
+        return false;
     }
 }
