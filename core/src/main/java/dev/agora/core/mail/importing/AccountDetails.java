@@ -54,6 +54,9 @@ final class AccountDetails {
 
     /** Copies all but the rights to {@code account}; what it has already stays. Mailboxes get the given {@code names}. */
     void copy(AccountId account, Map<MailboxId, String> names) throws IOException {
+        if (source.isDisabled()) {
+            write("the ban on logins", new Command.SetEnabled(source.address(), false));
+        }
         for (String alias : source.aliases()) {
             write("alias " + alias, new Command.SetAlias(source.address(), alias, true));
         }

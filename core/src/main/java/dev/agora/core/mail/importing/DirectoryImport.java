@@ -222,9 +222,6 @@ public final class DirectoryImport {
             return false;
         }
         accounts++;
-        if (account.isDisabled()) {
-            var _ = write(new Command.SetEnabled(account.address(), false));
-        }
         return true;
     }
 

@@ -226,6 +226,23 @@ class DirectoryImportTest {
     }
 
     @Test
+    void disablesAnAccountThatAnInterruptedRestoreHasOnlyMade() throws IOException {
+        try (SingleNodeMail old = open("old")) {
+            old.write(new Command.CreateAccount(ANN, "hash"));
+            old.write(new Command.SetEnabled(ANN, false));
+        }
+        try (SingleNodeMail kept = open("kept")) {
+            kept.write(new Command.CreateAccount(ANN, "hash"));
+
+            restore(kept);
+
+            boolean isDisabled =
+                    kept.store.read(reads -> reads.account(ANN)).orElseThrow().isDisabled();
+            assertThat(isDisabled).isTrue();
+        }
+    }
+
+    @Test
     void namesEachIdentityThatIsBeyondTheBound() throws IOException {
         try (SingleNodeMail old = open("old")) {
             old.write(new Command.CreateAccount(ANN, "hash"));
