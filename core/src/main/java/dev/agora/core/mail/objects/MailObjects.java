@@ -209,18 +209,13 @@ public final class MailObjects {
                 writer.write(conditional(account, ChangeType.MAILBOX, ifInState, change)), MailObjects::changed);
     }
 
-    /** Deletes a mailbox and its subscription, which IMAP clients would go on showing as a folder; returns when its messages have left it. */
+    /** Deletes a mailbox; returns when its messages have left it. */
     public WriteResult<MailboxId> dropMailbox(
             AccountId account, MailboxId mailbox, boolean removesEmails, Optional<Position> ifInState) {
         Command drop = new Command.DropMailbox(account, mailbox, removesEmails);
-        CommitOutcome<Applied> outcome =
-                writer.writeToEnd(account, conditional(account, ChangeType.MAILBOX, ifInState, drop));
-        if (outcome instanceof CommitOutcome.Committed<Applied>(Applied applied)
-                && applied.result() instanceof OperationResult.MailboxChanged dropped) {
-            // The mailbox is gone even if this write fails. The subscription then stays, as after IMAP's DELETE.
-            var _ = writer.write(new Command.Subscribe(account, dropped.name(), false));
-        }
-        return Writes.answer(outcome, MailObjects::changed);
+        return Writes.answer(
+                writer.writeToEnd(account, conditional(account, ChangeType.MAILBOX, ifInState, drop)),
+                MailObjects::changed);
     }
 
     private static MailboxId changed(OperationResult result) {

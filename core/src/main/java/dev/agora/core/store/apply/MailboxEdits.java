@@ -4,6 +4,7 @@ import dev.agora.core.model.MailboxFields;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.OperationId;
 import dev.agora.core.store.command.Command;
+import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.command.OperationResult;
 import dev.agora.core.store.command.OperationResult.MailboxChanged;
 import dev.agora.core.store.command.OperationResult.Reason;
@@ -118,6 +119,9 @@ final class MailboxEdits {
                 && mailbox.totals().messages() > mailbox.totals().deleted()) {
             throw new Refusal(Reason.HAS_EMAILS, "the mailbox has messages");
         }
-        return MailboxCommands.delete(edit, mailbox, edit.reads().nameOf(edit.id(), mailbox), id);
+        // In JMAP a subscription belongs to the mailbox. One that stayed would be a folder that IMAP cannot open.
+        StoredMailbox going =
+                edit.reads().logFormat() >= LogFormats.LEFTOVERS_GO ? mailbox.withSubscribed(false) : mailbox;
+        return MailboxCommands.delete(edit, going, edit.reads().nameOf(edit.id(), mailbox), id);
     }
 }

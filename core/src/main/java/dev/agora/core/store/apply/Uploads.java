@@ -57,7 +57,7 @@ final class Uploads {
             }
             count(writes, account.id(), octets);
         }
-        if (reads.logFormat() >= LogFormats.UPLOADS_GIVE_WAY) {
+        if (reads.logFormat() >= LogFormats.LEFTOVERS_GO) {
             enqueue(writes, upload, octets);
         }
         BlobUses.store(writes, command.content(), account.id(), 0);

@@ -39,12 +39,12 @@ public record LogFormats(int highest, Map<Class<? extends Command>, Integer> sin
      */
     public static final int BOUNDED_WORK = 10;
 
-    /** From this format on, an upload beyond the quota deletes the account's oldest uploads (ADR 74). */
-    public static final int UPLOADS_GIVE_WAY = 11;
+    /** From this format on, an upload beyond the quota deletes the account's oldest uploads (ADR 74), and a mailbox that JMAP destroys leaves no subscription. */
+    public static final int LEFTOVERS_GO = 11;
 
     /** The formats of this version. */
     public static final LogFormats CURRENT = new LogFormats(
-            UPLOADS_GIVE_WAY,
+            LEFTOVERS_GO,
             Map.ofEntries(
                     Map.entry(Command.ChangeEmails.class, 3),
                     Map.entry(Command.ChangeMailbox.class, 3),

@@ -239,7 +239,7 @@ final class BoundedWorkTest {
     @Test
     void deletesTheOldestUploadsUntilANewOneFits() {
         apply(new Command.SetQuota("ann", 100));
-        apply(new Command.FormatVersion(LogFormats.UPLOADS_GIVE_WAY));
+        apply(new Command.FormatVersion(LogFormats.LEFTOVERS_GO));
         append(List.of(DRAFTS), 1, List.of());
         for (int name : List.of(0, 3, 2, 1, 3)) { // The first one is a message's body too.
             now = now.plusSeconds(1);
@@ -260,7 +260,7 @@ final class BoundedWorkTest {
     @Test
     void deletesAtMostAThousandUploadsForOne() {
         apply(new Command.SetQuota("ann", 1001));
-        apply(new Command.FormatVersion(LogFormats.UPLOADS_GIVE_WAY));
+        apply(new Command.FormatVersion(LogFormats.LEFTOVERS_GO));
         IntStream.range(0, 1001).forEach(name -> apply(new Command.Upload(ANN, body(name, 1))));
 
         assertThat(refusal(apply(new Command.Upload(ANN, body(2000, 1001))))).contains(Reason.OVER_QUOTA);
@@ -270,7 +270,7 @@ final class BoundedWorkTest {
     @Test
     void deletesUploadsFromAfterTheClocksWereSetBack() {
         apply(new Command.SetQuota("ann", 100));
-        apply(new Command.FormatVersion(LogFormats.UPLOADS_GIVE_WAY));
+        apply(new Command.FormatVersion(LogFormats.LEFTOVERS_GO));
         now = Instant.parse("2040-01-01T00:00:00Z");
         apply(new Command.Upload(ANN, body(1, 10)));
         now = Instant.parse("2030-01-01T00:00:00Z");
