@@ -134,7 +134,7 @@
             <!-- Servers in containers: no image besides the server's; dev.agora.spi.tck.server.container removes what it started. -->
             <environmentVariables><TESTCONTAINERS_RYUK_DISABLED>true</TESTCONTAINERS_RYUK_DISABLED><TESTCONTAINERS_CHECKS_DISABLE>true</TESTCONTAINERS_CHECKS_DISABLE><TESTCONTAINERS_HOST_OVERRIDE>127.0.0.1</TESTCONTAINERS_HOST_OVERRIDE></environmentVariables></configuration></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId><version>3.6.1</version>
-          <configuration><argLine>${jdkFlags}</argLine></configuration></plugin>
+          <configuration><argLine>${jdkFlags} ${testJvm}</argLine></configuration></plugin>
       </plugins>
     </pluginManagement>
     <plugins>
