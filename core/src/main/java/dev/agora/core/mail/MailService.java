@@ -140,7 +140,7 @@ public interface MailService {
     WriteResult<FlagsStored> store(
             AccountId account, MailboxId mailbox, UidSet uids, FlagChange change, Optional<Position> unchangedSince);
 
-    /** Copies messages; many in steps. */
+    /** Copies messages, also those that were expunged lately; many in steps. */
     WriteResult<CopiedUids> copy(AccountId account, MailboxId source, UidSet uids, MailboxId target);
 
     /** Moves messages; many in steps. */

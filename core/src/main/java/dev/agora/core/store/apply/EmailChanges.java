@@ -5,6 +5,7 @@ import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
 import dev.agora.core.store.MessageReads;
 import dev.agora.core.store.command.Command;
+import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.command.OperationResult;
 import dev.agora.core.store.command.OperationResult.ObjectOutcome;
 import dev.agora.core.store.command.OperationResult.Reason;
@@ -94,6 +95,10 @@ final class EmailChanges {
             }
         }
         Set<MailboxId> after = new TreeSet<>(change.mailboxes().of(before));
+        if (edit.reads().logFormat() >= LogFormats.OVERTAKEN_JOBS) {
+            // The message leaves a mailbox that is being deleted now, before the job comes to it.
+            after.removeIf(mailbox -> before.contains(mailbox) && isDropped(edit, mailbox));
+        }
         if (after.isEmpty()) {
             throw new Refusal(Reason.INVALID, "a message is in at least one mailbox");
         }
@@ -122,5 +127,11 @@ final class EmailChanges {
         before.removeAll(after);
         before.forEach(places::remove);
         return places;
+    }
+
+    private static boolean isDropped(AccountEdit edit, MailboxId mailbox) {
+        Optional<StoredMailbox> found = edit.mailboxes().find(mailbox);
+        found.ifPresent(edit.load()::add);
+        return found.map(StoredMailbox::isDropped).orElse(true);
     }
 }

@@ -152,6 +152,7 @@ final class Jobs {
         if (job.copies().isEmpty()) {
             return job.refusal();
         }
+        boolean keepsLastPlaces = edit.reads().logFormat() >= LogFormats.OVERTAKEN_JOBS;
         UidSet.Builder removed = new UidSet.Builder();
         MessageReads reads = new MessageReads(edit.writes(), edit.id());
         for (Uid uid : job.copies().first(MessageChanges.MOST_CHANGED).toList()) {
@@ -160,13 +161,27 @@ final class Jobs {
             }
             removed.add(uid.value());
             // Another client may have expunged or moved a copy meanwhile.
-            reads.present(job.mailbox(), uid).ifPresent(copy -> MessageChanges.remove(edit, copy, job.mailbox()));
+            reads.present(job.mailbox(), uid)
+                    .filter(copy -> !keepsLastPlaces || !isLastPlace(copy, job.mailbox()))
+                    .ifPresent(copy -> MessageChanges.remove(edit, copy, job.mailbox()));
         }
         begin(
                 edit.writes(),
                 id,
                 new Job.UndoCopy(job.account(), job.mailbox(), job.copies().without(removed.build()), job.refusal()));
         return new OperationResult.Running();
+    }
+
+    /**
+     * Whether a copy is all that is left of its original, which a client may have removed because it saw the copy. A copy that is a message of its own arrived
+     * together with its place, and does not count.
+     */
+    private static boolean isLastPlace(StoredEmail copy, MailboxId mailbox) {
+        return copy.mailboxes().size() == 1
+                && copy.in(mailbox)
+                        .orElseThrow()
+                        .changed()
+                        .isAfter(copy.changes().arrived());
     }
 
     /** Removes messages of a mailbox without a name; then what else it had, and the mailbox. */

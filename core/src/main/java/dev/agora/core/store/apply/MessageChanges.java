@@ -21,6 +21,7 @@ import dev.agora.core.store.row.UidBlock;
 import dev.agora.core.store.row.UidBlock.Bit;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,6 +35,9 @@ final class MessageChanges {
     /** Messages that are read together, with their threads. */
     private static final int PORTION = 50;
 
+    /** A message, and the UID by which the command names it. */
+    private record Named(Uid uid, StoredEmail email) {}
+
     private final AccountEdit edit;
     private final Command.ChangeMessages command;
     private final UidSet.Builder copied = new UidSet.Builder();
@@ -44,6 +48,10 @@ final class MessageChanges {
 
     private final boolean isFirst;
     private final boolean checksQuota;
+
+    /** Whether this is a COPY that also takes the messages that have left its source. Their rows stay until {@link Purge}. Source: RFC 2180 §4.4.2. */
+    private final boolean copiesRemoved;
+
     private long reached;
     private long count;
 
@@ -52,16 +60,20 @@ final class MessageChanges {
         this.command = command;
         this.isFirst = reached == 0;
         this.checksQuota = isFirst || edit.reads().logFormat() >= LogFormats.WHOLE_COPIES;
+        this.copiesRemoved =
+                command.change() instanceof Change.CopyTo && edit.reads().logFormat() >= LogFormats.OVERTAKEN_JOBS;
         this.reached = reached;
     }
 
     /** Does a step; how far it came is behind the last UID when nothing is left. {@link AccountEdit#finish} is the caller's. */
     static JobProgress step(AccountEdit edit, Command.ChangeMessages command, JobProgress before) {
-        edit.mailboxes().require(command.mailbox());
+        MessageChanges step = new MessageChanges(edit, command, before.reached());
+        if (step.isFirst || !step.copiesRemoved) {
+            edit.mailboxes().require(command.mailbox());
+        }
         if (command.change() instanceof Change.SetFlags flags) {
             Arrivals.requireAllowed(flags.flags());
         }
-        MessageChanges step = new MessageChanges(edit, command, before.reached());
         step.run();
         MessagesChanged old = before.result();
         return new JobProgress(
@@ -96,15 +108,15 @@ final class MessageChanges {
                         > Uid.MAX) {
             throw new Refusal(Reason.FORBIDDEN, "the mailbox has not enough UIDs left: rename it");
         }
-        UidSet left = choose();
+        UidSet left = copiesRemoved ? chooseNamed() : choose();
         while (!left.isEmpty()) {
             UidSet portion = left.first(PORTION);
-            List<StoredEmail> emails = read(portion);
-            edit.threads().load(emails);
-            for (StoredEmail email : emails) {
-                change(email);
+            List<Named> named = read(portion);
+            edit.threads().load(named.stream().map(Named::email).toList());
+            for (Named message : named) {
+                change(message.uid, message.email);
                 if (edit.isFull()) {
-                    reached = email.in(command.mailbox()).orElseThrow().uid().value();
+                    reached = message.uid.value();
                     return;
                 }
             }
@@ -137,18 +149,28 @@ final class MessageChanges {
         return chosen.build();
     }
 
-    private List<StoredEmail> read(UidSet uids) {
-        List<StoredEmail> emails = new ArrayList<>();
-        new MessageReads(edit.writes(), edit.id()).emails(command.mailbox(), uids, (_, email) -> emails.add(email));
-        if (emails.size() != uids.size()) {
-            throw new IllegalStateException("of the UIDs " + uids + " of mailbox " + command.mailbox() + " only "
-                    + emails.size() + " have a message: the store is damaged");
-        }
-        return emails;
+    /** The next UIDs, whether or not the mailbox still holds them. */
+    private UidSet chooseNamed() {
+        UidSet chosen = command.uids().within(reached + 1, Uid.MAX).first(MOST_CHANGED);
+        reached = chosen.isEmpty() ? Uid.MAX : chosen.last();
+        return chosen;
     }
 
-    private void change(StoredEmail email) {
-        Uid uid = email.in(command.mailbox()).orElseThrow().uid();
+    /** Reads each message once, also when an old and a new UID name it: the first change would outdate the second row. */
+    private List<Named> read(UidSet uids) {
+        Map<EmailId, Named> found = new LinkedHashMap<>();
+        new MessageReads(edit.writes(), edit.id()).emails(command.mailbox(), uids, (uid, email) -> {
+            found.putIfAbsent(email.id(), new Named(uid, email));
+            return true;
+        });
+        if (found.size() != uids.size() && !copiesRemoved) {
+            throw new IllegalStateException("of the UIDs " + uids + " of mailbox " + command.mailbox() + " only "
+                    + found.size() + " have a message: the store is damaged");
+        }
+        return List.copyOf(found.values());
+    }
+
+    private void change(Uid uid, StoredEmail email) {
         count++;
         switch (command.change()) {
             case Change.SetFlags flags -> setFlags(uid, email, flags);
@@ -201,7 +223,7 @@ final class MessageChanges {
     private void copy(Uid uid, StoredEmail email, MailboxId target) {
         copied.add(uid.value());
         boolean isInTooMany = email.mailboxes().size() >= StoredEmail.MOST_MAILBOXES && edit.isBounded();
-        if (email.in(target).isPresent() || isInTooMany) {
+        if (email.in(target).isPresent() || isInTooMany || email.mailboxes().isEmpty()) {
             made.add(twin(email, target).value());
         } else {
             Uid fresh = edit.mailboxes().nextUid(target);
@@ -224,11 +246,12 @@ final class MessageChanges {
     }
 
     private Membership place(Uid uid, StoredEmail email) {
-        boolean isDeleted = email.in(command.mailbox()).orElseThrow().isDeleted();
+        boolean isDeleted =
+                email.in(command.mailbox()).map(Membership::isDeleted).orElse(false);
         return new Membership(uid, isDeleted, Position.NONE, edit.place().time());
     }
 
-    /** A message of its own with the same bytes, for a mailbox that holds the message already, or would be one too many. */
+    /** A message of its own with the same bytes, for a mailbox that holds the message already or would be one too many, or because the message is destroyed. */
     private Uid twin(StoredEmail email, MailboxId target) {
         if (checksQuota) {
             edit.requireRoom(email.content().octets());

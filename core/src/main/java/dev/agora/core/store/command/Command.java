@@ -113,7 +113,7 @@ public sealed interface Command {
         }
     }
 
-    /** Changes messages of a mailbox; UIDs that it does not hold are passed over. Many are changed in steps, as a job. */
+    /** Changes messages of a mailbox; UIDs that it does not hold are passed over, except by {@link Change.CopyTo}. Many are changed in steps, as a job. */
     record ChangeMessages(AccountId account, MailboxId mailbox, UidSet uids, Change change) implements Command {}
 
     /** The change to apply to the messages. */
@@ -130,7 +130,7 @@ public sealed interface Command {
             }
         }
 
-        /** Copies the messages to another mailbox, all or none. */
+        /** Copies the messages to another mailbox, all or none; also those that have left theirs and are not purged yet. */
         record CopyTo(MailboxId target) implements Change {}
 
         /** Moves the messages to another mailbox. */

@@ -42,9 +42,15 @@ public record LogFormats(int highest, Map<Class<? extends Command>, Integer> sin
     /** From this format on, an upload beyond the quota deletes the account's oldest uploads (ADR 74), and a mailbox that JMAP destroys leaves no subscription. */
     public static final int LEFTOVERS_GO = 11;
 
+    /**
+     * From this format on, a COPY also copies the messages that leave its source while it runs, and a refused one removes no message's last place. A mailbox
+     * that is being deleted does not hinder changes of its messages (ADR 79).
+     */
+    public static final int OVERTAKEN_JOBS = 12;
+
     /** The formats of this version. */
     public static final LogFormats CURRENT = new LogFormats(
-            LEFTOVERS_GO,
+            OVERTAKEN_JOBS,
             Map.ofEntries(
                     Map.entry(Command.ChangeEmails.class, 3),
                     Map.entry(Command.ChangeMailbox.class, 3),

@@ -25,7 +25,9 @@ final class CopyCommand {
             return;
         }
         MailboxId id = target.get().id();
-        WriteResult<CopiedUids> result = client.mail.copy(client.account(), mailbox.id(), uids.orElseThrow(), id);
+        // The log copies expunged messages too, so UIDs that are gone by now are taken out here (RFC 9051 §6.4.9).
+        UidSet there = copy.uid() ? uids.orElseThrow().and(mailbox.present()) : uids.orElseThrow();
+        WriteResult<CopiedUids> result = client.mail.copy(client.account(), mailbox.id(), there, id);
         if (id.equals(mailbox.id()) && result instanceof WriteResult.Done<CopiedUids>(CopiedUids copied, var _)) {
             client.news.made(id, copied.target());
             client.news.tellAll(copy.uid());

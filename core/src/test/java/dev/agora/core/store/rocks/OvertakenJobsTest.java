@@ -4,8 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BlobId;
+import dev.agora.core.model.EmailChange;
+import dev.agora.core.model.EmailId;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.OperationId;
+import dev.agora.core.model.Position;
+import dev.agora.core.model.SetEdit;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.raft.log.LogApplier.AppliedEntry;
 import dev.agora.core.runtime.RandomSource;
@@ -26,13 +30,16 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A COPY or MOVE of several steps that is refused after its first one. Each message has one octet. */
-final class FailingCopyTest {
+/** Jobs that are refused, or overtaken by other writers, after their first step. Each message has one octet. */
+final class OvertakenJobsTest {
     private static final AccountId ANN = new AccountId(1);
     private static final int MESSAGES = 1200;
     private static final UidSet ALL = UidSet.range(1, MESSAGES);
@@ -42,6 +49,7 @@ final class FailingCopyTest {
     @TempDir
     Path directory;
 
+    private Instant now = Instant.EPOCH;
     private RocksStore store;
     private MailboxId source;
     private MailboxId target;
@@ -67,9 +75,10 @@ final class FailingCopyTest {
         }
     }
 
-    @Test
-    void removesItsCopiesWhenALaterStepExceedsTheQuota() {
-        apply(new Command.FormatVersion(LogFormats.WHOLE_COPIES));
+    @ParameterizedTest
+    @ValueSource(ints = {LogFormats.WHOLE_COPIES, LogFormats.OVERTAKEN_JOBS})
+    void removesItsCopiesWhenALaterStepExceedsTheQuota(int format) {
+        apply(new Command.FormatVersion(format));
         apply(new Command.SetQuota("ann", MESSAGES + 1100));
 
         OperationId copy = begin(new Change.CopyTo(source));
@@ -140,6 +149,124 @@ final class FailingCopyTest {
         assertThat(uids(target)).isEqualTo(UidSet.range(1, MESSAGES + 500));
     }
 
+    /** RFC 2180 §4.4.2. */
+    @Test
+    void copiesMessagesThatLeaveTheSourceMeanwhile() {
+        apply(new Command.FormatVersion(LogFormats.OVERTAKEN_JOBS));
+        OperationId copy = begin(new Change.CopyTo(target));
+        apply(change(source, UidSet.range(501, 600), new Change.MoveTo(mailbox("Trash"))));
+        apply(change(source, UidSet.range(601, 700), new Change.MoveTo(source)));
+        apply(new Command.ChangeEmails(ANN, List.of(new EmailChange.Destroy(new EmailId(MESSAGES)))));
+
+        assertCopiedAll(changed(copy));
+        assertThat(octets()).isEqualTo(MESSAGES);
+    }
+
+    @Test
+    void copiesAMessageOnceThatIsNamedByItsOldAndItsNewUid() {
+        apply(new Command.FormatVersion(LogFormats.OVERTAKEN_JOBS));
+        apply(change(source, UidSet.of(1), new Change.MoveTo(source)));
+
+        apply(change(source, UidSet.of(1, MESSAGES + 1), new Change.CopyTo(target)));
+
+        assertThat(uids(target)).isEqualTo(UidSet.of(1));
+    }
+
+    @Test
+    void copiesAllWhenTheSourceIsDeletedMeanwhile() {
+        apply(new Command.FormatVersion(LogFormats.OVERTAKEN_JOBS));
+        OperationId copy = begin(new Change.CopyTo(target));
+        OperationId deletion = random.operationId();
+        apply(deletion, new Command.DeleteMailbox(ANN, "Drafts"));
+        finish(deletion);
+
+        assertCopiedAll(changed(copy));
+    }
+
+    @Test
+    void passesOverMessagesThatArePurgedMeanwhile() {
+        apply(new Command.FormatVersion(LogFormats.OVERTAKEN_JOBS));
+        OperationId copy = begin(new Change.CopyTo(target));
+        apply(new Command.ChangeEmails(ANN, List.of(new EmailChange.Destroy(new EmailId(MESSAGES)))));
+        now = now.plusSeconds(2);
+        apply(new Command.Purge(1000));
+
+        assertThat(changed(copy).copied()).isEqualTo(UidSet.range(1, MESSAGES - 1));
+    }
+
+    /** The target has the last message already, so its copy needs room. JMAP has moved the first one to where its copy was. */
+    @Test
+    void keepsACopyThatHasBecomeTheOnlyPlaceOfItsMessage() {
+        apply(new Command.FormatVersion(LogFormats.OVERTAKEN_JOBS));
+        apply(change(source, UidSet.of(MESSAGES), new Change.CopyTo(target)));
+        apply(new Command.SetQuota("ann", MESSAGES));
+        OperationId copy = begin(new Change.CopyTo(target));
+        update(new SetEdit<>(false, List.of(), List.of()), SetEdit.replace(List.of(target)));
+
+        assertRefused(finish(copy), Reason.OVER_QUOTA);
+
+        assertThat(uids(target)).isEqualTo(UidSet.of(1, 2));
+        assertThat(octets()).isEqualTo(MESSAGES);
+    }
+
+    @Test
+    void setsKeywordsWhileAnotherMailboxOfTheMessageIsDeleted() {
+        apply(new Command.FormatVersion(LogFormats.OVERTAKEN_JOBS));
+        finish(begin(new Change.CopyTo(target)));
+        OperationId deletion = random.operationId();
+        apply(deletion, new Command.DeleteMailbox(ANN, "Drafts"));
+
+        assertThat(update(SetEdit.replace(List.of("\\Seen")), new SetEdit<>(false, List.of(), List.of())))
+                .isEmpty();
+        assertThat(update(SetEdit.replace(List.of()), new SetEdit<>(false, List.of(), List.of(target))))
+                .as("the refusal to leave its last mailbox")
+                .isPresent();
+        assertThat(finish(deletion)).isInstanceOf(OperationResult.Done.class);
+    }
+
+    @Test
+    void givesEachMessageToOneOfTwoMoves() {
+        apply(new Command.FormatVersion(LogFormats.OVERTAKEN_JOBS));
+        OperationId first = begin(new Change.MoveTo(target));
+        OperationId second = begin(new Change.MoveTo(mailbox("Trash")));
+
+        assertThat(changed(first).copied()).isEqualTo(ALL.without(UidSet.range(501, 1000)));
+        assertThat(changed(second).copied()).isEqualTo(UidSet.range(501, 1000));
+        assertThat(uids(source)).isEqualTo(UidSet.EMPTY);
+        assertThat(uids(target).size() + uids(mailbox("Trash")).size()).isEqualTo(MESSAGES);
+    }
+
+    @Test
+    void givesEachMessageToOneOfTwoConditionalStores() {
+        apply(new Command.FormatVersion(LogFormats.OVERTAKEN_JOBS));
+        Optional<Position> seen = Optional.of(store.applied(ANN));
+        OperationId first = begin(new Change.SetFlags(Command.FlagMode.ADD, List.of("one"), seen));
+        OperationId second = begin(new Change.SetFlags(Command.FlagMode.ADD, List.of("other"), seen));
+
+        assertThat(changed(second).modified()).isEqualTo(UidSet.range(1, 500));
+        assertThat(changed(first).modified()).isEqualTo(UidSet.range(501, MESSAGES));
+    }
+
+    private OperationResult.MessagesChanged changed(OperationId job) {
+        return (OperationResult.MessagesChanged) finish(job);
+    }
+
+    private void assertCopiedAll(OperationResult.MessagesChanged done) {
+        assertThat(done.copied()).isEqualTo(ALL);
+        assertThat(done.made()).isEqualTo(ALL);
+        assertThat(uids(target)).isEqualTo(ALL);
+    }
+
+    /** Changes the first message as JMAP does, and returns the refusal. */
+    private Optional<OperationResult.Refused> update(SetEdit<String> keywords, SetEdit<MailboxId> mailboxes) {
+        Command update =
+                new Command.ChangeEmails(ANN, List.of(new EmailChange.Update(new EmailId(1), keywords, mailboxes)));
+        return ((OperationResult.ObjectsChanged) apply(update))
+                .outcomes()
+                .getFirst()
+                .refusal();
+    }
+
     @Test
     void appliesAnOlderLogAsOlderVersionsDo() {
         apply(new Command.SetQuota("ann", MESSAGES + 600));
@@ -191,7 +318,7 @@ final class FailingCopyTest {
     }
 
     private OperationResult apply(OperationId id, Command command) {
-        Entry entry = new Entry(Instant.EPOCH, List.of(new Operation(id, Instant.EPOCH, command)));
+        Entry entry = new Entry(now, List.of(new Operation(id, Instant.EPOCH, command)));
         AppliedEntry at = new AppliedEntry(1, store.lastApplied().index() + 1);
         return ResultCodec.decode(store.apply(at, CommandCodec.encode(entry)))
                 .getFirst()
