@@ -306,7 +306,7 @@ public final class ReplicatedMail implements MailService {
                 && !(setMetadata(account, Optional.of(target.id()), copied) instanceof WriteResult.Done<Integer>)) {
             log.warn("metadata of INBOX was not copied to the mailbox that got its messages: set it again there");
         }
-        return map(move(account, source, inbox.get().uids(), target.id()), _ -> target);
+        return map(move(account, source, inbox.get().uids(), target.id()).afterAnotherWrite(), _ -> target);
     }
 
     @Override

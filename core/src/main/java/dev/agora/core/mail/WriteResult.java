@@ -4,6 +4,12 @@ import dev.agora.core.model.Position;
 
 /** The outcome of a client's change, which each protocol maps to its own reply. */
 public sealed interface WriteResult<T> {
+
+    /** This outcome as that of a whole command whose earlier write is done: "not tried" would deny that write. */
+    default WriteResult<T> afterAnotherWrite() {
+        return this instanceof Unavailable<T>(String text) ? new Unknown<>("only a part is done; " + text) : this;
+    }
+
     /** Done, replicated, and visible to reads of this node; {@code position} is the account's position after it. */
     record Done<T>(T value, Position position) implements WriteResult<T> {}
 

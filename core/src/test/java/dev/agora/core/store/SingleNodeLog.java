@@ -5,9 +5,13 @@ import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.log.LogApplier;
 import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.raft.log.ReplicatedLog;
+import dev.agora.core.store.command.Command;
+import dev.agora.core.store.command.CommandCodec;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -38,13 +42,29 @@ public final class SingleNodeLog implements ReplicatedLog {
 
     private volatile LogApplier applier;
 
+    /** What happens before entries, the first one first; guarded by this log. */
+    private final Queue<Interlude> interludes = new ArrayDeque<>();
+
+    private record Interlude(Class<? extends Command> before, Runnable action) {}
+
     /** Applies to {@code applier}. */
     public SingleNodeLog(LogApplier applier) {
         this.applier = applier;
     }
 
+    /** Runs {@code action} once, when the next command of a kind has passed all checks of its node and is not in the log yet. */
+    public synchronized void before(Class<? extends Command> kind, Runnable action) {
+        interludes.add(new Interlude(kind, action));
+    }
+
     @Override
     public synchronized CompletionStage<CommitOutcome<byte[]>> submit(byte[] entry) {
+        Interlude next = interludes.peek();
+        if (next != null
+                && CommandCodec.decode(entry).operations().stream()
+                        .anyMatch(operation -> next.before.isInstance(operation.command()))) {
+            interludes.remove().action.run();
+        }
         if (!hasMajority) {
             return CompletableFuture.completedFuture(new CommitOutcome.NotLeader<>(Optional.empty()));
         }

@@ -147,32 +147,40 @@ public final class OperationWriter implements AutoCloseable {
      */
     public CommitOutcome<Applied> writeToEnd(Command.ChangeMessages command) {
         Operation first = operation(command);
-        return finish(command.account(), first, write(first));
+        CommitOutcome<Applied> begun = write(first);
+        CommitOutcome<Applied> end =
+                has(begun, OperationResult.Running.class) ? finish(command.account(), first) : begun;
+        // Another node did the last step of a job that took longer than results are remembered.
+        return has(end, OperationResult.Done.class)
+                ? new CommitOutcome.Unknown<>("the change has ended, and its result is forgotten")
+                : end;
     }
 
-    /** Deletes a mailbox, and returns when its messages are gone too; the outcome is that of the deletion. */
+    /** Deletes a mailbox, and returns when its messages are gone too; the outcome is that of the deletion, or unknown as for a change of messages. */
     public CommitOutcome<Applied> writeToEnd(AccountId account, Command deletion) {
         Operation first = operation(deletion);
         CommitOutcome<Applied> outcome = write(first);
-        boolean isDropped = outcome instanceof CommitOutcome.Committed<Applied>(Applied applied)
-                && applied.result() instanceof OperationResult.MailboxChanged;
-        if (isDropped) {
-            CommitOutcome<Applied> rest = finish(account, first, write(new Command.Continue(account, first.id())));
-            return rest instanceof CommitOutcome.Committed<Applied> ? outcome : rest;
+        if (!has(outcome, OperationResult.MailboxChanged.class)) {
+            return outcome;
         }
-        return outcome;
+        CommitOutcome<Applied> rest = finish(account, first);
+        return rest instanceof CommitOutcome.Committed<Applied> ? outcome : rest;
     }
 
-    private CommitOutcome<Applied> finish(AccountId account, Operation first, CommitOutcome<Applied> begun) {
-        CommitOutcome<Applied> outcome = begun;
-        while (outcome instanceof CommitOutcome.Committed<Applied>(Applied applied)
-                && applied.result() instanceof OperationResult.Running) {
+    /** Does the steps of a job that has begun. It never says that nothing was tried. */
+    private CommitOutcome<Applied> finish(AccountId account, Operation first) {
+        CommitOutcome<Applied> outcome;
+        do {
             outcome = write(new Command.Continue(account, first.id()));
-            if (outcome instanceof CommitOutcome.NotLeader<Applied>) {
-                return new CommitOutcome.Unknown<>("no node leads at the moment; the change goes on by itself");
-            }
-        }
-        return outcome;
+        } while (has(outcome, OperationResult.Running.class));
+        return outcome instanceof CommitOutcome.NotLeader<Applied>
+                ? new CommitOutcome.Unknown<>("no node leads at the moment; the change goes on by itself")
+                : outcome;
+    }
+
+    private static boolean has(CommitOutcome<Applied> outcome, Class<? extends OperationResult> result) {
+        return outcome instanceof CommitOutcome.Committed<Applied>(Applied applied)
+                && result.isInstance(applied.result());
     }
 
     /** Whether {@link #freshness()} is {@link Freshness#NEWEST}. Else what is read may be old, and what is not found may exist. */

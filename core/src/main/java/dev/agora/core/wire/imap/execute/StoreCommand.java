@@ -50,7 +50,7 @@ final class StoreCommand {
                 && result instanceof WriteResult.Done<FlagsStored>(FlagsStored stored, var _)
                 && !stored.modified().isEmpty()) {
             raced = stored.modified();
-            result = change(store, raced, unchangedSince);
+            result = change(store, raced, unchangedSince).afterAnotherWrite();
         }
         if (!isShown) {
             client.out.untagged("OK This node lacks the change as yet, and tells the flags later");
