@@ -4,7 +4,6 @@ import dev.agora.core.mail.MessageRead.Found;
 import dev.agora.core.mail.MessageRead.Gone;
 import dev.agora.core.mail.MessageRead.Unavailable;
 import dev.agora.core.mime.MessageBytes;
-import dev.agora.core.mime.Slice;
 import dev.agora.core.mime.Summary;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.Sha256;
@@ -70,18 +69,7 @@ public final class Bodies {
         }
     }
 
-    /** Makes what a command needs of a message whose bytes the store has already; empty when they are not to be had. */
-    public Optional<NewMessage> take(BlobId blob) {
-        return read(new MessageRow.Source(blob, new byte[0])) instanceof Found(MessageBytes bytes)
-                ? Optional.of(message(
-                        bytes.isInMemory()
-                                ? new Body.Inline(blob, Slice.of(bytes).toByteArray())
-                                : new Body.Stored(blob, bytes.size()),
-                        bytes))
-                : Optional.empty();
-    }
-
-    /** The same, for callers that can only give up. @throws IOException when the message cannot be had by a majority */
+    /** As {@link #take(Spool)}, for callers that can only give up. @throws IOException when the message cannot be had by a majority */
     public NewMessage require(Spool spool) throws IOException {
         return switch (take(spool)) {
             case Taken.As(NewMessage message) -> message;

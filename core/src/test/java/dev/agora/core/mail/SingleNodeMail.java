@@ -13,7 +13,6 @@ import dev.agora.core.notify.Feed;
 import dev.agora.core.notify.PositionNotifier;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Sources;
-import dev.agora.core.runtime.Ticker;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.search.MailSearch;
 import dev.agora.core.security.ReplicatedAccounts;
@@ -21,7 +20,7 @@ import dev.agora.core.store.ChangeListener;
 import dev.agora.core.store.CountingStore;
 import dev.agora.core.store.NoOtherNodes;
 import dev.agora.core.store.SingleNodeLog;
-import dev.agora.core.store.blob.BlobFiles;
+import dev.agora.core.store.blob.AgingFiles;
 import dev.agora.core.store.blob.BlobSettings;
 import dev.agora.core.store.blob.Blobs;
 import dev.agora.core.store.command.Applied;
@@ -34,8 +33,6 @@ import dev.agora.core.store.command.OperationResult;
 import dev.agora.core.store.rocks.RocksStore;
 import dev.agora.core.store.write.JobKeeper;
 import dev.agora.core.store.write.OperationWriter;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -68,6 +65,9 @@ public final class SingleNodeMail implements AutoCloseable {
 
     /** Message bytes. */
     public final Bodies bodies;
+
+    /** The files of large messages. */
+    public final AgingFiles blobFiles;
 
     /** What clients do. */
     public final ReplicatedMail mail;
@@ -122,15 +122,12 @@ public final class SingleNodeMail implements AutoCloseable {
         log = new SingleNodeLog(store);
         writer = new OperationWriter(
                 log, new NoOtherNodes(), self, store, new OperationWriter.Times(limit, limit), Sources.system());
-        try {
-            blobs = new Blobs(
-                    BlobFiles.open(folder.resolve("blobs"), Ticker.system()),
-                    new Blobs.Replica(self, store, store, log, new NoOtherNodes(), writer),
-                    BlobSettings.standard(limit, limit),
-                    Sources.system());
-        } catch (IOException failed) {
-            throw new UncheckedIOException(failed);
-        }
+        blobFiles = new AgingFiles(folder.resolve("blobs"));
+        blobs = new Blobs(
+                blobFiles.files,
+                new Blobs.Replica(self, store, store, log, new NoOtherNodes(), writer),
+                BlobSettings.standard(limit, limit),
+                Sources.system());
         store.onBlobs(blobs);
         blobs.start();
         bodies = new Bodies(store, blobs);

@@ -131,14 +131,6 @@ public final class MailObjects {
         });
     }
 
-    /** Stores a blob as a message; NOT_FOUND when its bytes are not to be had. */
-    public WriteResult<EmailObject> create(AccountId account, BlobId message, Placing placing) {
-        return whereIsRoom(() -> bodies.take(message)
-                .map(taken -> append(account, taken, placing))
-                .orElseGet(() -> new WriteResult.Refused<>(
-                        WriteResult.Reason.NOT_FOUND, "the bytes of the message are not to be had")));
-    }
-
     private WriteResult<EmailObject> append(AccountId account, NewMessage message, Placing placing) {
         Command.Append.Arrival arrival =
                 new Command.Append.Arrival(message, List.copyOf(placing.flags), placing.received);

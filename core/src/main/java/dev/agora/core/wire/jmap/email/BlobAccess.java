@@ -76,14 +76,6 @@ public final class BlobAccess {
                 : name.blob().flatMap(blob -> view.firstOf(blob, test));
     }
 
-    /** The whole blob that an id names, for a message to be made of it; empty for a part, or when there is none for the account. */
-    Optional<BlobId> whole(AccountId account, String id) {
-        return BlobName.of(id)
-                .filter(name -> name.parts().isEmpty())
-                .flatMap(BlobName::blob)
-                .filter(blob -> mail.read(account, view -> view.hasBlob(blob)).orElse(false));
-    }
-
     private Optional<Found> find(AccountView view, BlobName name) {
         if (name.email().isPresent()) {
             List<EmailObject> emails = view.emails(List.of(name.email().get()));

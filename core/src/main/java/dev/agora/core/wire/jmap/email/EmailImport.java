@@ -71,10 +71,7 @@ record EmailImport(BlobAccess blobs, WallClock clock) implements JmapMethod {
         }
         MailObjects.Placing placing = Placement.of(email, call, received(header).orElseGet(clock::instant));
         MailObjects mail = call.context().mail();
-        var whole = blobs.whole(call.account(), blob);
-        if (whole.isPresent()) {
-            return EmailSet.created(Results.require(mail.create(call.account(), whole.get(), placing)));
-        }
+        // Storing the bytes again pins their files. Else they could be collected before the message names them.
         try (Spool message = mail.spool()) {
             message.write(bytes);
             return EmailSet.created(Results.require(mail.create(call.account(), message, placing)));
