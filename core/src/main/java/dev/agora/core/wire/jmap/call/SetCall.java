@@ -2,17 +2,22 @@ package dev.agora.core.wire.jmap.call;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.mail.objects.ObjectChanges;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Ids;
+import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.Position;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One call of a {@code /set} method: its creates, updates and destroys, and their outcomes. Confined to its call. */
@@ -25,7 +30,10 @@ public final class SetCall {
     private final Map<String, String> destroys = new LinkedHashMap<>();
     private final Map<String, ObjectNode> response = new LinkedHashMap<>();
     private final List<String> destroyed = new ArrayList<>();
-    private Optional<Position> condition;
+    private final Optional<Position> condition;
+
+    /** Ids of the objects that this call has created, changed or destroyed. */
+    private final Set<String> changed = new HashSet<>();
 
     SetCall(
             AccountId account,
@@ -79,11 +87,9 @@ public final class SetCall {
         return destroys;
     }
 
-    /** The state that the first write depends on; empty for the others. */
+    /** The state that the next write depends on; empty once the call has changed something. */
     public Optional<Position> condition() {
-        Optional<Position> first = condition;
-        condition = Optional.empty();
-        return first;
+        return hasChanged() ? Optional.empty() : condition;
     }
 
     /** Creates each object, those first to which others refer; {@code creation} returns the properties that the server chose, {@code id} among them. */
@@ -101,6 +107,7 @@ public final class SetCall {
                 ObjectNode made = creation.create(object == null ? Json.object() : object);
                 context.created(next, made.path("id").asText());
                 put("created", next, made);
+                changed.add(made.path("id").asText());
             });
         }
     }
@@ -165,11 +172,13 @@ public final class SetCall {
     /** An object was changed. */
     public void updated(String id, Optional<ObjectNode> others) {
         put("updated", id, others.orElse(null));
+        changed.add(context.id(id));
     }
 
     /** An object was destroyed. */
     public void destroyed(String id) {
         destroyed.add(id);
+        changed.add(id);
     }
 
     /** An object stays as it is; {@code failures} is the property of the response. @throws MethodError when that is the end of the whole call */
@@ -185,10 +194,26 @@ public final class SetCall {
     }
 
     boolean hasChanged() {
-        return response.containsKey("created") || response.containsKey("updated") || !destroyed.isEmpty();
+        return !changed.isEmpty();
     }
 
-    ObjectNode response(String oldState, String newState) {
+    /** Whether this call has changed each of these objects. */
+    boolean accountsFor(ObjectChanges changes) {
+        Set<Long> own = changed.stream().map(SetCall::number).collect(Collectors.toSet());
+        return !changes.hasMore()
+                && Stream.of(changes.created(), changes.updated(), changes.destroyed())
+                        .allMatch(own::containsAll);
+    }
+
+    /** The number in an id of any kind. The id of a singleton has none. */
+    private static long number(String id) {
+        return Stream.of(Ids.values())
+                .flatMapToLong(kind -> kind.number(id).stream())
+                .findFirst()
+                .orElse(ObjectChange.ONLY);
+    }
+
+    ObjectNode response(@Nullable String oldState, String newState) {
         ObjectNode json = Json.object()
                 .put("accountId", Ids.of(account))
                 .put("oldState", oldState)

@@ -67,7 +67,10 @@ public record SetMethod(String name, Capability capability, ChangeType type, Str
                             "some of the objects were changed, then this happened: " + error.getMessage())
                     : error;
         }
-        Position after = context.read(account, view -> view.state(type));
-        return call.response(ChangesMethod.State.of(before), ChangesMethod.State.of(after));
+        return context.read(account, view -> {
+            // A client that has the old state takes the new one without asking, and would miss what others did between.
+            boolean isAlone = call.accountsFor(view.changes(type, before, before, MOST_OBJECTS));
+            return call.response(isAlone ? ChangesMethod.State.of(before) : null, ChangesMethod.State.of(view, type));
+        });
     }
 }

@@ -1,0 +1,91 @@
+package dev.agora.core.wire.jmap;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.agora.core.mail.Spool;
+import dev.agora.core.model.EmailChange;
+import dev.agora.core.model.EmailId;
+import dev.agora.core.model.SetEdit;
+import dev.agora.core.store.command.Command;
+import dev.agora.core.wire.jmap.call.Json;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Calls of {@code /set} that another writer overtakes. The account has the messages e1 and e2. */
+final class OvertakenSetTest extends OnJmapNode {
+    private static final String READ_THE_FIRST = "'update': {'e1': {'keywords/$seen': true}}";
+
+    private String state;
+
+    @BeforeEach
+    void addMessages() throws IOException {
+        state = call("Email/set", "'create': {'a': {'mailboxIds': {'m1': true}}, 'b': {'mailboxIds': {'m1': true}}}")
+                .path("newState")
+                .asText();
+    }
+
+    /** A client whose state is {@code oldState} takes {@code newState} without asking for changes. */
+    @Test
+    void namesNoOldStateWhenAnotherChangeCameBetween() throws IOException {
+        node.node.log.before(Command.ChangeEmails.class, this::flagTheSecond);
+
+        JsonNode response = call("Email/set", READ_THE_FIRST);
+
+        assertThat(response.at("/updated/e1").isNull()).isTrue();
+        assertThat(response.path("oldState").isNull()).isTrue();
+    }
+
+    @Test
+    void namesTheOldStateWhenAllChangesAreItsOwn() throws IOException {
+        JsonNode response = call(
+                "Email/set", "'create': {'c': {'mailboxIds': {'m1': true}}}, 'destroy': ['e2'], " + READ_THE_FIRST);
+
+        assertThat(response.path("oldState").asText()).isEqualTo(state);
+    }
+
+    @Test
+    void keepsItsConditionAfterACreationThatFailed() throws IOException {
+        node.node.log.before(Command.IfInState.class, this::flagTheSecond);
+
+        JsonNode response = call(
+                "Email/set",
+                "'ifInState': '%s', 'create': {'c': {'mailboxIds': {'m1': true}, 'subject': 1}}, %s"
+                        .formatted(state, READ_THE_FIRST));
+
+        assertThat(response.path("type").asText()).isEqualTo("stateMismatch");
+    }
+
+    @Test
+    void keepsTheBytesOfAnUploadThatIsCollectedDuringItsImport() throws IOException {
+        String text = "Subject: large\\r\\n\\r\\n" + "x".repeat(Spool.MOST_IN_MEMORY);
+        String blob = call("Blob/upload", "'create': {'b': {'data': [{'data:asText': '%s'}]}}".formatted(text))
+                .at("/created/b/id")
+                .asText();
+        node.node.blobFiles.age();
+        node.node.log.before(Command.Append.class, () -> {
+            node.node.writeMany(1, _ -> new Command.Purge(-1000));
+            node.node.blobFiles.sweep(node.node.store);
+        });
+
+        call("Email/import", "'emails': {'c': {'blobId': '%s', 'mailboxIds': {'m1': true}}}".formatted(blob));
+
+        assertThat(call("Email/get", "'ids': ['e3'], 'properties': ['bodyValues'], 'fetchAllBodyValues': true")
+                        .findValuesAsText("value"))
+                .containsExactly("x".repeat(Spool.MOST_IN_MEMORY));
+    }
+
+    private void flagTheSecond() {
+        EmailChange flagging = new EmailChange.Update(
+                new EmailId(2), SetEdit.replace(List.of("\\Flagged")), new SetEdit<>(false, List.of(), List.of()));
+        node.node.writeMany(1, _ -> new Command.ChangeEmails(node.account, List.of(flagging)));
+    }
+
+    private JsonNode call(String method, String arguments) throws IOException {
+        String calls = "[['%s', {%s}, '0']]".formatted(method, arguments).replace('\'', '"');
+        return node.call(Json.read(calls.getBytes(StandardCharsets.UTF_8))).at("/0/1");
+    }
+}
