@@ -53,8 +53,14 @@ final class PushTargets extends SystemDefaultDnsResolver {
         return open;
     }
 
-    boolean isOpen(InetAddress address) {
+    boolean isOpen(InetAddress given) {
+        InetAddress address = unmapped(given);
         return allowed.contains(address)
                 || (!PRIVATE.contains(address) && !members.get().contains(address.getHostAddress()));
+    }
+
+    /** An AAAA record can give an IPv4 address in the form of IPv6, and a connection then goes to that address (RFC 4291 §2.5.5.2). */
+    private static InetAddress unmapped(InetAddress address) {
+        return InetAddress.ofLiteral(address.getHostAddress());
     }
 }

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.agora.core.security.AddressRanges;
+import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -33,6 +35,16 @@ class PushTargetsTest {
     @ValueSource(strings = {"93.184.215.14", "2606:2800:21f:cb07::1", "10.1.2.3"})
     void takesPublicAddressesAndThoseThatTheOperatorAllows(String address) throws UnknownHostException {
         assertThat(TARGETS.isOpen(InetAddress.getByName(address))).isTrue();
+    }
+
+    /** Java turns a mapped address into IPv4 when it is written out, but not when an AAAA record gives it. */
+    @ParameterizedTest
+    @ValueSource(strings = {"7f000001", "a9fea9fe", "c6336407"})
+    void refusesAnAddressThatTheDnsMapsIntoIpv6(String ipv4) throws UnknownHostException {
+        byte[] mapped = HexFormat.of().parseHex("00000000000000000000ffff" + ipv4);
+
+        assertThat(TARGETS.isOpen(Inet6Address.getByAddress("push.example", mapped, -1)))
+                .isFalse();
     }
 
     @Test
