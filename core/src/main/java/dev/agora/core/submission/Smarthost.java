@@ -7,6 +7,7 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import org.apache.commons.net.smtp.SMTPReply;
@@ -142,12 +143,7 @@ public final class Smarthost implements Outgoing {
             if (data == null) {
                 return refusal(Map.of());
             }
-            for (Slice part : letter.message()) {
-                for (int from = 0; from < part.size(); from += PIECE) {
-                    data.write(new String(
-                            part.toByteArray(from, Math.min(PIECE, part.size() - from)), StandardCharsets.ISO_8859_1));
-                }
-            }
+            write(letter.message(), data);
             isGiven[0] = true;
             data.close(); // Ends the message, not the connection.
             if (!client.completePendingCommand()) {
@@ -156,6 +152,26 @@ public final class Smarthost implements Outgoing {
             String last = reply();
             replies.replaceAll((_, _) -> last);
             return new Sent.Accepted(replies, false);
+        }
+
+        /**
+         * The library doubles a dot only after an LF. So the dot of the first line is doubled here, and a bare CR becomes
+         * CRLF: else the MTA could read another first field than the one that was checked, or commands in the text (RFC 5321 §2.3.8, §4.5.2).
+         */
+        private static void write(List<Slice> message, Writer data) throws IOException {
+            String before = "";
+            for (Slice part : message) {
+                for (int from = 0; from < part.size(); from += PIECE) {
+                    String piece = new String(
+                            part.toByteArray(from, Math.min(PIECE, part.size() - from)), StandardCharsets.ISO_8859_1);
+                    if (before.isEmpty() && piece.startsWith(".")) {
+                        data.write('.');
+                    }
+                    boolean isLfWritten = before.endsWith("\r") && piece.startsWith("\n");
+                    data.write(piece.substring(isLfWritten ? 1 : 0).replaceAll("\r\n?", "\r\n"));
+                    before = piece;
+                }
+            }
         }
 
         private Sent refusal(Map<String, String> recipients) {

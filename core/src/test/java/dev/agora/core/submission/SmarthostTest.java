@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -106,6 +107,19 @@ class SmarthostTest {
                         "end",
                         ".",
                         "QUIT");
+    }
+
+    /** The MTA here takes a bare CR for the end of a line, as some do. */
+    @Test
+    void doublesTheDotOfTheFirstLineAndAfterABareCr() {
+        List<Slice> message = Stream.of(".From: boss@example.org\r", "\n\r\none\r.\r\nRSET\r", ".\rtwo\n.\n")
+                .map(text -> Slice.of(text.getBytes(StandardCharsets.US_ASCII)))
+                .toList();
+
+        var _ = send(new Letter("ann@example.org", List.of("bob@example.com"), message), Map.of());
+
+        assertThat(heard)
+                .endsWith("DATA", "..From: boss@example.org", "", "one", "..", "RSET", "..", "two", "..", ".", "QUIT");
     }
 
     @Test

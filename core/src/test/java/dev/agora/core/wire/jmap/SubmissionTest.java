@@ -40,13 +40,42 @@ final class SubmissionTest extends OnJmapNode {
                 FROM + "Sender: boss@example.org\r\n",
                 FROM.repeat(100) + "From: boss@example.org\r\n",
                 "From: " + (ANNA + ",\r\n ").repeat(4096) + "boss@example.org\r\n",
-                "Subject: s\rFrom: boss@example.org\r\n" + FROM);
+                "Subject: s\rFrom: boss@example.org\r\n" + FROM,
+                "From: boss@example.org <anna@example.org>\r\n",
+                "From: <anna@example.org> <boss@example.org>\r\n",
+                "From: boss@example.org: anna@example.org;\r\n",
+                "From: <@x,boss@example.org:anna@example.org>\r\n",
+                "From: ( () \") boss@example.org (\") <anna@example.org>\r\n",
+                " From: boss@example.org\r\n" + FROM,
+                FROM + "From\013: boss@example.org\r\n",
+                FROM + "From\0: boss@example.org\r\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "Anna B. Ärger <anna@example.org>",
+                "\"anna@example.org, \\\"at\\\" [work]\"\r\n <anna@example.org>",
+                "=?UTF-8?Q?=C3=84_=40_work?= <anna@example.org> (Anna)",
+                "anna@example.org (Anna, at work), anna+news@example.org"
+            })
+    void sendsFromAuthorsAsMailProgramsWriteThem(String author) throws IOException {
+        JsonNode answer = send("From: " + author + "\r\nSubject : one\r\n\ttwo\nTo: bob@example.org\n", ANNA);
+
+        assertThat(answer.path("created").has("s")).as(answer.toString()).isTrue();
     }
 
     @ParameterizedTest(name = "{index}")
     @MethodSource("forgedHeaders")
     void refusesAHeaderThatHidesAnotherAuthor(String header) throws IOException {
         assertThat(send(header, ANNA).at("/notCreated/s/type").asText()).isIn("forbiddenFrom", "invalidEmail");
+    }
+
+    @Test
+    void readsTheLongestAuthorWithoutRunningOutOfStack() throws IOException {
+        JsonNode answer = send("From: " + "a".repeat(2000) + "\"" + "b".repeat(2000) + "\" <" + ANNA + ">\r\n", ANNA);
+
+        assertThat(answer.path("created").has("s")).isTrue();
     }
 
     @Test

@@ -31,6 +31,16 @@ record OutgoingMessage(Outgoing.Letter letter, ObjectNode envelope) {
     private static final int MOST_OCTETS_OF_AUTHORS = 4096;
 
     private static final Pattern BARE_CR = Pattern.compile("\\r(?!\\n)");
+
+    /** The start of a line that is neither a field with a well-formed name nor the continuation of one (RFC 5322 §2.2). */
+    private static final Pattern NO_FIELD = Pattern.compile("(?:\\A|\\n(?![ \\t\\r]|\\z))(?![!-9;-~]++[ \\t]*+:)");
+
+    /** Text without special characters, quoted strings and plain comments (RFC 5322 §3.2). */
+    private static final String WORDS = "(?:[^\"(),:;<>@\\[\\]\\\\]|\"(?:[^\"\\\\]|\\\\.)*+\"|\\([^()\"\\\\]*+\\))*+";
+
+    /** RFC 5322 §3.4. Mail programs disagree on who wrote {@code boss@example.org <ann@example.org>}, and on all else that this leaves out. */
+    private static final Pattern AUTHORS = Pattern.compile("(?:W(?:@W|<W@W>W)(?:,|\\z))++".replace("W", WORDS));
+
     /** Fields for the sender's eyes, and those that the last delivery wrote. */
     private static final Set<String> LEFT_OUT = Set.of("bcc", "resent-bcc", "return-path", "delivered-to");
 
@@ -79,7 +89,11 @@ record OutgoingMessage(Outgoing.Letter letter, ObjectNode envelope) {
 
     /** The addresses in all From and Sender fields that go out. The envelope of a message has only the first ones. */
     private static Set<String> authors(MimePart message) {
-        if (BARE_CR.matcher(message.headerBlock().fields(_ -> true).toString()).find()) {
+        String header = message.headerBlock().fields(_ -> true).toString();
+        if (NO_FIELD.matcher(header).find()) {
+            throw new MethodError("invalidEmail", "the header has a field with a malformed name");
+        }
+        if (BARE_CR.matcher(header).find()) {
             throw new MethodError(
                     "invalidEmail", "the header has a bare CR, which some servers take for the end of a field");
         }
@@ -93,6 +107,12 @@ record OutgoingMessage(Outgoing.Letter letter, ObjectNode envelope) {
                                     "invalidEmail",
                                     "From and Sender have at most " + MOST_OCTETS_OF_AUTHORS + " octets")
                             .about("from");
+                }
+                if (!AUTHORS.matcher(field.raw()).matches()) {
+                    throw new MethodError(
+                                    "invalidEmail",
+                                    field.name() + " must be addresses, each alone or as \"Name\" <address>")
+                            .about(field.name().toLowerCase(Locale.ROOT));
                 }
                 authors.addAll(texts(HeaderForm.ADDRESSES.value(field.raw())));
             }
