@@ -20,11 +20,14 @@ import dev.agora.core.node.coordinator.ClusterCoordinator;
 import dev.agora.core.node.coordinator.CoordinatorListing;
 import dev.agora.core.store.row.StoredCoordinator;
 import dev.agora.core.store.row.StoredCoordinator.Phase;
+import dev.agora.spi.PropertySpec;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -154,21 +157,39 @@ public final class CoordinatorAdmin {
         if (arguments.hasNonNull("fields") && !arguments.get("fields").isObject()) {
             throw new AdminException("fields must be an object, such as {\"addresses\":\"host:4222\"}");
         }
-        boolean isPresent = coordinator
-                .follower()
-                .present()
-                .filter(row -> row.value().type().equals(arguments.path("type").asText()))
-                .isPresent();
-        Map<String, String> kept = isPresent ? presentFields() : Map.of();
-        Map<String, String> fields = new TreeMap<>();
+        Map<String, String> given = new TreeMap<>();
         for (var field : arguments.path("fields").properties()) {
             if (!field.getValue().isTextual()) {
                 throw new AdminException("the field '" + field.getKey() + "' is no text");
             }
-            String value = field.getValue().asText();
-            fields.put(
-                    field.getKey(),
-                    value.equals(EffectiveSetting.HIDDEN) ? kept.getOrDefault(field.getKey(), value) : value);
+            given.put(field.getKey(), field.getValue().asText());
+        }
+        String type = arguments.path("type").asText();
+        boolean isPresent = coordinator
+                .follower()
+                .present()
+                .filter(row -> row.value().type().equals(type))
+                .isPresent();
+        Set<String> servers =
+                coordinator.maker().loader().keys(type, spec -> spec.type() == PropertySpec.Type.ADDRESSES);
+        return withSecrets(given, isPresent ? presentFields() : Map.of(), servers);
+    }
+
+    /**
+     * Puts the stored secrets in place of those that came as they are shown.
+     *
+     * @param servers the fields that say where the coordinator connects
+     * @throws AdminException when a stored secret would go to another server, whose owner could read it
+     */
+    static Map<String, String> withSecrets(Map<String, String> given, Map<String, String> stored, Set<String> servers)
+            throws AdminException {
+        Map<String, String> fields = new TreeMap<>(given);
+        fields.replaceAll(
+                (key, value) -> value.equals(EffectiveSetting.HIDDEN) ? stored.getOrDefault(key, value) : value);
+        boolean isMoved = servers.stream().anyMatch(key -> !Objects.equals(fields.get(key), stored.get(key)));
+        if (isMoved && !fields.equals(given)) {
+            throw new AdminException("stored secrets go only to the servers that they were given for: type them again,"
+                    + " or leave them out with 'agora coordinator set'");
         }
         return fields;
     }
