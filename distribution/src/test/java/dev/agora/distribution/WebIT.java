@@ -44,6 +44,7 @@ class WebIT {
                     page.go(each.getKey());
                     page.awaitText(each.getValue());
                     assertThat(page.barriers()).as(each.getKey()).isEmpty();
+                    assertThat(page.fitsAPhone()).as(each.getKey()).isTrue();
                 }
 
                 page.go("Blocked addresses");

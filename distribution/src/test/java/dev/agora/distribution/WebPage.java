@@ -9,6 +9,7 @@ import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
+import com.microsoft.playwright.options.ViewportSize;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -167,6 +168,16 @@ public final class WebPage implements AutoCloseable {
             }
         }
         return found;
+    }
+
+    /** Whether a phone shows the page without scrolling sideways, but for tables that are marked as regions to scroll. */
+    boolean fitsAPhone() {
+        ViewportSize before = page.viewportSize();
+        page.setViewportSize(375, before.height);
+        Object fits = page.evaluate(
+                "[...document.querySelectorAll('html, nav, .wide:not([role=region])')].every(box => box.scrollWidth <= box.clientWidth)");
+        page.setViewportSize(before.width, before.height);
+        return Boolean.TRUE.equals(fits);
     }
 
     /** Errors of scripts, of the console, and requests to other hosts. */

@@ -119,13 +119,13 @@ export default {
         <button class="go">Add</button>
       </form>` : nothing}
       ${pager.search('Find an address', refresh)}
-      <div class="wide"><table>
+      <div class="wide"><table class="stacked">
         <thead><tr><th>Address</th><th>May</th><th class="num">Mail</th><th class="num">Quota</th><th>Also</th><th></th></tr></thead>
         <tbody>${accounts.list.map(account => html`<tr>
-          <td>${account.address}</td><td>${account.disabled ? html`<b class="warn">not log in</b>` : { none: 'read mail', viewer: 'see this interface', admin: 'administer' }[account.role]}</td>
-          <td class="num">${size(account.octets)}</td><td class="num">${account.quota === 0 ? 'none' : size(account.quota)}</td><td>${account.aliases.join(', ')}</td>
+          <td class="whole">${account.address}</td><td data-name="May">${account.disabled ? html`<b class="warn">not log in</b>` : { none: 'read mail', viewer: 'see this interface', admin: 'administer' }[account.role]}</td>
+          <td class="num" data-name="Mail">${size(account.octets)}</td><td class="num" data-name="Quota">${account.quota === 0 ? 'none' : size(account.quota)}</td><td data-name=${account.aliases.length === 0 ? nothing : 'Also'}>${account.aliases.join(', ')}</td>
           <td class="do"><button id="thing-${encodeURIComponent(account.address)}" aria-expanded=${open === account.address} @click=${() => toggle(account.address)}>${mayChange ? 'Change' : 'App passwords'}</button></td></tr>
-          ${open === account.address ? html`<tr class="open"><td colspan="6"><div class="tools" @input=${() => { basis ??= account; }}>
+          ${open === account.address ? html`<tr class="open"><td class="whole" colspan="6"><div class="tools" @input=${() => { basis ??= account; }}>
             ${mayChange ? editor(basis ?? account, passwords.get(open), context) : keys(open, passwords.get(open), context)}</div></td></tr>` : nothing}`)}</tbody>
       </table></div>
       ${pager.foot(accounts, refresh)}`;

@@ -50,9 +50,9 @@ export default {
         <button class="go">Block</button>
       </form>` : nothing}
       ${total === 0 ? nothing : pager.search('Find an address or a reason', refresh)}
-      ${list.length === 0 ? nothing : html`<div class="wide"><table>
+      ${list.length === 0 ? nothing : html`<div class="wide"><table class="stacked">
         <thead><tr><th>Address</th><th>Until</th><th>Why</th><th></th></tr></thead>
-        <tbody>${list.map(row => html`<tr><td><code>${row.address}</code></td><td>${row.until === null ? 'lifted' : moment(row.until)}</td><td>${row.reason}</td>
+        <tbody>${list.map(row => html`<tr><td><code>${row.address}</code></td><td data-name="Until">${row.until === null ? 'it is lifted' : moment(row.until)}</td><td data-name="Why">${row.reason}</td>
           <td class="do">${mayChange ? html`<button @click=${() => lift(row.address)}>Admit</button>` : nothing}</td></tr>`)}</tbody>
       </table></div>`}
       ${pager.foot(blocks, refresh)}

@@ -51,7 +51,7 @@ function field(property, fields) {
     : html`<input name=${key} type=${secret ? 'password' : 'text'} autocomplete="off" spellcheck="false" ?required=${required && value !== KEPT}
         inputmode=${type === 'number' || type === 'duration' ? 'numeric' : 'text'} placeholder=${hint}
         .value=${value === KEPT ? '' : isList(type) ? value.replaceAll(';', ', ') : value} aria-describedby="help-${key}">`;
-  return html`<label>${words(key)}${isList(type) ? html`<small>several with a comma</small>` : nothing}${input}${help}</label>`;
+  return html`<label>${words(key)}${isList(type) && property.maximum > 1 ? html`<small>several with a comma</small>` : nothing}${input}${help}</label>`;
 }
 
 /** What the form says, as the API takes it; what is empty stays at its default. */

@@ -98,7 +98,7 @@ export default {
     };
     return html`<h1>Events</h1>
       <p class="lead">What the nodes tell each other on <code>stwt.agora</code>, as this one publishes and hears it.</p>
-      <div class="wide" tabindex="0" role="region" aria-label="Counts by node"><table>
+      <div class="wide" ?hidden=${status.peers.length === 0} tabindex="0" role="region" aria-label="Counts by node"><table>
         <thead><tr><th>Heard from</th><th class="num">per second</th><th class="num">events</th><th class="num">on their way</th><th class="num">repaired</th>
           <th class="num">duplicates</th><th class="num">read again</th><th class="num">refused as forged</th><th class="num">round trip</th></tr></thead>
         <tbody>${status.peers.map(peer => nodeRow(peer, status, names))}</tbody>

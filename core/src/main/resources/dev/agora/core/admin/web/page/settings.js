@@ -24,9 +24,9 @@ export default {
       <p class="lead">Of the node that you are on, as it started. They are changed in its file, its environment or its command line; the coordinator is changed live, for all nodes, on its own page.</p>
       <div class="row bar"><input type="search" placeholder="Find a setting" aria-label="Find" .value=${wanted} @input=${filter}>
         <label class="check"><input type="checkbox" .checked=${isAll} @change=${toggle}><span>with defaults</span></label></div>
-      <div class="wide"><table>
+      <div class="wide"><table class="stacked">
         <thead><tr><th>Setting</th><th>Value</th><th>From</th></tr></thead>
-        <tbody>${found.map(row => html`<tr><td><code>${row.key}</code><br><small>${row.about}</small></td><td class="value">${row.value || '–'}</td><td>${row.from}</td></tr>`)}</tbody>
+        <tbody>${found.map(row => html`<tr><td class="whole"><code>${row.key}</code><br><small>${row.about}</small></td><td class="value" data-name="Value">${row.value || '–'}</td><td data-name="From">${row.from}</td></tr>`)}</tbody>
       </table></div>`;
   },
 };

@@ -25,11 +25,11 @@ export default {
     };
     return html`<h1>Tasks</h1>
       <p class="lead">What the cluster does by itself. One node at a time holds each task; another takes over when it goes.</p>
-      <div class="wide"><table>
+      <div class="wide"><table class="stacked">
         <thead><tr><th>Task</th><th>Held by</th><th>Since</th><th>Last run</th><th>Took</th><th>How it ended</th></tr></thead>
         <tbody>${list.map(task => html`<tr><td>${task.task}<br><small>${ABOUT[task.task]}</small></td>
-          <td>${task.candidates.length === 0 ? html`<b class="warn">no node that may run it is alive</b>` : task.node === undefined ? 'nobody yet' : names.get(task.node) ?? task.node}</td><td>${task.since ? moment(task.since) : '–'}</td>
-          <td>${task.lastRun ? moment(task.lastRun.began) : '–'}</td><td>${took(task.lastRun?.tookMillis)}</td><td>${ended(task)}</td></tr>`)}</tbody>
+          <td data-name="Held by">${task.candidates.length === 0 ? html`<b class="warn">no node that may run it is alive</b>` : task.node === undefined ? 'nobody yet' : names.get(task.node) ?? task.node}</td><td data-name="Since">${task.since ? moment(task.since) : '–'}</td>
+          <td data-name="Last run">${task.lastRun ? moment(task.lastRun.began) : '–'}</td><td data-name="Took">${took(task.lastRun?.tookMillis)}</td><td data-name="How it ended">${ended(task)}</td></tr>`)}</tbody>
       </table></div>`;
   },
 };
