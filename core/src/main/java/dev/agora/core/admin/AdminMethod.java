@@ -123,14 +123,14 @@ public record AdminMethod(
                     StateCheck.ARGUMENT),
             change(
                     "x:Account/issueToken",
-                    "Makes a token by which a program uses JMAP without the password. It ends when the password is changed.",
+                    "Makes a token by which a program uses JMAP without the password; it does not open the administration. It ends when the password is changed.",
                     "{\"address\":\"ada@example.org\",\"days\":90}",
                     "made a token for {address}"),
             local(
                     "x:Account/signIn",
                     "Makes a token that signs an administrator in to the web interface of this node, once, within a minute.",
                     "{\"address\":\"ada@example.org\"}",
-                    "made a sign-in link for {address}"),
+                    "made a sign-in link for {address|the first administrator}"),
             change(
                     "x:Account/delete",
                     "Deletes an account with all its mail, for good.",

@@ -25,8 +25,10 @@ public record AccessTokens(SecretSealer sealer, Authenticator accounts, WallCloc
         SESSION,
         /** In the link by which the command line signs an administrator in, once. */
         SIGN_IN,
-        /** In a URL, which a browser opens and may tell others: for a short time. */
-        LINK;
+        /** In the URL of an event source, which proxies write into their logs. It tells of changes, and gives no mail. */
+        LINK,
+        /** In the URL of a WebSocket, which takes all requests of JMAP. */
+        SOCKET;
 
         private String purpose() {
             return "access token, " + name().toLowerCase(Locale.ROOT);

@@ -12,6 +12,7 @@ import dev.agora.core.admin.AdminTrail;
 import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.runtime.Room;
 import dev.agora.core.security.AddressRange;
+import dev.agora.core.security.AdminRole;
 import dev.agora.core.wire.jmap.call.Arguments;
 import dev.agora.core.wire.jmap.call.CallContext;
 import dev.agora.core.wire.jmap.call.Capability;
@@ -27,14 +28,16 @@ import java.util.Optional;
 
 /** Carries out the commands of the administration as methods of JMAP. Safe for all threads; blocks. */
 public final class AdminApi {
+    private static final String NO_RIGHT = "the right to do this has ended, or this node cannot confirm it";
+
     private final JmapProcessor processor;
 
     /** Offers those of the commands that may come over HTTP; {@code trail} is told of each call. */
-    public AdminApi(MailObjects mail, AdminServer.Commands commands, AdminTrail trail) {
+    public AdminApi(MailObjects mail, AdminServer.Commands commands, SignIn signIn, AdminTrail trail) {
         List<JmapMethod> methods = new ArrayList<>();
         for (AdminMethod method : AdminMethod.ALL) {
             if (method.access() != Access.LOCAL) {
-                methods.add(new Call(method, work(method, commands), trail));
+                methods.add(new Call(method, work(method, commands), signIn, trail));
             }
         }
         this.processor = new JmapProcessor(mail, methods, Room.ADMINISTRATORS);
@@ -77,7 +80,7 @@ public final class AdminApi {
     }
 
     /** One command. What it reports on its way goes to nobody: who waits for the answer may ask beside how far it is. */
-    private record Call(AdminMethod method, AdminStream work, AdminTrail trail) implements JmapMethod {
+    private record Call(AdminMethod method, AdminStream work, SignIn signIn, AdminTrail trail) implements JmapMethod {
         private static final AdminSink NOBODY = new AdminSink() {
             @Override
             public boolean send(JsonNode item) {
@@ -107,6 +110,12 @@ public final class AdminApi {
 
         @Override
         public ObjectNode call(Arguments arguments, CallContext context) {
+            // The sender can make a request last for minutes, so the rights that it began with prove nothing.
+            AdminRole role = signIn.role(context.user());
+            if (role == AdminRole.NONE || (writes() && role != AdminRole.ADMIN)) {
+                tell(arguments, context, Optional.of(NO_RIGHT));
+                throw new MethodError("forbidden", NO_RIGHT);
+            }
             try {
                 JsonNode result = work.stream(arguments.json(), NOBODY);
                 tell(arguments, context, Optional.empty());

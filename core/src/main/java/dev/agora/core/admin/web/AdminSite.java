@@ -69,7 +69,7 @@ public final class AdminSite implements HttpService {
             case "/events" -> {
                 RequestError.requireMethod(exchange.request(), "GET");
                 Administrator who = signIn.require(exchange);
-                EventFeed.begin(exchange, events, () -> signIn.isCurrent(who));
+                EventFeed.begin(exchange, events, () -> signIn.role(who.user()) != AdminRole.NONE);
             }
             default -> {
                 RequestError.requireMethod(exchange.request(), "GET");

@@ -12,6 +12,7 @@ import dev.agora.core.security.AppSecret;
 import dev.agora.core.security.Authenticator;
 import dev.agora.core.security.Authenticator.LoginOutcome;
 import dev.agora.core.wire.http.HttpExchange;
+import dev.agora.core.wire.http.HttpRequest;
 import dev.agora.core.wire.jmap.Login;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.RequestError;
@@ -24,8 +25,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Authenticates an administrator: by a session cookie, which is valid on all nodes, or by a password or token as in
- * JMAP. A session ends with the account's password. No app password is taken, nor a token made from one. Safe for all
+ * Authenticates an administrator: by a session cookie, which is valid on all nodes, or by the account's own password.
+ * A session ends with that password. App passwords and the tokens of JMAP are for mail, and are not taken. Safe for all
  * threads; may block.
  */
 public final class SignIn {
@@ -70,7 +71,7 @@ public final class SignIn {
     Administrator require(HttpExchange exchange) throws RequestError {
         Optional<String> session = cookie(exchange);
         if (session.isEmpty() || exchange.request().field("Authorization").isPresent()) {
-            return administrator(login.user(exchange));
+            return administrator(login.byPassword(exchange));
         }
         if (!exchange.request().is("GET")) {
             requireOwnPage(exchange);
@@ -79,14 +80,14 @@ public final class SignIn {
                 Login.user(tokens.verify(session.get(), Use.SESSION), "the session is over: sign in again"));
     }
 
-    /** Whether somebody who signed in still has that password, an enabled account and a role; false when this node cannot tell. */
-    boolean isCurrent(Administrator who) {
-        User user = who.user();
+    /** The present role of somebody who signed in. It is none once the password is changed or the account disabled, and when this node cannot tell. */
+    AdminRole role(User user) {
         try {
             return authenticator.recognize(user.account(), user.credential()) instanceof LoginOutcome.Accepted
-                    && roles.apply(user.account()) != AdminRole.NONE;
+                    ? roles.apply(user.account())
+                    : AdminRole.NONE;
         } catch (UnavailableException unknown) {
-            return false;
+            return AdminRole.NONE;
         }
     }
 
@@ -136,13 +137,12 @@ public final class SignIn {
 
     /** Browsers say which page makes them ask; only pages of this site may change anything. */
     private static void requireOwnPage(HttpExchange exchange) throws RequestError {
-        String origin = exchange.request().field("Origin").orElse("");
-        String host = exchange.request().field("Host").orElse("");
-        if (host.isEmpty() || !origin.replaceFirst("^https?://", "").equals(host)) {
+        HttpRequest request = exchange.request();
+        if (!request.isOfOwnPage()) {
             throw RequestError.http(
                     403,
-                    "the page that asks is of '" + origin + "', this site is '" + host
-                            + "': a proxy in front must pass the Host field on");
+                    "the page that asks is of '" + request.field("Origin").orElse("") + "', this site is '"
+                            + request.field("Host").orElse("") + "': a proxy in front must pass the Host field on");
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.agora.core.node.admin;
 
 import dev.agora.core.admin.web.AdminSite;
+import dev.agora.core.admin.web.LocalNames;
 import dev.agora.core.config.AdminConfig;
 import dev.agora.core.config.AgoraConfig;
 import dev.agora.core.model.HostPort;
@@ -36,7 +37,7 @@ record AdminListener(HttpServer server, String scheme, String host) {
                                 "admin.port",
                                 admin.port().wasSet()),
                         isEncrypted ? security.tls() : TlsContextSource.none(),
-                        site,
+                        isEncrypted ? site : new LocalNames(admin.bindAddr(), site),
                         ProtocolWatch.none(),
                         AddressRanges.parse(config.proxy().httpIps()),
                         sources));

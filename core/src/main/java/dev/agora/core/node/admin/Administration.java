@@ -96,7 +96,7 @@ public final class Administration {
                 config.metrics().readers(),
                 new HealthService(health));
         AdminSite site = new AdminSite(
-                open, signIn, new AdminApi(parts.services.objects(), commands, trail), parts.tail::stream);
+                open, signIn, new AdminApi(parts.services.objects(), commands, signIn, trail), parts.tail::stream);
         web = Optional.of(AdminListener.start(config, closing, parts.security, site, sources));
         closing.add("admin socket", AdminServer.start(config.dataPath(), commands, trail));
     }

@@ -38,6 +38,14 @@ public record HttpRequest(
         return values == null ? Optional.empty() : Optional.of(values.getFirst());
     }
 
+    /** Whether a browser says that a page of the site in {@code Host} makes this request (RFC 6454 §7). */
+    public boolean isOfOwnPage() {
+        return field("Origin")
+                .map(origin -> origin.replaceFirst("^https?://", ""))
+                .filter(origin -> !origin.isEmpty() && field("Host").equals(Optional.of(origin)))
+                .isPresent();
+    }
+
     /** A query parameter; empty text when it is absent. */
     public String parameter(String name) {
         return query.getOrDefault(name, "");

@@ -13,7 +13,7 @@ import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Sends a blob, or a range of it (RFC 8620 §6.2, RFC 9110 §14). Browsers save it and run nothing in it. Pure but for the exchange. */
+/** Sends a blob, or a range of it (RFC 8620 §6.2, RFC 9110 §14). Browsers save it, run nothing in it, and let no other page embed it. Pure but for the exchange. */
 final class Download {
     private static final int PIECE = 64 * 1024;
     private static final Pattern RANGE = Pattern.compile("bytes=([0-9]{0,18})-([0-9]{0,18})");
@@ -31,6 +31,7 @@ final class Download {
                         "attachment; filename"
                                 + (PLAIN.matcher(name).matches() ? "=\"" + name + "\"" : "*=UTF-8''" + encoded(name)),
                 "Content-Security-Policy", "sandbox; default-src 'none'",
+                "Cross-Origin-Resource-Policy", "same-origin",
                 "Cache-Control", "private, immutable, max-age=31536000",
                 "Accept-Ranges", "bytes")));
         Matcher range = RANGE.matcher(exchange.request().field("Range").orElse(""));

@@ -16,6 +16,7 @@ import dev.agora.core.runtime.Allowance;
 import dev.agora.core.runtime.Room;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.security.AccessTokens;
+import dev.agora.core.security.AccessTokens.Use;
 import dev.agora.core.security.Authenticator;
 import dev.agora.core.session.Sessions;
 import dev.agora.core.submission.Outgoing;
@@ -98,8 +99,8 @@ public final class JmapService implements HttpService {
         methods.addAll(PushMethods.all(services.pushers, services.sources));
         methods.addAll(AccountMethods.all(blobs, settings.mostOctets()));
         Requests requests = new Requests(
-                settings,
                 mail,
+                services.authenticator,
                 new JmapProcessor(mail, methods, Room.USERS),
                 session,
                 new UnderWay(JmapSettings.MOST_REQUESTS),
@@ -166,9 +167,9 @@ public final class JmapService implements HttpService {
                 return new UploadRequest(exchange, account, mail, settings.mostOctets(), uploads);
             }
             case "jmap/download" -> download(exchange, user(exchange, "GET"), path);
-            case "jmap/eventsource" -> EventStream.begin(exchange, linked(exchange), events);
+            case "jmap/eventsource" -> EventStream.begin(exchange, linked(exchange, Use.LINK), events);
             case "jmap/ws" -> {
-                User user = linked(exchange);
+                User user = linked(exchange, Use.SOCKET);
                 if (WebSocket.isWanted(exchange, JmapSocket.PROTOCOL)) {
                     var _ = new JmapSocket(exchange, user, routing, socketEvents, Room.USERS.of(user.account()));
                 }
@@ -218,9 +219,9 @@ public final class JmapService implements HttpService {
     }
 
     /** The same where browsers come by a URL alone. */
-    private User linked(HttpExchange exchange) throws RequestError {
+    private User linked(HttpExchange exchange, Use use) throws RequestError {
         RequestError.requireMethod(exchange.request(), "GET");
-        return login.linked(exchange);
+        return login.linked(exchange, use);
     }
 
     private AccountId account(User user, String[] path, boolean isChanged) throws RequestError {

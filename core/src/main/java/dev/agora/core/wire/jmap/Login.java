@@ -1,9 +1,11 @@
 package dev.agora.core.wire.jmap;
 
 import dev.agora.core.security.AccessTokens;
+import dev.agora.core.security.AccessTokens.Use;
 import dev.agora.core.security.Authenticator;
 import dev.agora.core.security.Authenticator.LoginOutcome;
 import dev.agora.core.wire.http.HttpExchange;
+import dev.agora.core.wire.http.HttpRequest;
 import dev.agora.core.wire.jmap.call.RequestError;
 import dev.agora.core.wire.jmap.call.User;
 import java.nio.charset.StandardCharsets;
@@ -15,39 +17,54 @@ public record Login(Authenticator authenticator, AccessTokens tokens) {
     /** Carries the token in a URL. */
     static final String PARAMETER = "access_token";
 
-    /** The user. @throws RequestError when there is none, or it cannot be known now */
-    public User user(HttpExchange exchange) throws RequestError {
-        User user = known(exchange);
-        exchange.known();
-        return user;
+    private static final String BEARER = "Bearer ";
+
+    /** The user, by a token or a password. @throws RequestError when there is none, or it cannot be known now */
+    User user(HttpExchange exchange) throws RequestError {
+        Optional<String> token = credentials(exchange, BEARER);
+        if (token.isEmpty()) {
+            return byPassword(exchange);
+        }
+        return known(
+                exchange,
+                tokens.verify(token.get(), Use.PROGRAM),
+                "this token is none of this cluster, or too old, or the account's password was changed");
     }
 
-    private User known(HttpExchange exchange) throws RequestError {
-        Optional<String> token = credentials(exchange, "Bearer ");
-        if (token.isPresent()) {
-            return user(
-                    tokens.verify(token.get(), AccessTokens.Use.PROGRAM),
-                    "this token is none of this cluster, or too old, or the account's password was changed");
-        }
+    /** The same where no token is taken. */
+    public User byPassword(HttpExchange exchange) throws RequestError {
         String pair = decode(credentials(exchange, "Basic ")
                 .orElseThrow(() -> RequestError.http(401, "log in with the account's address and password")));
         int colon = pair.indexOf(':');
         if (colon < 0) {
             throw RequestError.http(401, "the Authorization field has no name and password in Base64");
         }
-        return user(
+        return known(
+                exchange,
                 authenticator.verify(pair.substring(0, colon), pair.substring(colon + 1), exchange.peer()),
                 "wrong name or password");
     }
 
-    /** The same where the URL may say it, as the session object gives it. */
-    User linked(HttpExchange exchange) throws RequestError {
-        String token = exchange.request().parameter(PARAMETER);
-        if (token.isEmpty() || exchange.request().field("Authorization").isPresent()) {
+    /** The same where the URL may have a token for this use, as the session object gives it. */
+    User linked(HttpExchange exchange, Use use) throws RequestError {
+        HttpRequest request = exchange.request();
+        String token = request.parameter(PARAMETER);
+        // A browser adds a password that it remembers, also when another page opens the WebSocket (RFC 6455 §10.2).
+        boolean needsToken = use == Use.SOCKET
+                && request.field("Origin").isPresent()
+                && !request.isOfOwnPage()
+                && credentials(exchange, BEARER).isEmpty();
+        if (!needsToken && (token.isEmpty() || request.field("Authorization").isPresent())) {
             return user(exchange);
         }
-        User user =
-                user(tokens.verify(token, AccessTokens.Use.LINK), "this URL is too old: fetch the session object anew");
+        return known(
+                exchange,
+                tokens.verify(token, use),
+                "this URL has no token, or an old one: fetch the session object anew");
+    }
+
+    private static User known(HttpExchange exchange, LoginOutcome outcome, String denial) throws RequestError {
+        User user = user(outcome, denial);
         exchange.known();
         return user;
     }

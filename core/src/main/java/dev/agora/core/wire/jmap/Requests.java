@@ -2,6 +2,7 @@ package dev.agora.core.wire.jmap;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.mail.objects.MailObjects;
+import dev.agora.core.security.Authenticator;
 import dev.agora.core.wire.jmap.call.JmapProcessor;
 import dev.agora.core.wire.jmap.call.RequestError;
 import java.time.Instant;
@@ -16,8 +17,8 @@ import java.util.function.Supplier;
  * @param cutOffSince when this node lost sight of a majority; the present moment while it does not know that yet
  */
 record Requests(
-        JmapSettings settings,
         MailObjects mail,
+        Authenticator authenticator,
         JmapProcessor processor,
         SessionResource session,
         UnderWay underWay,
@@ -30,6 +31,7 @@ record Requests(
                     "maxConcurrentRequests", "an account has at most " + JmapSettings.MOST_REQUESTS + " at once")));
         }
         try {
+            JmapSettings settings = session.settings();
             return switch (mail.catchUp(settings.config().readTimeout())) {
                 case NEWEST -> Optional.of(answerHere(errand));
                 case BEHIND -> Optional.empty();
@@ -42,6 +44,10 @@ record Requests(
     }
 
     private Answer answerHere(Errand errand) {
+        // The user logged in with the head of the request, which may be a quarter of an hour ago.
+        if (!authenticator.isCurrent(errand.user().account(), errand.user().credential())) {
+            return Answer.of(RequestError.http(401, "the password or the account has ended: log in again"));
+        }
         boolean isOnce = errand.key().isPresent() && processor.writes(errand.request());
         return isOnce ? keyed.answer(errand, this::carryOut) : carryOut(errand);
     }

@@ -34,16 +34,21 @@ record SessionResource(JmapSettings settings, MailObjects mail, WebPushKey pushK
                 .map(URI::toString)
                 .orElseGet(() -> "https://" + request.field("Host").orElse(""));
         String url = place.replaceAll("/$", "") + "/jmap/";
-        // Browsers cannot say who asks when they open these.
-        String token = Login.PARAMETER + "="
-                + tokens.issue(user.account(), user.credential(), AccessTokens.Use.LINK, LINK_VALIDITY);
         ((ObjectNode) session.path("capabilities").path(Capability.WEB_SOCKET.uri()))
-                .put("url", url.replaceFirst("^http", "ws") + "ws?" + token);
+                .put("url", url.replaceFirst("^http", "ws") + "ws?" + token(user, AccessTokens.Use.SOCKET));
         return session.put("apiUrl", url + "api")
                 .put("downloadUrl", url + "download/{accountId}/{blobId}/{name}?type={type}")
                 .put("uploadUrl", url + "upload/{accountId}/")
-                .put("eventSourceUrl", url + "eventsource/?types={types}&closeafter={closeafter}&ping={ping}&" + token)
+                .put(
+                        "eventSourceUrl",
+                        url + "eventsource/?types={types}&closeafter={closeafter}&ping={ping}&"
+                                + token(user, AccessTokens.Use.LINK))
                 .put("state", state);
+    }
+
+    /** Browsers cannot say who asks when they open a WebSocket or an event source, so the URL does. */
+    private String token(User user, AccessTokens.Use use) {
+        return Login.PARAMETER + "=" + tokens.issue(user.account(), user.credential(), use, LINK_VALIDITY);
     }
 
     /** The session's state, which every response names. */

@@ -29,6 +29,8 @@ import dev.agora.core.wire.http.HttpServer;
 import dev.agora.core.wire.net.ListenerConfig;
 import dev.agora.core.wire.net.TlsContextSource;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -50,6 +52,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The administration over real sockets, with the accounts of a real store and commands that answer with their names. */
@@ -67,6 +70,7 @@ final class AdminSiteTest {
     private HttpServer server;
     private String site;
     private volatile boolean isTailEndless;
+    private volatile Runnable duringVerify = () -> {};
 
     @BeforeEach
     void start(@TempDir Path folder) {
@@ -84,6 +88,10 @@ final class AdminSiteTest {
         handlers.put("x:Account/add", _ -> {
             throw new AdminException("the account exists already");
         });
+        handlers.put("x:Cluster/verify", _ -> {
+            duringVerify.run();
+            return JsonNodeFactory.instance.objectNode();
+        });
         signIn = new SignIn(node.accounts, tokens, node.accounts::role, () -> "test");
         AdminSite service = new AdminSite(
                 new HealthService(List::of),
@@ -91,6 +99,7 @@ final class AdminSiteTest {
                 new AdminApi(
                         node.objects,
                         new AdminServer.Commands(handlers, Map.of(), Map.of()),
+                        signIn,
                         (who, method, _, refusal) -> calls.add(who + " " + method
                                 + refusal.map(" refused: "::concat).orElse(""))),
                 (_, events) -> {
@@ -103,7 +112,7 @@ final class AdminSiteTest {
         server = new HttpServer(
                 new ListenerConfig("admin", new HostPort("127.0.0.1", 0), false, "admin.port", true),
                 TlsContextSource.none(),
-                service,
+                new LocalNames("own.example", service),
                 ProtocolWatch.none(),
                 Sources.system());
         server.start();
@@ -220,6 +229,30 @@ final class AdminSiteTest {
         assertThat(answer.body()).contains("evil.example");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "evil.example:PORT, 421",
+        "localhost.evil.example:PORT, 421",
+        "127.0.0.1.evil.example:PORT, 421",
+        "localhost:PORT, 200",
+        "[::1]:PORT, 200",
+        "own.example:PORT, 200",
+        "proxy.example, 200"
+    })
+    void refusesAForeignNameThatLeadsToItsPort(String host, int status) throws IOException {
+        int port = server.boundPort().orElseThrow();
+        String request =
+                "GET /healthz/live HTTP/1.0\r\nHost: " + host.replace("PORT", Integer.toString(port)) + "\r\n\r\n";
+
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
+
+            assertThat(socket.getInputStream())
+                    .asString(StandardCharsets.US_ASCII)
+                    .startsWith("HTTP/1.1 " + status);
+        }
+    }
+
     @Test
     void endsTheSessionWithThePasswordAndWithTheRole() throws Exception {
         String admin = signIn(ADMIN);
@@ -230,6 +263,41 @@ final class AdminSiteTest {
 
         assertThat(send("GET", "/session", "", "Cookie", admin).statusCode()).isEqualTo(401);
         assertThat(send("GET", "/session", "", "Cookie", viewer).statusCode()).isEqualTo(403);
+    }
+
+    /** A sender can hold back the end of a request, or put slow calls first, for minutes. */
+    @ParameterizedTest
+    @ValueSource(strings = {"password", "account", "role"})
+    void refusesTheRestOfARequestOnceTheRightIsLost(String lost) throws Exception {
+        duringVerify = () -> takeAway(lost, ADMIN, AdminRole.VIEWER);
+        String both = calling("x:Cluster/verify").replace("]]", "],[\"x:Account/setRole\",{},\"1\"]]");
+
+        HttpResponse<String> answer = send("POST", "/api", both, "Cookie", signIn(ADMIN), "Origin", site);
+
+        assertThat(answer.body()).contains("\"type\":\"forbidden\"");
+        assertThat(calls).hasSize(2).last().asString().startsWith(ADMIN + " x:Account/setRole refused");
+    }
+
+    private void takeAway(String lost, String address, AdminRole left) {
+        var _ = switch (lost) {
+            case "password" -> node.accounts.edit(address).setPassword("another password");
+            case "account" -> node.accounts.edit(address).setEnabled(false);
+            default -> node.accounts.edit(address).setRole(left);
+        };
+    }
+
+    @Test
+    void takesAPasswordAndNoTokenForMail() throws Exception {
+        LoginOutcome.Accepted ada = (LoginOutcome.Accepted) node.accounts.vouch(ADMIN);
+        String token = tokens.issue(ada.account(), ada.credential(), AccessTokens.Use.PROGRAM, Duration.ofDays(1));
+        String basic = Base64.getEncoder().encodeToString((ADMIN + ":" + PASSWORD).getBytes(StandardCharsets.UTF_8));
+
+        assertThat(send("GET", "/session", "", "Authorization", "Basic " + basic)
+                        .statusCode())
+                .isEqualTo(200);
+        assertThat(send("GET", "/session", "", "Authorization", "Bearer " + token)
+                        .statusCode())
+                .isEqualTo(401);
     }
 
     @Test
@@ -274,7 +342,7 @@ final class AdminSiteTest {
                 send("GET", "/events", "", "Cookie", "agora-test=" + token.apply(AccessTokens.Use.SESSION)),
                 send("POST", "/api", call, "Authorization", "Bearer " + token.apply(AccessTokens.Use.LINK)));
 
-        assertThat(answers).map(HttpResponse::statusCode).containsExactly(403, 403, 403, 403, 403, 401);
+        assertThat(answers).map(HttpResponse::statusCode).containsExactly(403, 403, 403, 401, 403, 401);
         assertThat(answers.getFirst().body()).contains("an app password is for mail alone");
     }
 
@@ -296,11 +364,7 @@ final class AdminSiteTest {
                 .build();
         try (Stream<String> lines =
                 client.send(request, HttpResponse.BodyHandlers.ofLines()).body()) {
-            var _ = switch (lost) {
-                case "password" -> node.accounts.edit(VIEWER).setPassword("another password");
-                case "account" -> node.accounts.edit(VIEWER).setEnabled(false);
-                default -> node.accounts.edit(VIEWER).setRole(AdminRole.NONE);
-            };
+            takeAway(lost, VIEWER, AdminRole.NONE);
 
             assertThat(CompletableFuture.supplyAsync(lines::toList)).succeedsWithin(Duration.ofSeconds(30));
         }

@@ -80,6 +80,9 @@ final class JmapNode implements AutoCloseable {
     /** Whether the store seems to be away when a session begins. */
     volatile boolean failsNewSessions;
 
+    /** Whether the password seems to be changed just after it was verified. */
+    volatile boolean revokesAfterLogin;
+
     private final Authenticator authenticator = new Anna();
     private final HttpServer server;
     private final Pushers pushers;
@@ -145,7 +148,7 @@ final class JmapNode implements AutoCloseable {
             if (failsNewSessions) {
                 throw new StoreUnreachableException("no replica answers");
             }
-            return true;
+            return !revokesAfterLogin;
         }
 
         @Override

@@ -72,6 +72,26 @@ final class JmapServiceTest extends OnJmapNode {
                 .contains("\"sessionState\":\"" + session.path("state").asText() + "\"");
     }
 
+    /** The login is verified with the head of a request, and the body may come a quarter of an hour later. */
+    @Test
+    void refusesARequestWhosePasswordWasChangedMeanwhile() throws IOException {
+        node.revokesAfterLogin = true;
+
+        assertThat(node.post("{\"using\":[],\"methodCalls\":[]}").statusCode()).isEqualTo(401);
+    }
+
+    @Test
+    void forbidsOtherPagesToEmbedADownload() throws IOException {
+        HttpResponse<byte[]> upload = node.send(
+                node.request("/jmap/upload/a1/").POST(HttpRequest.BodyPublishers.ofString("secret = 1")),
+                BodyHandlers.ofByteArray());
+        String blob = Json.read(upload.body()).path("blobId").asText();
+
+        HttpResponse<String> script = get("/jmap/download/a1/" + blob + "/x?type=text/javascript");
+
+        assertThat(script.headers().firstValue("Cross-Origin-Resource-Policy")).contains("same-origin");
+    }
+
     @Test
     void asksWhoComes() throws IOException, InterruptedException {
         HttpRequest.Builder unknown =

@@ -1,6 +1,7 @@
 package dev.agora.core.wire.jmap;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -12,6 +13,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
+import java.net.http.WebSocketHandshakeException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -20,11 +22,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** JMAP over WebSocket (RFC 8887) with the JDK's client, which knows who it is by the URL alone. */
 final class JmapSocketTest extends OnJmapNode {
+    private static final String SOCKET_URL = "/capabilities/urn:ietf:params:jmap:websocket/url";
+
     private final HttpClient client = HttpClient.newHttpClient();
     private final Words words = new Words();
 
@@ -64,14 +69,18 @@ final class JmapSocketTest extends OnJmapNode {
         }
     }
 
-    private WebSocket open() throws IOException {
+    private String url(String pointer) throws IOException {
         HttpResponse<byte[]> session =
                 node.send(node.request("/jmap/session"), HttpResponse.BodyHandlers.ofByteArray());
-        String url = Json.read(session.body())
-                .at("/capabilities/urn:ietf:params:jmap:websocket/url")
-                .asText();
-        return client.newWebSocketBuilder()
-                .subprotocols("jmap")
+        return Json.read(session.body()).at(pointer).asText();
+    }
+
+    private WebSocket open() throws IOException {
+        return open(client.newWebSocketBuilder(), url(SOCKET_URL));
+    }
+
+    private WebSocket open(WebSocket.Builder builder, String url) {
+        return builder.subprotocols("jmap")
                 .buildAsync(URI.create(url.replace("wss:", "ws:")), words)
                 .join();
     }
@@ -177,8 +186,8 @@ final class JmapSocketTest extends OnJmapNode {
     @Test
     void refusesWhatIsNoHandshakeAndWhomItDoesNotKnow() throws IOException {
         HttpResponse<String> plain = node.send(node.request("/jmap/ws"), HttpResponse.BodyHandlers.ofString());
-        String old = node.tokens.issue(node.account, "first", AccessTokens.Use.LINK, Duration.ofSeconds(-1));
-        String revoked = node.tokens.issue(node.account, "second", AccessTokens.Use.LINK, Duration.ofDays(1));
+        String old = node.tokens.issue(node.account, "first", AccessTokens.Use.SOCKET, Duration.ofSeconds(-1));
+        String revoked = node.tokens.issue(node.account, "second", AccessTokens.Use.SOCKET, Duration.ofDays(1));
         String other = node.tokens.issue(node.account, "first", AccessTokens.Use.PROGRAM, Duration.ofDays(1));
 
         assertThat(plain.statusCode()).isEqualTo(426);
@@ -192,6 +201,28 @@ final class JmapSocketTest extends OnJmapNode {
         URI url = URI.create("http://127.0.0.1:" + node.port() + "/jmap/ws?access_token=" + token.replace("%", "%25"));
         return node.send(HttpRequest.newBuilder(url), HttpResponse.BodyHandlers.discarding())
                 .statusCode();
+    }
+
+    @Test
+    void refusesTheTokenOfTheEventSource() throws IOException {
+        assertThat(status(url("/eventSourceUrl").replaceFirst(".*access_token=", "")))
+                .isEqualTo(401);
+    }
+
+    @Test
+    void refusesThePasswordThatABrowserAddsForAnotherPage() throws IOException {
+        String password =
+                node.request("/").build().headers().firstValue("Authorization").orElseThrow();
+        Function<String, WebSocket.Builder> page = origin ->
+                client.newWebSocketBuilder().header("Authorization", password).header("Origin", origin);
+        String bare = url(SOCKET_URL).replaceFirst("\\?.*", "");
+
+        assertThatThrownBy(() -> open(page.apply("https://blog.example.org"), bare))
+                .hasCauseInstanceOf(WebSocketHandshakeException.class);
+        assertThat(open(page.apply("https://blog.example.org"), url(SOCKET_URL)).getSubprotocol())
+                .isEqualTo("jmap");
+        assertThat(open(page.apply("https://127.0.0.1:" + node.port()), bare).getSubprotocol())
+                .isEqualTo("jmap");
     }
 
     @Test
