@@ -37,6 +37,9 @@ public final class SingleNodeLog implements ReplicatedLog {
     /** What {@link #isolation()} says. */
     public volatile Optional<String> isolation = Optional.empty();
 
+    /** Once the log has so many entries, it rejects the next ones. */
+    public volatile int mostEntries = Integer.MAX_VALUE;
+
     /** How many writes were given up. */
     public final AtomicInteger failedWrites = new AtomicInteger();
 
@@ -67,6 +70,9 @@ public final class SingleNodeLog implements ReplicatedLog {
         }
         if (!hasMajority) {
             return CompletableFuture.completedFuture(new CommitOutcome.NotLeader<>(Optional.empty()));
+        }
+        if (entries.size() >= mostEntries) {
+            return CompletableFuture.completedFuture(new CommitOutcome.Rejected<>("the log is full"));
         }
         applyOthers();
         byte[] result = apply(entry);

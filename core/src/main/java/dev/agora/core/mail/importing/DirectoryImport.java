@@ -55,6 +55,9 @@ public final class DirectoryImport {
 
     private static final int PORTION = 500;
 
+    /** Begins the name of a setting that exists from before an import makes an account until it has copied the account's details. */
+    private static final String UNFINISHED = "Importing/";
+
     private final Store target;
     private final OperationWriter writer;
     private final Bodies bodies;
@@ -158,7 +161,8 @@ public final class DirectoryImport {
 
     private void importAccount(Origin origin, StoredAccount account, Position since) throws IOException {
         RocksStore store = origin.store;
-        boolean isNew = create(account);
+        String mark = UNFINISHED + origin.replica.cluster() + "/" + account.address();
+        create(account, mark);
         AccountId id = target.read(reads -> reads.account(account.address()))
                 .map(StoredAccount::id)
                 .orElseThrow(() ->
@@ -169,8 +173,12 @@ public final class DirectoryImport {
                 all,
                 name -> target.read(reads -> reads.mailbox(id, name)).isPresent(),
                 counts);
-        if (isNew || isWhole) {
+        boolean isUnfinished = target.read(reads -> reads.setting(mark)).isPresent();
+        if (isUnfinished || isWhole) {
             new AccountDetails(target, writer, store, account, counts).copy(id, names);
+        }
+        if (isUnfinished) {
+            var _ = write(new Command.PutSetting(mark, new byte[0]));
         }
         MailboxTree tree = new MailboxTree(all);
         Map<MailboxId, MailboxId> targets = new HashMap<>();
@@ -215,14 +223,15 @@ public final class DirectoryImport {
         return found;
     }
 
-    /** Creates an account unless the cluster has it; returns whether it is new. */
-    private boolean create(StoredAccount account) throws IOException {
-        OperationResult made = write(new Command.CreateAccount(account.address(), account.passwordHash()));
-        if (!(made instanceof OperationResult.AccountChanged)) {
-            return false;
+    /** Creates an account unless the cluster has it. The mark is written first, so that a later run can tell it from an account that was here before. */
+    private void create(StoredAccount account, String mark) throws IOException {
+        if (!isWhole && target.read(reads -> reads.account(account.address())).isEmpty()) {
+            var _ = write(new Command.PutSetting(mark, new byte[] {1}));
         }
-        accounts++;
-        return true;
+        OperationResult made = write(new Command.CreateAccount(account.address(), account.passwordHash()));
+        if (made instanceof OperationResult.AccountChanged) {
+            accounts++;
+        }
     }
 
     /** A message of the directory, read when its turn comes. */

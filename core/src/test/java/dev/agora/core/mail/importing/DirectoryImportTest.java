@@ -1,6 +1,7 @@
 package dev.agora.core.mail.importing;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.agora.core.mail.DeliveryService.Resolution;
@@ -44,6 +45,8 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a data directory that no node uses gives to a cluster. */
 class DirectoryImportTest {
@@ -62,9 +65,9 @@ class DirectoryImportTest {
         return new SingleNodeMail(home.resolve(name));
     }
 
-    private static String run(SingleNodeMail kept, UnusedReplica source, Optional<History> own) throws IOException {
+    private String run(SingleNodeMail kept, Optional<History> own) throws IOException {
         return new DirectoryImport(new MessageImport.Target(kept.store, kept.writer, kept.bodies), Progress.NONE)
-                .run(source, own);
+                .run(new UnusedReplica(home.resolve("old"), CLUSTER, Optional.empty()), own);
     }
 
     private static void deliver(SingleNodeMail node, String text) {
@@ -105,7 +108,6 @@ class DirectoryImportTest {
 
     @Test
     void importsAllOfAnotherClusterOnceHoweverOftenItRuns() throws IOException {
-        UnusedReplica source = new UnusedReplica(home.resolve("old"), CLUSTER, Optional.empty());
         try (SingleNodeMail old = open("old")) {
             old.write(new Command.CreateAccount(ANN, "hash"));
             deliver(old, "small");
@@ -116,8 +118,8 @@ class DirectoryImportTest {
                     ACCOUNT, INBOX, UidSet.of(1), new Command.Change.CopyTo(new MailboxId(8))));
         }
         try (SingleNodeMail kept = open("kept")) {
-            String first = run(kept, source, Optional.empty());
-            String again = run(kept, source, Optional.empty());
+            String first = run(kept, Optional.empty());
+            String again = run(kept, Optional.empty());
 
             assertThat(first).startsWith("1 accounts made, 2 messages stored, 0 were there");
             assertThat(again).startsWith("0 accounts made, 0 messages stored, 2 were there");
@@ -137,7 +139,6 @@ class DirectoryImportTest {
     void aWholeClusterComesBackWithSettingsAndSharesHoweverOftenItRuns() throws IOException {
         String bob = "bob@example.org";
         byte[] identity = {1, 2};
-        UnusedReplica source = new UnusedReplica(home.resolve("old"), CLUSTER, Optional.empty());
         try (SingleNodeMail old = open("old")) {
             List.of("gone@example.org", bob, ANN).forEach(name -> old.write(new Command.CreateAccount(name, "hash")));
             old.write(new Command.DeleteAccount("gone@example.org"));
@@ -154,10 +155,8 @@ class DirectoryImportTest {
             assertThat(old.accounts.share(bob, ANN, Sharing.READ).toString()).startsWith("Done");
         }
         try (SingleNodeMail kept = open("kept")) {
-            MessageImport.Target into = new MessageImport.Target(kept.store, kept.writer, kept.bodies);
-            for (int run = 0; run < 2; run++) {
-                new DirectoryImport(into, Progress.NONE).whole().run(source, Optional.empty());
-            }
+            restore(kept);
+            restore(kept);
 
             AccountId ann = ann(kept);
             List<StoredObject> identities = kept.store.read(reads -> reads.objects(ann, ObjectKind.IDENTITY));
@@ -236,9 +235,7 @@ class DirectoryImportTest {
 
             restore(kept);
 
-            boolean isDisabled =
-                    kept.store.read(reads -> reads.account(ANN)).orElseThrow().isDisabled();
-            assertThat(isDisabled).isTrue();
+            assertThat(isDisabled(kept, ANN)).isTrue();
         }
     }
 
@@ -382,17 +379,14 @@ class DirectoryImportTest {
 
     @Test
     void bringsBackAppPasswordsOnce() throws IOException {
-        UnusedReplica source = new UnusedReplica(home.resolve("old"), CLUSTER, Optional.empty());
         WriteResult<String> made;
         try (SingleNodeMail old = open("old")) {
             old.write(new Command.CreateAccount(ANN, "hash"));
             made = new AppPasswords(old.store, old.writer, Sources.system()).add(ANN, "phone");
         }
         try (SingleNodeMail kept = open("kept")) {
-            MessageImport.Target into = new MessageImport.Target(kept.store, kept.writer, kept.bodies);
-            for (int run = 0; run < 2; run++) {
-                new DirectoryImport(into, Progress.NONE).whole().run(source, Optional.empty());
-            }
+            restore(kept);
+            restore(kept);
 
             AccountId ann = ann(kept);
             List<StoredObject> stored = kept.store.read(reads -> reads.objects(ann, ObjectKind.APP_PASSWORD));
@@ -412,13 +406,12 @@ class DirectoryImportTest {
         try (SingleNodeMail old = open("old")) {
             deliver(old, "only here");
         }
-        UnusedReplica source = new UnusedReplica(home.resolve("old"), CLUSTER, Optional.empty());
         try (SingleNodeMail kept = open("kept")) {
             kept.store.beginEpoch(7, Instant.EPOCH);
             flag(kept, "\\Deleted");
             kept.write(new Command.ChangeMessages(ACCOUNT, INBOX, UidSet.of(1), new Command.Change.Expunge()));
 
-            String summary = run(kept, source, Optional.of(kept.store.history()));
+            String summary = run(kept, Optional.of(kept.store.history()));
 
             assertThat(summary).startsWith("0 accounts made, 1 messages stored, 0 were there");
             assertThat(inbox(kept)).hasSize(1);
@@ -434,12 +427,11 @@ class DirectoryImportTest {
         try (SingleNodeMail old = open("old")) {
             old.write(new Command.CreateAccount("new@example.org", "hash"));
         }
-        UnusedReplica source = new UnusedReplica(home.resolve("old"), CLUSTER, Optional.empty());
         try (SingleNodeMail kept = open("kept")) {
             kept.store.beginEpoch(7, Instant.EPOCH);
             kept.write(new Command.DeleteAccount(ANN));
 
-            run(kept, source, Optional.of(kept.store.history()));
+            run(kept, Optional.of(kept.store.history()));
 
             List<StoredAccount> accounts = kept.store.read(MailReads::accounts);
             assertThat(accounts).map(StoredAccount::address).containsExactly("new@example.org");
@@ -449,7 +441,6 @@ class DirectoryImportTest {
     @Test
     void leavesPresentAccountsAsTheyAreAndKeepsOthersDisabled() throws IOException {
         String bob = "bob@example.org";
-        UnusedReplica source = new UnusedReplica(home.resolve("old"), CLUSTER, Optional.empty());
         try (SingleNodeMail old = open("old")) {
             for (String address : List.of(ANN, bob)) {
                 old.write(new Command.CreateAccount(address, "hash"));
@@ -459,10 +450,37 @@ class DirectoryImportTest {
         try (SingleNodeMail kept = open("kept")) {
             kept.write(new Command.CreateAccount(ANN, "hash"));
 
-            run(kept, source, Optional.empty());
+            run(kept, Optional.empty());
 
             assertThat(isDisabled(kept, ANN)).isFalse();
             assertThat(isDisabled(kept, bob)).isTrue();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5, 6})
+    void copiesTheDetailsOnceWhereverAMergeWasInterrupted(int writes) throws IOException {
+        try (SingleNodeMail old = open("old")) {
+            old.write(new Command.CreateAccount(ANN, "hash"));
+            old.write(new Command.SetEnabled(ANN, false));
+            old.write(new Command.SetAlias(ANN, "info@example.org", true));
+            old.write(new Command.SetQuota(ANN, 4711));
+        }
+        try (SingleNodeMail kept = open("kept")) {
+            kept.log.mostEntries = writes;
+            assertThatIOException().isThrownBy(() -> run(kept, Optional.empty()));
+            kept.log.mostEntries = Integer.MAX_VALUE;
+
+            run(kept, Optional.empty());
+
+            StoredAccount ann = kept.store.read(reads -> reads.account(ANN)).orElseThrow();
+            assertThat(ann.isDisabled()).isTrue();
+            assertThat(ann.aliases()).containsExactly("info@example.org");
+            assertThat(ann.storage().quota()).isEqualTo(4711);
+
+            kept.write(new Command.SetEnabled(ANN, true));
+            run(kept, Optional.empty());
+            assertThat(isDisabled(kept, ANN)).isFalse();
         }
     }
 
