@@ -1,5 +1,6 @@
 package dev.agora.core.wire.http;
 
+import dev.agora.core.model.AccountId;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.wire.net.Connection;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -55,9 +56,9 @@ public final class HttpExchange {
     }
 
     /** Whoever asks has logged in. */
-    public void known() {
+    public void loggedIn(AccountId account) {
         isKnown = true;
-        connection.known();
+        connection.loggedIn(account);
     }
 
     boolean isKnown() {

@@ -169,7 +169,7 @@ final class ImapConnection implements ConnectionHandler, Transport {
     public void loggedIn(AccountId account) {
         loginDeadline.run();
         loginDeadline = () -> {}; // Lets go of the timer.
-        connection.known();
+        connection.loggedIn(account);
         places = shared.places().of(account);
         framer.limits(
                 FrameLimits.afterLogin(settings.maxMessageBytes()),

@@ -65,7 +65,7 @@ public record Login(Authenticator authenticator, AccessTokens tokens) {
 
     private static User known(HttpExchange exchange, LoginOutcome outcome, String denial) throws RequestError {
         User user = user(outcome, denial);
-        exchange.known();
+        exchange.loggedIn(user.account());
         return user;
     }
 

@@ -1,5 +1,6 @@
 package dev.agora.core.wire.net;
 
+import dev.agora.core.model.AccountId;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -39,8 +40,11 @@ public interface Connection {
     /** Sends {@code goAhead} as it is, and packs all that follows in both directions by DEFLATE (RFC 4978). */
     void compress(byte[] goAhead);
 
-    /** Somebody has logged in: the connection counts no more against what strangers of its address may have. */
+    /** The client needs no login: the connection counts no more against what strangers of its address may have. */
     void known();
+
+    /** Like {@link #known}, and the connection counts for the account. It may be cut when the node is full and no account holds more. */
+    void loggedIn(AccountId account);
 
     /** The client will say nothing for long: gives back memory that only makes the next bytes smaller. */
     void rest();

@@ -1,53 +1,90 @@
 package dev.agora.core.wire.net;
 
+import dev.agora.core.model.AccountId;
 import dev.agora.core.runtime.OpenFiles;
 import dev.agora.core.security.AddressRange;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.SequencedSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts connections and enforces three limits: per server, per process, and per address for connections without a
- * login. The process limit leaves descriptors for files. Safe for all threads.
+ * login. The process limit leaves descriptors for files. When server or process is full, the account that holds the most connections
+ * gives up its oldest one for each newcomer (ADR 81). Safe for all threads.
  */
 final class Guests {
     private static final int ADDRESSES = 16;
-    private static final int LEAST_SHARE = 64;
-    /** The system counts descriptors for the process, so all servers count here. */
-    private static final AtomicInteger OF_PROCESS = new AtomicInteger();
+
+    /** So many connections are few: an address may always have them without a login, and an account never has to give them up. */
+    private static final int FEW = 64;
+
+    /** Guards the state of all servers, because the system counts descriptors for the process. */
+    private static final Object LOCK = new Object();
+
+    /** The holders of all servers that have more than {@link #FEW}. */
+    private static final Set<Holder> LARGE = new HashSet<>();
+
+    private static int openInProcess;
 
     private final int most;
     private final int share;
-    private final AtomicInteger open = new AtomicInteger();
-    private final Map<AddressRange, Integer> strangers = new ConcurrentHashMap<>();
+    private final Map<AddressRange, Integer> strangers = new HashMap<>();
+    private final Map<AccountId, Holder> holders = new HashMap<>();
+    private int open;
 
     Guests(int most) {
         this.most = most;
-        this.share = Math.max(LEAST_SHARE, Math.min(most, OpenFiles.mostForClients()) / ADDRESSES);
+        this.share = Math.max(FEW, Math.min(most, OpenFiles.mostForClients()) / ADDRESSES);
     }
 
     /** Counts a connection; empty when it is one too many. */
     Optional<Stay> begin(Peer peer) {
         Stay stay = new Stay(peer);
-        // Each of the three counts the connection, and end() takes all of them back.
-        int inProcess = OF_PROCESS.incrementAndGet();
-        int here = open.incrementAndGet();
-        int ofClient = strangers.merge(stay.client, 1, Integer::sum);
-        boolean isIn = inProcess <= OpenFiles.mostForClients() && here <= most && ofClient <= share;
-        if (!isIn) {
-            stay.end();
+        synchronized (LOCK) {
+            boolean isFull = open >= most || openInProcess >= OpenFiles.mostForClients();
+            if (strangers.getOrDefault(stay.client, 0) >= share || (isFull && !freeAPlace())) {
+                return Optional.empty();
+            }
+            openInProcess++;
+            open++;
+            strangers.merge(stay.client, 1, Integer::sum);
         }
-        return isIn ? Optional.of(stay) : Optional.empty();
+        return Optional.of(stay);
+    }
+
+    /** Ends the oldest connection of the largest holder, if there is a large one. When only the process is full, a connection of any server will do. */
+    private boolean freeAPlace() {
+        Optional<Holder> largest = LARGE.stream()
+                .filter(holder -> open < most || holders.get(holder.account) == holder)
+                .max(Comparator.comparingInt(holder -> holder.stays.size()));
+        largest.ifPresent(holder -> holder.stays.getFirst().giveWay());
+        return largest.isPresent();
+    }
+
+    /** The connections of one account to one server, the oldest first. */
+    private static final class Holder {
+        private final AccountId account;
+        private final SequencedSet<Stay> stays = LinkedHashSet.newLinkedHashSet(1);
+
+        private Holder(AccountId account) {
+            this.account = account;
+        }
     }
 
     /** One connection that is counted. */
     final class Stay {
         private final Peer peer;
         private final AddressRange client;
-        private final AtomicBoolean isStranger = new AtomicBoolean(true);
-        private final AtomicBoolean isOpen = new AtomicBoolean(true);
+        private boolean isStranger = true;
+        private boolean isOpen = true;
+        private @Nullable Holder holder;
+        private Runnable cut = () -> {};
 
         private Stay(Peer peer) {
             this.peer = peer;
@@ -58,20 +95,62 @@ final class Guests {
             return peer;
         }
 
-        /** Somebody has logged in. */
+        /** The client is no stranger. */
         void known() {
-            if (isStranger.compareAndSet(true, false)) {
-                strangers.computeIfPresent(client, (_, count) -> count == 1 ? null : Integer.valueOf(count - 1));
+            synchronized (LOCK) {
+                if (isStranger) {
+                    isStranger = false;
+                    strangers.computeIfPresent(client, (_, count) -> count == 1 ? null : Integer.valueOf(count - 1));
+                }
+            }
+        }
+
+        /** The connection counts for this account and no other from now on. {@code cut} closes it when it must give way, and does not block. */
+        void loggedIn(AccountId account, Runnable cut) {
+            synchronized (LOCK) {
+                if (!isOpen || (holder != null && holder.account.equals(account))) {
+                    return;
+                }
+                known();
+                leaveHolder();
+                this.cut = cut;
+                holder = holders.computeIfAbsent(account, Holder::new);
+                holder.stays.add(this);
+                if (holder.stays.size() > FEW) {
+                    LARGE.add(holder);
+                }
             }
         }
 
         /** The connection is closed. */
         void end() {
-            if (isOpen.compareAndSet(true, false)) {
-                known();
-                open.decrementAndGet();
-                OF_PROCESS.decrementAndGet();
+            synchronized (LOCK) {
+                if (isOpen) {
+                    isOpen = false;
+                    known();
+                    leaveHolder();
+                    open--;
+                    openInProcess--;
+                }
             }
+        }
+
+        private void giveWay() {
+            end();
+            cut.run();
+        }
+
+        private void leaveHolder() {
+            if (holder == null) {
+                return;
+            }
+            holder.stays.remove(this);
+            if (holder.stays.size() == FEW) {
+                LARGE.remove(holder);
+            } else if (holder.stays.isEmpty()) {
+                holders.remove(holder.account);
+            }
+            holder = null;
         }
     }
 }

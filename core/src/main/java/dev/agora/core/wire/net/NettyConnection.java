@@ -1,5 +1,6 @@
 package dev.agora.core.wire.net;
 
+import dev.agora.core.model.AccountId;
 import dev.agora.core.runtime.Ticker;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -222,6 +223,20 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
     @Override
     public void known() {
         stay.known();
+    }
+
+    @Override
+    public void loggedIn(AccountId account) {
+        stay.loggedIn(account, () -> channel.eventLoop().execute(() -> giveWay(account)));
+    }
+
+    /** Closes below TLS, which would keep the descriptor for seconds when the client does not read. On the event loop. */
+    private void giveWay(AccountId account) {
+        if (channel.isOpen()) {
+            ClosingLog.closed(id, peer(), "The node is full: account " + account + " holds the most connections");
+            isClosing = true;
+            var _ = channel.pipeline().firstContext().close();
+        }
     }
 
     @Override

@@ -7,6 +7,7 @@ import dev.agora.core.config.PortSetting;
 import dev.agora.core.mail.DeliveryService;
 import dev.agora.core.mail.Spool;
 import dev.agora.core.mail.WriteResult;
+import dev.agora.core.model.AccountId;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.security.AddressRanges;
 import dev.agora.core.wire.net.Connection;
@@ -142,6 +143,11 @@ final class TrustedAddressesTest {
         @Override
         public void known() {
             // Nobody counts.
+        }
+
+        @Override
+        public void loggedIn(AccountId account) {
+            throw new AssertionError("LMTP has no login");
         }
 
         @Override

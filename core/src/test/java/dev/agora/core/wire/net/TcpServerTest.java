@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import dev.agora.core.model.AccountId;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Ticker;
@@ -21,22 +22,31 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Listening and the limit of connections. */
 final class TcpServerTest {
+    private final List<Socket> sockets = new ArrayList<>();
+
+    @AfterEach
+    void closeSockets() throws IOException {
+        for (Socket socket : sockets) {
+            socket.close();
+        }
+    }
+
     /** Tried from outside: idle connections from one address took all descriptors, and the store could open no file. */
     @Test
     void leavesRoomToOthersWhenOneAddressOpensConnections() throws IOException {
-        List<Socket> flood = new ArrayList<>();
         try (TcpServer server = server(0, true, 2_000)) {
             server.start();
             for (int client = 0; client < 200; client++) {
-                flood.add(connect(server));
+                sockets.add(connect(server));
             }
 
-            assertThat(flood.get(120).getInputStream().read()).isEqualTo('h');
-            assertThat(new String(flood.get(199).getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
+            assertThat(sockets.get(120).getInputStream().read()).isEqualTo('h');
+            assertThat(new String(sockets.get(199).getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
                     .isEqualTo("full\r\n");
             try (Socket other = new Socket(
                     InetAddress.getLoopbackAddress(),
@@ -45,11 +55,69 @@ final class TcpServerTest {
                     0)) {
                 assertThat(other.getInputStream().read()).isEqualTo('h');
             }
-        } finally {
-            for (Socket socket : flood) {
-                socket.close();
+        }
+    }
+
+    @Test
+    void cutsTheOldestConnectionOfTheLargestAccountForANewcomer() throws IOException {
+        try (TcpServer server = server(0, true, 140)) {
+            server.start();
+            List<Socket> smaller = logIn(server, '1', 66);
+            List<Socket> larger = logIn(server, '2', 74);
+
+            logIn(server, '3', 2);
+
+            assertThat(larger.get(0).getInputStream().read()).isEqualTo(-1);
+            assertThat(larger.get(1).getInputStream().read()).isEqualTo(-1);
+            say(larger.get(2), '2');
+            say(smaller.getFirst(), '1');
+        }
+    }
+
+    @Test
+    void leavesAnAccountItsLast64Connections() throws IOException {
+        try (TcpServer server = server(0, true, 66)) {
+            server.start();
+            logIn(server, '1', 66);
+            logIn(server, '2', 2);
+
+            try (Socket refused = connect(server)) {
+                assertThat(refused.getInputStream().readAllBytes()).asString().isEqualTo("full\r\n");
             }
         }
+    }
+
+    /** An HTTP proxy sends the requests of many users on one connection. */
+    @Test
+    void countsAConnectionForTheLastAccountThatLoggedIn() throws IOException {
+        try (TcpServer server = server(0, true, 66)) {
+            server.start();
+            List<Socket> held = logIn(server, '1', 66);
+            say(held.getFirst(), '2');
+
+            logIn(server, '3', 1);
+
+            assertThat(held.get(1).getInputStream().read()).isEqualTo(-1);
+            say(held.getFirst(), '2');
+        }
+    }
+
+    /** Opens connections for an account; they are closed after the test. */
+    private List<Socket> logIn(TcpServer server, char account, int count) throws IOException {
+        List<Socket> opened = new ArrayList<>();
+        for (int client = 0; client < count; client++) {
+            Socket socket = connect(server);
+            sockets.add(socket);
+            opened.add(socket);
+            assertThat(socket.getInputStream().read()).isEqualTo('h');
+            say(socket, account);
+        }
+        return opened;
+    }
+
+    private static void say(Socket socket, char account) throws IOException {
+        socket.getOutputStream().write(account);
+        assertThat(socket.getInputStream().read()).isEqualTo(account);
     }
 
     @Test
@@ -228,7 +296,7 @@ final class TcpServerTest {
                 "test", List.of(listener), limits, TlsContextSource.none(), protocol, "full\r\n", Ticker.system());
     }
 
-    /** Says h and why it ends, answers an L at length, and fails on an exclamation mark or an E. */
+    /** Says h and why it ends, takes a digit as a login and repeats it, answers an L at length, and fails on an exclamation mark or an E. */
     private record Greeting(Connection connection) implements ConnectionHandler {
         @Override
         public void opened() {
@@ -240,6 +308,10 @@ final class TcpServerTest {
             byte word = input.get();
             if (word == '!') {
                 throw new IllegalStateException("a fault of the protocol");
+            }
+            if (Character.isDigit(word)) {
+                connection.loggedIn(new AccountId(word));
+                connection.send(new byte[] {word});
             }
             if (word == 'L') {
                 connection.send(longAnswer());
