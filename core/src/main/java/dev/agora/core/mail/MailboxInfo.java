@@ -2,6 +2,7 @@ package dev.agora.core.mail;
 
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
+import java.util.Collection;
 import java.util.Optional;
 
 /**
@@ -30,4 +31,14 @@ public record MailboxInfo(
         long messages,
         long unseen,
         long deleted,
-        long octets) {}
+        long octets) {
+    /** What one takes beside its name. */
+    private static final int HEAP_OCTETS = 256;
+
+    /** The memory that a list of mailboxes takes. */
+    public static long heapOctets(Collection<MailboxInfo> mailboxes) {
+        return mailboxes.stream()
+                .mapToLong(info -> HEAP_OCTETS + 2L * info.name.length())
+                .sum();
+    }
+}

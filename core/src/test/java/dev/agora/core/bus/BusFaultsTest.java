@@ -9,6 +9,7 @@ import dev.agora.core.event.ClusterEvent.CredentialRevoked;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BootId;
 import dev.agora.core.model.NodeId;
+import dev.agora.spi.Payload;
 import dev.agora.spi.tck.LogLines;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -83,6 +84,16 @@ class BusFaultsTest {
 
             eventually().until(() -> log.has("publishing fails", SteeredCoordinator.REFUSAL));
         }
+    }
+
+    @Test
+    void warnsOfDroppedPayloadsAndGoesOn() {
+        try (LogLines log = new LogLines("dev.agora.core.bus")) {
+            two.steered().subscriber.onMessage(Payload.copyOf(new byte[(64 << 20) + 1]));
+
+            eventually().until(() -> log.has("WARN", "coordinator InMemory were dropped, 1 since the start"));
+        }
+        assertThatAllArrive();
     }
 
     @Test

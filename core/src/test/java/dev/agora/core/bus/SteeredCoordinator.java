@@ -3,8 +3,10 @@ package dev.agora.core.bus;
 import dev.agora.spi.Coordinator;
 import dev.agora.spi.CoordinatorException;
 import dev.agora.spi.CoordinatorHealth;
+import dev.agora.spi.MessageHandler;
 import dev.agora.spi.Payload;
 import dev.agora.spi.Reading;
+import dev.agora.spi.Subscription;
 import dev.agora.spi.tck.fault.Forwarding;
 import java.time.Instant;
 import java.util.List;
@@ -39,8 +41,17 @@ final class SteeredCoordinator extends Forwarding {
     volatile Supplier<String> remark = () -> "";
     volatile Supplier<List<Reading>> readings = List::of;
 
+    /** Who subscribed last; a test may hand it what no backend would carry. */
+    volatile MessageHandler subscriber = _ -> {};
+
     SteeredCoordinator(Coordinator sound) {
         super(sound);
+    }
+
+    @Override
+    public Subscription subscribe(MessageHandler handler) {
+        subscriber = handler;
+        return sound.subscribe(handler);
     }
 
     @Override

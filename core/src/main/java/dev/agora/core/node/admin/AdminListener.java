@@ -39,8 +39,8 @@ record AdminListener(HttpServer server, String scheme, String host) {
                         isEncrypted ? security.tls() : TlsContextSource.none(),
                         isEncrypted ? site : new LocalNames(admin.bindAddr(), site),
                         ProtocolWatch.none(),
-                        AddressRanges.parse(config.proxy().httpIps()),
                         sources));
+        server.behindHttp(AddressRanges.parse(config.proxy().httpIps()));
         server.admit(security.blocking()::mayConnect);
         security.blocking().onBlocked(server::expel);
         server.start();

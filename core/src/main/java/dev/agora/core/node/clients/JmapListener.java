@@ -3,7 +3,6 @@ package dev.agora.core.node.clients;
 import dev.agora.core.config.AgoraConfig;
 import dev.agora.core.config.JmapConfig;
 import dev.agora.core.runtime.Sources;
-import dev.agora.core.security.AddressRanges;
 import dev.agora.core.wire.http.HttpServer;
 import dev.agora.core.wire.jmap.JmapService;
 import dev.agora.core.wire.jmap.JmapSettings;
@@ -36,7 +35,6 @@ final class JmapListener {
                 services.jmapTls(),
                 new ClientSetup(jmap.url(), config.imap().tlsPort().number(), service),
                 services.watch(),
-                AddressRanges.parse(config.proxy().httpIps()),
                 sources);
     }
 }

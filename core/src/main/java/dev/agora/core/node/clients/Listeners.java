@@ -55,6 +55,7 @@ public record Listeners(LmtpServer lmtp, ImapServer imap, HttpServer jmap, Pushe
         HttpServer jmap = closing.add("JMAP", JmapListener.prepare(config, maxBytes, sources, services));
         jmap.admit(services.blocking::mayConnect);
         jmap.behind(AddressRanges.parse(config.proxy().jmapIps()));
+        jmap.behindHttp(AddressRanges.parse(config.proxy().httpIps()));
         jmap.probe();
         return new Listeners(lmtp, imap, jmap, services.mail.pushers());
     }

@@ -69,11 +69,6 @@ final class BlobServer {
         return outcome(running != null ? running : check(incoming, chunk.blob()), chunk.blob());
     }
 
-    /** Whether the check of some blob is under way. */
-    boolean isChecking() {
-        return !checks.isEmpty();
-    }
-
     Optional<ByteBuffer> read(Wanted wanted) {
         if (!files.has(wanted.blob(), wanted.octets())) {
             return Optional.empty();

@@ -12,6 +12,7 @@ import dev.agora.core.wire.net.TlsContextSource;
 import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Serves HTTP on one listener. Safe for all threads. */
 public final class HttpServer extends TcpServer {
@@ -20,21 +21,12 @@ public final class HttpServer extends TcpServer {
 
     private final String listener;
     private final HttpService service;
+    private final AtomicReference<AddressRanges> proxies;
 
     /** A server that does not listen yet. */
     public HttpServer(
             ListenerConfig listener, TlsContextSource tls, HttpService service, ProtocolWatch watch, Sources sources) {
-        this(listener, tls, service, watch, AddressRanges.none(), sources);
-    }
-
-    /** A server that does not listen yet, and believes the {@code X-Forwarded-For} of {@code proxies}. */
-    public HttpServer(
-            ListenerConfig listener,
-            TlsContextSource tls,
-            HttpService service,
-            ProtocolWatch watch,
-            AddressRanges proxies,
-            Sources sources) {
+        AtomicReference<AddressRanges> proxies = new AtomicReference<>(AddressRanges.none());
         super(
                 listener.name(),
                 List.of(listener),
@@ -45,12 +37,18 @@ public final class HttpServer extends TcpServer {
                         service,
                         watch,
                         Room.STRANGERS.of(AddressRange.ofClient(connection.peer())),
-                        proxies,
+                        proxies.get(),
                         sources.clock()),
                 REFUSAL,
                 sources.ticker());
         this.listener = listener.name();
         this.service = service;
+        this.proxies = proxies;
+    }
+
+    /** Believes the {@code X-Forwarded-For} of these addresses, on new connections. */
+    public void behindHttp(AddressRanges believed) {
+        proxies.set(believed);
     }
 
     @Override

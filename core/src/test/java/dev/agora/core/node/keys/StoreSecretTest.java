@@ -22,6 +22,8 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Function;
+import jdk.jfr.Recording;
+import jdk.jfr.consumer.RecordingFile;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -104,6 +106,22 @@ public class StoreSecretTest {
                 .contains(SECRET);
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(directory.resolve("secrets.key"))))
                 .isEqualTo("rw-------");
+    }
+
+    /** The store is synced, so a key that a power failure took would leave secrets that nobody can open. */
+    @Test
+    void syncsItsKeyFileAndItsDirectoryBeforeItSeals() throws Exception {
+        Path recorded = directory.resolve("syncs.jfr");
+        try (Recording syncs = new Recording()) {
+            syncs.enable("jdk.FileForce").withoutThreshold();
+            syncs.start();
+            var _ = sealer(CLUSTER, false, directory, RandomSource.seeded(1));
+            syncs.dump(recorded);
+        }
+
+        assertThat(RecordingFile.readAllEvents(recorded))
+                .map(event -> event.getString("path"))
+                .contains(directory.resolve("secrets.key.new").toString(), directory.toString());
     }
 
     @Test

@@ -265,13 +265,14 @@ class BlobsTest {
 
         for (int round = 0; round < 2; round++) {
             Files.deleteIfExists(files.path(blob.blob()));
-            for (int offset = 0; offset < OCTETS; offset += BlobCodec.CHUNK_BYTES) {
-                var _ = server.write(
-                        new NodeId(9), chunk(blob, offset, Math.min(BlobCodec.CHUNK_BYTES, OCTETS - offset)));
-            }
 
-            await().until(() -> !server.isChecking());
-            assertThat(files.has(blob.blob(), OCTETS)).isTrue();
+            await().atMost(PATIENCE).until(() -> {
+                for (int offset = 0; offset < OCTETS; offset += BlobCodec.CHUNK_BYTES) {
+                    var _ = server.write(
+                            new NodeId(9), chunk(blob, offset, Math.min(BlobCodec.CHUNK_BYTES, OCTETS - offset)));
+                }
+                return files.has(blob.blob(), OCTETS);
+            });
         }
     }
 

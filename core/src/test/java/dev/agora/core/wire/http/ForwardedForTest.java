@@ -32,11 +32,11 @@ final class ForwardedForTest {
             TlsContextSource.none(),
             ForwardedForTest::answer,
             peer -> broken.add(peer.getHostAddress()),
-            AddressRanges.parse(List.of(PROXY, "10.0.0.0/8")),
             Sources.system());
 
     @BeforeEach
     void start() {
+        server.behindHttp(AddressRanges.parse(List.of(PROXY, "10.0.0.0/8")));
         server.start();
     }
 

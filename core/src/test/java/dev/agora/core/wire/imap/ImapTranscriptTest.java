@@ -1,44 +1,22 @@
 package dev.agora.core.wire.imap;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.mail.MailService;
-import dev.agora.core.mail.ReplicatedMail;
 import dev.agora.core.mail.SingleNodeMail;
-import dev.agora.core.model.AccountId;
-import dev.agora.core.model.ChangeType;
-import dev.agora.core.model.Position;
-import dev.agora.core.model.UidSet;
-import dev.agora.core.notify.Feed;
-import dev.agora.core.runtime.RandomSource;
-import dev.agora.core.runtime.Sources;
-import dev.agora.core.security.Authenticator.LoginOutcome;
-import dev.agora.core.session.Sessions;
-import dev.agora.core.store.command.Command;
-import dev.agora.core.store.command.CommandCodec;
-import dev.agora.core.store.command.Entry;
-import dev.agora.core.store.command.Operation;
-import dev.agora.core.store.command.OperationResult;
-import dev.agora.core.store.rocks.RocksStore;
-import dev.agora.core.wire.net.TlsContextSource;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URISyntaxException;
 import java.net.URL;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -49,62 +27,14 @@ import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.Inflater;
 import java.util.zip.InflaterInputStream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** IMAP over real sockets and a store on disk. */
-final class ImapTranscriptTest {
+final class ImapTranscriptTest extends OneImapNode {
     private static final Pattern SPOKEN = Pattern.compile("([CS])(\\d?)([:~]) (.*)");
     private static final Pattern VARIABLE = Pattern.compile("\\$\\{(\\w+)}");
-
-    @TempDir
-    private Path folder = Path.of("");
-
-    private SingleNodeMail node;
-    private AccountId account;
-    private ImapServer server;
-
-    @BeforeEach
-    void start() {
-        start(new SingleNodeMail(folder));
-    }
-
-    /** Starts anew, with a node that gives up its waits sooner. */
-    private void startImpatient() {
-        stop();
-        start(new SingleNodeMail(folder.resolve("impatient"), Duration.ofSeconds(1)));
-    }
-
-    private void start(SingleNodeMail made) {
-        node = made;
-        node.useLatestFormat();
-        account = ((OperationResult.AccountChanged) node.write(new Command.CreateAccount("anna", "hash"))).account();
-        node.write(new Command.SetQuota("anna", 10_240));
-        server = new ImapServer(
-                new ImapSettings(Loopback.IMAP, "test", 1_000_000),
-                Loopback.services(
-                        node.mail,
-                        node.search,
-                        (name, password) -> password.equals("secret")
-                                ? new LoginOutcome.Accepted(account, name, "first")
-                                : new LoginOutcome.Denied(),
-                        new Sessions(node.notifier),
-                        Sources.system()),
-                TlsContextSource.none());
-        server.start();
-    }
-
-    @AfterEach
-    void stop() {
-        server.close();
-        node.close();
-    }
 
     @Test
     void servesAnOrdinarySession() throws IOException {
@@ -120,181 +50,6 @@ final class ImapTranscriptTest {
                 .contains("a OK", "b OK", "c OK [APPENDUID ", "* 1 EXISTS", "d OK", message, "\\Seen", "e OK")
                 .contains("f OK", "* SEARCH 1\r\n", " 1 1] Moved", "* 1 EXPUNGE", "h OK", "j OK", "k OK")
                 .contains("* STATUS \"INBOX\" (MESSAGES 0)", "l OK", "n OK");
-    }
-
-    /** An election may take longer than anybody waits, and nobody has called the node cut off when the command begins. */
-    @Test
-    void saysThatAMailboxMayBeOldWhereTheOthersDoNotConfirmIt() throws IOException {
-        node.log.hasMajority = false;
-        node.log.isolation = Optional.of("no leader");
-
-        String transcript = talk("a LOGIN anna secret\r\nb SELECT INBOX\r\nc LOGOUT\r\n");
-
-        assertThat(transcript)
-                .containsSubsequence("* OK What this node shows may be old: ", "* 0 EXISTS", "b OK [READ-WRITE]");
-    }
-
-    @Test
-    void showsNothingOldWhileItIsBehindTheOthers() throws IOException {
-        startImpatient();
-        node.log.unapplied = 1;
-
-        String transcript = talk("a LOGIN anna secret\r\nb SELECT INBOX\r\nc LIST \"\" *\r\nd LOGOUT\r\n");
-
-        assertThat(transcript)
-                .contains("b NO [UNAVAILABLE] this node is behind", "c NO [UNAVAILABLE] this node is behind")
-                .doesNotContain("EXISTS", "* LIST");
-    }
-
-    @Test
-    void refusesToBeginNotifyWithAnOldStatus() throws IOException {
-        startImpatient();
-        node.log.unapplied = 1;
-
-        String transcript = talk(
-                "a LOGIN anna secret\r\nb NOTIFY SET STATUS (personal (MessageNew MessageExpunge))\r\nc LOGOUT\r\n");
-
-        assertThat(transcript)
-                .contains("b NO [UNAVAILABLE] this node is behind")
-                .doesNotContain("* STATUS");
-    }
-
-    @Test
-    void showsNoClientLessThanItHasWritten() throws IOException {
-        startImpatient();
-        try (RocksStore leader = RocksStore.open(folder.resolve("leader"), (_, _, _) -> {});
-                Socket socket = connect()) {
-            send(socket, "a LOGIN anna secret\r\nb APPEND INBOX {1+}\r\nx\r\nc SELECT INBOX\r\n");
-            readUntil(socket, "c OK");
-            node.log.leaveBehind(leader);
-
-            send(socket, "d STORE 1 +FLAGS.SILENT (\\Seen)\r\ne SEARCH UNSEEN\r\nf SELECT Sent\r\ng EXPUNGE\r\n");
-
-            assertThat(readUntil(socket, "f NO [UNAVAILABLE]"))
-                    .contains("d OK", "e NO [UNAVAILABLE] this node is behind", "* OK [CLOSED]");
-            assertThat(readUntil(socket, "first\r\n")).contains("g BAD Select a mailbox first");
-        }
-    }
-
-    /** ADR 59. */
-    @Test
-    void showsNoOldFlagsInReplyToAChangeThatItLacks() throws IOException {
-        startImpatient();
-        try (RocksStore leader = RocksStore.open(folder.resolve("leader"), (_, _, _) -> {});
-                Socket storing = connect();
-                Socket fetching = connect()) {
-            send(storing, "a LOGIN anna secret\r\nb APPEND INBOX {1+}\r\nx\r\nc SELECT INBOX\r\n");
-            readUntil(storing, "Selected\r\n");
-            awaitAnnounced();
-            send(fetching, "a LOGIN anna secret\r\nc SELECT INBOX\r\n");
-            readUntil(fetching, "Selected\r\n");
-            node.log.leaveBehind(leader);
-
-            send(storing, "d STORE 1 +FLAGS (\\Flagged)\r\n");
-            send(fetching, "d FETCH 1 BODY[]\r\ne FETCH 1 FLAGS\r\nf LOGOUT\r\n");
-
-            assertThat(readUntil(storing, "completed\r\n"))
-                    .isEqualTo(
-                            "* OK This node lacks the change as yet, and tells the flags later\r\nd OK STORE completed\r\n");
-            assertThat(readUntil(fetching, "f OK"))
-                    .contains("d OK", "e NO [UNAVAILABLE] this node is behind")
-                    .doesNotContain("FLAGS");
-        }
-    }
-
-    @Test
-    void catchesUpInASelectedMailboxOnlyWithAChangeThatItHeardOf() throws IOException {
-        try (Socket socket = connect()) {
-            send(socket, "a LOGIN anna secret\r\nb APPEND INBOX {1+}\r\nx\r\nc EXAMINE INBOX\r\n");
-            readUntil(socket, "Examined\r\n");
-            flagElsewhere();
-            send(socket, "d SEARCH FLAGGED\r\n");
-            assertThat(readUntil(socket, "completed\r\n")).startsWith("* SEARCH\r\n");
-
-            hearOfAChange();
-            send(socket, "e SEARCH FLAGGED\r\n");
-
-            assertThat(readUntil(socket, "completed\r\n"))
-                    .startsWith("* 1 FETCH (FLAGS (\\Flagged \\Recent))\r\n* SEARCH 1\r\n");
-        }
-    }
-
-    @Test
-    void refusesToReadASelectedMailboxWhileItIsBehind() throws IOException {
-        startImpatient();
-        try (Socket socket = connect()) {
-            send(socket, "a LOGIN anna secret\r\nb APPEND INBOX {1+}\r\nx\r\nc EXAMINE INBOX\r\n");
-            readUntil(socket, "Examined\r\n");
-            send(socket, "s SEARCH RETURN (SAVE) ALL\r\n");
-            readUntil(socket, "completed\r\n");
-            node.log.unapplied = 1;
-            hearOfAChange();
-
-            send(socket, "d SEARCH RETURN (SAVE) ALL\r\n");
-            assertThat(readUntil(socket, "\r\n")).startsWith("d NO [UNAVAILABLE] this node is behind");
-
-            // The cluster confirms that nothing is missing, so the same position is not asked about again.
-            node.log.unapplied = 0;
-            send(socket, "e FETCH 1 FLAGS\r\n");
-            readUntil(socket, "e OK");
-            node.log.unapplied = 1;
-            send(socket, "f FETCH $ FLAGS\r\ng LOGOUT\r\n");
-            assertThat(readUntil(socket, "g OK")).contains("f OK").doesNotContain("FLAGS");
-        }
-    }
-
-    /** The bus brings a position of the account that this replica has not applied. */
-    private void hearOfAChange() {
-        Position next = new Position(node.mail.position(account).value() + 1);
-        node.notifier.advance(account, Set.of(ChangeType.EMAIL), next, Feed.BUS);
-    }
-
-    /** A mail program has several connections, and a balancer gives them to different nodes. */
-    @ParameterizedTest
-    @ValueSource(strings = {"NOOP", "CHECK"})
-    void aPollShowsWhatAnotherNodeHasAcknowledged(String poll) throws IOException {
-        try (Socket socket = connect()) {
-            send(socket, "a LOGIN anna secret\r\nb APPEND INBOX {1+}\r\nx\r\nc EXAMINE INBOX\r\n");
-            readUntil(socket, "Examined\r\n");
-            flagElsewhere();
-
-            send(socket, "d " + poll + "\r\n");
-
-            assertThat(readUntil(socket, "completed\r\n"))
-                    .isEqualTo("* 1 FETCH (FLAGS (\\Flagged \\Recent))\r\nd OK " + poll + " completed\r\n");
-        }
-    }
-
-    @Test
-    void aPollSaysWhenTheNodeIsBehind() throws IOException {
-        startImpatient();
-        try (Socket socket = connect()) {
-            send(socket, "a LOGIN anna secret\r\nb SELECT INBOX\r\n");
-            readUntil(socket, "b OK");
-            node.log.unapplied = 1;
-
-            send(socket, "c NOOP\r\nd LOGOUT\r\n");
-
-            assertThat(readUntil(socket, "d OK"))
-                    .contains("c OK NOOP completed; this node may lack the latest changes");
-        }
-    }
-
-    @Test
-    void otherNodesHearAtOnceThatASessionHasSelectedTheRecentMessages() throws IOException {
-        try (Socket socket = connect()) {
-            send(socket, "a LOGIN anna secret\r\nb APPEND INBOX {1+}\r\nx\r\nc SELECT INBOX\r\n");
-
-            assertThat(readUntil(socket, "c OK")).contains("* 1 RECENT");
-            awaitAnnounced();
-        }
-    }
-
-    /** Waits until the first message is not recent on another node. */
-    private void awaitAnnounced() {
-        MailService other = new ReplicatedMail(node.store, node.writer, node.bodies, Optional::empty);
-        await().atMost(Duration.ofMinutes(1))
-                .until(() -> other.firstRecent(account, node.inbox(account).id()) == 2);
     }
 
     /** A suite that tries the grammar sends many mistakes, and good commands between them. */
@@ -339,20 +94,6 @@ final class ImapTranscriptTest {
                     .isEqualTo(
                             "* 1 FETCH (FLAGS (\\Flagged \\Seen \\Recent))\r\ne OK STORE completed\r\nf OK STORE completed\r\n");
         }
-    }
-
-    /** Another node flags the first message; this one has not applied that yet. */
-    private void flagElsewhere() {
-        node.log.others.add(entry(new Command.ChangeMessages(
-                account,
-                node.inbox(account).id(),
-                UidSet.range(1, 1),
-                new Command.Change.SetFlags(Command.FlagMode.ADD, List.of("\\Flagged"), Optional.empty()))));
-    }
-
-    private static byte[] entry(Command command) {
-        Operation operation = new Operation(RandomSource.secure().operationId(), Instant.EPOCH, command);
-        return CommandCodec.encode(new Entry(Instant.EPOCH, List.of(operation)));
     }
 
     /** RFC 4978; after IDLE, when the server gave its memory back, the client reads on. */
@@ -469,32 +210,5 @@ final class ImapTranscriptTest {
         String transcript = talk("a LOGIN {4294967296}\r\n" + "garbage\r\n".repeat(30));
 
         assertThat(transcript).contains("a BAD Literal too large", "* BYE Too many bad commands");
-    }
-
-    private Socket connect() throws IOException {
-        Socket socket = new Socket(
-                InetAddress.getLoopbackAddress(), server.boundPort("imap").orElseThrow());
-        socket.setSoTimeout(30_000);
-        return socket;
-    }
-
-    private String talk(String text) throws IOException {
-        try (Socket socket = connect()) {
-            send(socket, text);
-            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        }
-    }
-
-    private static void send(Socket socket, String text) throws IOException {
-        send(socket.getOutputStream(), text);
-    }
-
-    private static void send(OutputStream out, String text) throws IOException {
-        out.write(text.getBytes(StandardCharsets.UTF_8));
-        out.flush();
-    }
-
-    private static String readUntil(Socket socket, String end) throws IOException {
-        return Loopback.readUntil(socket.getInputStream(), end);
     }
 }

@@ -18,7 +18,6 @@ import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -52,7 +51,7 @@ class PemTlsContextTest {
                 List.of(new ListenerConfig("test", new HostPort("127.0.0.1", 0), true, "test.port", true)),
                 new NetLimits(10, 4096, Long.MAX_VALUE, minute, minute, 1),
                 tls,
-                Greeting::new,
+                Echo::new,
                 "",
                 Ticker.system());
         server.start();
@@ -129,7 +128,7 @@ class PemTlsContextTest {
             socket.startHandshake();
             assertThat(socket.getApplicationProtocol())
                     .isEqualTo(List.of(protocols).contains("acme-tls/1") ? "acme-tls/1" : "");
-            assertThat(socket.getInputStream().read()).isEqualTo('h');
+            assertThat(socket.getInputStream().readNBytes(16)).asString().isEqualTo("127.0.0.1 secure");
             byte[] certificate = socket.getSession().getPeerCertificates()[0].getEncoded();
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(certificate));
         }
@@ -139,33 +138,5 @@ class PemTlsContextTest {
         WallClock clock = () -> WallClock.system().instant().minus(Duration.ofDays(daysAgo));
         TlsMaterial made = SelfSigned.certificate(List.of(names), clock, RandomSource.secure());
         return KeyedChain.of(made.chainPem(), made.privateKeyPem());
-    }
-
-    /** Says h and nothing more. */
-    private record Greeting(Connection connection) implements ConnectionHandler {
-        @Override
-        public void opened() {
-            connection.send(new byte[] {'h'});
-        }
-
-        @Override
-        public void received(ByteBuffer input) {
-            input.position(input.limit());
-        }
-
-        @Override
-        public void idledOut() {
-            connection.close();
-        }
-
-        @Override
-        public void shutdown(String reason) {
-            connection.flush();
-        }
-
-        @Override
-        public void closed() {
-            // Nothing is held.
-        }
     }
 }

@@ -14,7 +14,6 @@ import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -171,35 +170,5 @@ final class ProxyHeaderTest {
             line.append((char) next);
         }
         return line.toString();
-    }
-
-    /** Says who the client is, then repeats what comes. */
-    private record Echo(Connection connection) implements ConnectionHandler {
-        @Override
-        public void opened() {
-            String greeting =
-                    connection.peer().getHostAddress() + (connection.isSecure() ? " secure\n" : " in clear\n");
-            connection.send(greeting.getBytes(StandardCharsets.US_ASCII));
-        }
-
-        @Override
-        public void received(ByteBuffer input) {
-            connection.send(input);
-        }
-
-        @Override
-        public void idledOut() {
-            connection.close();
-        }
-
-        @Override
-        public void shutdown(String reason) {
-            connection.flush();
-        }
-
-        @Override
-        public void closed() {
-            // Nothing is held.
-        }
     }
 }

@@ -20,9 +20,6 @@ import java.util.stream.Collectors;
 
 /** LIST (RFC 9051 §6.3.9) and LSUB (RFC 3501 §6.3.9). */
 final class ListCommand {
-    /** What is kept of a mailbox beside its name. */
-    private static final int MAILBOX_OCTETS = 256;
-
     /** An entry of a set or a list of names. */
     private static final int NAME_OCTETS = 128;
 
@@ -47,7 +44,7 @@ final class ListCommand {
             return;
         }
         List<MailboxInfo> all = client.mail.mailboxes(client.account());
-        client.workspace().take(octets(all));
+        client.workspace().take(MailboxInfo.heapOctets(all));
         names = all.stream().map(MailboxInfo::name).collect(Collectors.toCollection(TreeSet::new));
         if (!list.returns().metadata().isEmpty()) {
             metadata = client.mail.metadata(client.account());
@@ -69,13 +66,6 @@ final class ListCommand {
             listMissing(subscribed, parents, patterns);
         }
         client.ok(list.tag(), "LIST");
-    }
-
-    /** The memory that a list of mailboxes takes. */
-    static long octets(Collection<MailboxInfo> mailboxes) {
-        return mailboxes.stream()
-                .mapToLong(info -> MAILBOX_OCTETS + 2L * info.name().length())
-                .sum();
     }
 
     private List<String> subscriptions() {

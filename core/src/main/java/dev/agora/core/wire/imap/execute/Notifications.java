@@ -70,7 +70,7 @@ final class Notifications {
     /** Takes room for the known mailboxes; false, and nothing is taken, when the sessions of the account have too little left. */
     boolean takeRoom() {
         close();
-        boolean isTaken = known.isEmpty() || room.take(ListCommand.octets(known.values()));
+        boolean isTaken = known.isEmpty() || room.take(MailboxInfo.heapOctets(known.values()));
         if (!isTaken) {
             close();
         }

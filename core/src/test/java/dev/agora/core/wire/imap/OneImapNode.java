@@ -1,0 +1,120 @@
+package dev.agora.core.wire.imap;
+
+import static org.awaitility.Awaitility.await;
+
+import dev.agora.core.mail.MailService;
+import dev.agora.core.mail.ReplicatedMail;
+import dev.agora.core.mail.SingleNodeMail;
+import dev.agora.core.model.AccountId;
+import dev.agora.core.model.UidSet;
+import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.runtime.Sources;
+import dev.agora.core.security.Authenticator.LoginOutcome;
+import dev.agora.core.session.Sessions;
+import dev.agora.core.store.command.Command;
+import dev.agora.core.store.command.CommandCodec;
+import dev.agora.core.store.command.Entry;
+import dev.agora.core.store.command.Operation;
+import dev.agora.core.store.command.OperationResult;
+import dev.agora.core.wire.net.TlsContextSource;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Gives each test an IMAP server over a store on disk, with the account anna, and speaks to it over real sockets. */
+abstract class OneImapNode {
+    @TempDir
+    Path folder = Path.of("");
+
+    SingleNodeMail node;
+    AccountId account;
+    private ImapServer server;
+
+    @BeforeEach
+    void start() {
+        start(new SingleNodeMail(folder));
+    }
+
+    void start(SingleNodeMail made) {
+        node = made;
+        node.useLatestFormat();
+        account = ((OperationResult.AccountChanged) node.write(new Command.CreateAccount("anna", "hash"))).account();
+        node.write(new Command.SetQuota("anna", 10_240));
+        server = new ImapServer(
+                new ImapSettings(Loopback.IMAP, "test", 1_000_000),
+                Loopback.services(
+                        node.mail,
+                        node.search,
+                        (name, password) -> password.equals("secret")
+                                ? new LoginOutcome.Accepted(account, name, "first")
+                                : new LoginOutcome.Denied(),
+                        new Sessions(node.notifier),
+                        Sources.system()),
+                TlsContextSource.none());
+        server.start();
+    }
+
+    @AfterEach
+    void stop() {
+        server.close();
+        node.close();
+    }
+
+    /** Waits until the first message is not recent on another node. */
+    void awaitAnnounced() {
+        MailService other = new ReplicatedMail(node.store, node.writer, node.bodies, Optional::empty);
+        await().atMost(Duration.ofMinutes(1))
+                .until(() -> other.firstRecent(account, node.inbox(account).id()) == 2);
+    }
+
+    /** Another node flags the first message; this one has not applied that yet. */
+    void flagElsewhere() {
+        node.log.others.add(entry(new Command.ChangeMessages(
+                account,
+                node.inbox(account).id(),
+                UidSet.range(1, 1),
+                new Command.Change.SetFlags(Command.FlagMode.ADD, List.of("\\Flagged"), Optional.empty()))));
+    }
+
+    private static byte[] entry(Command command) {
+        Operation operation = new Operation(RandomSource.secure().operationId(), Instant.EPOCH, command);
+        return CommandCodec.encode(new Entry(Instant.EPOCH, List.of(operation)));
+    }
+
+    Socket connect() throws IOException {
+        Socket socket = new Socket(
+                InetAddress.getLoopbackAddress(), server.boundPort("imap").orElseThrow());
+        socket.setSoTimeout(30_000);
+        return socket;
+    }
+
+    String talk(String text) throws IOException {
+        try (Socket socket = connect()) {
+            send(socket, text);
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    static void send(Socket socket, String text) throws IOException {
+        send(socket.getOutputStream(), text);
+    }
+
+    static void send(OutputStream out, String text) throws IOException {
+        out.write(text.getBytes(StandardCharsets.UTF_8));
+        out.flush();
+    }
+
+    static String readUntil(Socket socket, String end) throws IOException {
+        return Loopback.readUntil(socket.getInputStream(), end);
+    }
+}
