@@ -73,7 +73,7 @@ final class GossipTwins implements AutoCloseable {
                 1,
                 0,
                 0);
-        GossipMembership started = GossipMembership.start(
+        GossipMembership started = new GossipMembership(
                 new GossipSettings(node, boot, anyPort, anyPort, seeds, GossipConfig.local()),
                 metadata,
                 new PlaneSealer(KeyRing.of(TrialNode.KEY), Plane.GOSSIP, node, boot),

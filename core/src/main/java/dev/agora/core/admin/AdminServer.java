@@ -49,26 +49,7 @@ public final class AdminServer implements AutoCloseable {
     }
 
     /**
-     * Listens in {@code dataPath}, which must exist. A socket left by a node that died is removed.
-     *
-     * @throws AdminException when another node answers there, or the socket cannot be made
-     */
-    public static AdminServer start(Path dataPath, Map<String, AdminHandler> handlers) throws AdminException {
-        return start(dataPath, new Commands(handlers, Map.of(), Map.of()), AdminTrail.NONE);
-    }
-
-    /**
-     * The same with commands whose answers are streams.
-     *
-     * @throws AdminException when another node answers there, or the socket cannot be made
-     */
-    public static AdminServer start(Path dataPath, Map<String, AdminHandler> handlers, Map<String, AdminStream> streams)
-            throws AdminException {
-        return start(dataPath, new Commands(handlers, streams, Map.of()), AdminTrail.NONE);
-    }
-
-    /**
-     * The same with commands of all kinds; {@code trail} is told of each.
+     * Listens in {@code dataPath}, which must exist. A socket left by a node that died is removed. {@code trail} is told of each command.
      *
      * @throws AdminException when another node answers there, or the socket cannot be made
      */

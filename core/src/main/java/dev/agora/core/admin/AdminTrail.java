@@ -6,9 +6,6 @@ import java.util.Optional;
 /** Is told of each call that was carried out, or refused. Called on the thread of the call; must not block. */
 @FunctionalInterface
 public interface AdminTrail {
-    /** Remembers nothing. */
-    AdminTrail NONE = (_, _, _, _) -> {};
-
     /**
      * Somebody made a call.
      *

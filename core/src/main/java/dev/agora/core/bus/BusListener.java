@@ -16,10 +16,9 @@ public interface BusListener {
     void resync(NodeId origin, String reason);
 
     /**
-     * Compare your truth now: once for all Resyncs since the generation before, after a random pause of at most 1.5 heartbeats.
+     * Compare your truth now: once for all Resyncs since the call before, after a random pause of at most 1.5 heartbeats.
      *
-     * @param generation grows by one with each call
      * @param origins nodes whose events may be lost; this node's own id when its store was replaced
      */
-    default void reread(long generation, SortedSet<NodeId> origins) {}
+    default void reread(SortedSet<NodeId> origins) {}
 }

@@ -122,7 +122,7 @@ final class Receiver {
             }
             case ReceiveEffect.Reread reread -> {
                 parts.counters().count(BusCounter.REREADS);
-                tell("a re-read", parts.settings().node(), to -> to.reread(reread.generation(), reread.origins()));
+                tell("a re-read", parts.settings().node(), to -> to.reread(reread.origins()));
             }
             case ReceiveEffect.Hello hello -> calls.hello(hello);
             case ReceiveEffect.Fetch fetch -> calls.fetch(fetch);

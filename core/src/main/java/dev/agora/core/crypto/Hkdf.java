@@ -10,14 +10,11 @@ final class Hkdf {
     /** Bytes of a pseudo-random key. */
     static final int KEY_BYTES = 32;
 
-    /** Largest output: 255 hash lengths. Source: RFC 5869 §2.3. */
-    static final int MAX_OUTPUT_BYTES = 255 * KEY_BYTES;
-
     private static final String ALGORITHM = "HKDF-SHA256";
 
     private Hkdf() {}
 
-    /** Extract, then expand to {@code length} bytes, 1 to {@value #MAX_OUTPUT_BYTES}. */
+    /** Extract, then expand to {@code length} bytes, at most 255 times {@value #KEY_BYTES} (RFC 5869 §2.3). */
     static byte[] derive(byte[] input, byte[] salt, byte[] info, int length) {
         HKDFParameterSpec.Builder extract = HKDFParameterSpec.ofExtract().addIKM(new SecretKeySpec(input, "Generic"));
         HKDFParameterSpec.Builder salted = salt.length == 0 ? extract : extract.addSalt(salt);

@@ -23,13 +23,8 @@ public record EventBatch(long sequence, long epoch, List<ClusterEvent> events, i
         events = List.copyOf(events);
     }
 
-    /** A batch that does not say when it was published. */
-    public EventBatch(long sequence, long epoch, List<ClusterEvent> events, int skipped) {
-        this(sequence, epoch, events, skipped, 0);
-    }
-
     /** A batch of known events that does not say its epoch. */
     public static EventBatch of(long sequence, List<ClusterEvent> events) {
-        return new EventBatch(sequence, 0, events, 0);
+        return new EventBatch(sequence, 0, events, 0, 0);
     }
 }

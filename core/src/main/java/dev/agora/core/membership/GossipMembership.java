@@ -33,7 +33,12 @@ public final class GossipMembership implements Membership, AutoCloseable {
     private final UdpGossip gossip;
     private volatile MembershipView view; // Published by the gossip lane to all.
 
-    private GossipMembership(
+    /**
+     * Binds gossip's socket and begins to look for the seeds.
+     *
+     * @throws IllegalStateException when the address cannot be bound; the message names it and the remedy
+     */
+    public GossipMembership(
             GossipSettings settings,
             NodeMetadata metadata,
             DatagramSealer sealer,
@@ -51,21 +56,6 @@ public final class GossipMembership implements Membership, AutoCloseable {
                 ticker,
                 random,
                 this::changed);
-    }
-
-    /**
-     * Binds gossip's socket and begins to look for the seeds.
-     *
-     * @throws IllegalStateException when the address cannot be bound; the message names it and the remedy
-     */
-    public static GossipMembership start(
-            GossipSettings settings,
-            NodeMetadata metadata,
-            DatagramSealer sealer,
-            Ticker ticker,
-            RandomSource random,
-            MembershipAlarms alarms) {
-        return new GossipMembership(settings, metadata, sealer, ticker, random, alarms);
     }
 
     @Override

@@ -80,11 +80,6 @@ public final class Slice {
         return copy;
     }
 
-    /** Copies {@code count} octets from an index on. */
-    void copy(int from, byte[] target, int offset, int count) {
-        bytes.copy(start + from, target, offset, count);
-    }
-
     /** Each octet a character. */
     @Override
     public String toString() {

@@ -212,7 +212,7 @@ public final class NodeAssembly {
         NodeMetadata metadata = GossipSetup.metadata(config.cluster(), identity, busAddress);
         PlaneSealer sealer = new PlaneSealer(secret.keychain(), Plane.GOSSIP, identity.node(), boot);
         GossipMembership membership =
-                closing.add("membership", GossipMembership.start(settings, metadata, sealer, ticker, random, alarms));
+                closing.add("membership", new GossipMembership(settings, metadata, sealer, ticker, random, alarms));
         new KeyFollower(secret.keychain(), membership).start();
         return membership;
     }

@@ -11,6 +11,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -64,13 +65,18 @@ public final class DurableFiles {
         });
     }
 
+    /** What a directory holds, sorted by name. */
+    public static List<Path> entries(Path directory) throws IOException {
+        try (Stream<Path> entries = Files.list(directory)) {
+            return entries.sorted().toList();
+        }
+    }
+
     /** Deletes a file, or a directory with all that is below it; nothing happens when there is none. Follows no link, and does not wait for the disk. */
     public static void deleteTree(Path tree) throws IOException {
         if (Files.isDirectory(tree, LinkOption.NOFOLLOW_LINKS)) {
-            try (Stream<Path> entries = Files.list(tree)) {
-                for (Path entry : entries.toList()) {
-                    deleteTree(entry);
-                }
+            for (Path entry : entries(tree)) {
+                deleteTree(entry);
             }
         }
         Files.deleteIfExists(tree);

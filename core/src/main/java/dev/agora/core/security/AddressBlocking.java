@@ -249,7 +249,7 @@ public final class AddressBlocking implements BusListener, AutoCloseable {
     }
 
     @Override
-    public void reread(long generation, SortedSet<NodeId> origins) {
+    public void reread(SortedSet<NodeId> origins) {
         refresh();
     }
 

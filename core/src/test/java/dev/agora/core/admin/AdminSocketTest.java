@@ -44,7 +44,7 @@ class AdminSocketTest {
 
     @Test
     void carriesACommandAndItsResultThereAndBack() throws Exception {
-        try (AdminServer server = AdminServer.start(directory, HANDLERS)) {
+        try (AdminServer server = AdminServers.start(directory, HANDLERS)) {
             assertThat(call(directory, "echo", "grüße").path("text").asText()).isEqualTo("grüße");
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(server.socket())))
                     .isEqualTo("rw-------");
@@ -56,7 +56,7 @@ class AdminSocketTest {
 
     @Test
     void answersRefusalsFaultsAndUnknownCommandsWithTheirReason() throws Exception {
-        try (AdminServer server = AdminServer.start(directory, HANDLERS)) {
+        try (AdminServer server = AdminServers.start(directory, HANDLERS)) {
             assertThat(server.socket()).exists();
             assertThatThrownBy(() -> call(directory, "refuse", "")).hasMessage("not today");
             assertThatThrownBy(() -> call(directory, "break", "")).hasMessageContaining("broken");
@@ -71,9 +71,9 @@ class AdminSocketTest {
         ServerSocketChannel dead = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         dead.bind(UnixDomainSocketAddress.of(SocketPlace.direct(directory)));
         dead.close();
-        try (AdminServer server = AdminServer.start(directory, HANDLERS)) {
+        try (AdminServer server = AdminServers.start(directory, HANDLERS)) {
             assertThat(server.socket()).exists();
-            assertThatThrownBy(() -> AdminServer.start(directory, HANDLERS))
+            assertThatThrownBy(() -> AdminServers.start(directory, HANDLERS))
                     .hasMessageContaining("another node already runs");
         }
     }
@@ -81,7 +81,7 @@ class AdminSocketTest {
     @Test
     void movesASocketWhosePathIsTooLong() throws Exception {
         Path deep = Files.createDirectories(directory.resolve("d".repeat(60)).resolve("e".repeat(60)));
-        try (AdminServer server = AdminServer.start(deep, HANDLERS)) {
+        try (AdminServer server = AdminServers.start(deep, HANDLERS)) {
             assertThat(server.socket()).isNotEqualTo(SocketPlace.direct(deep));
             assertThat(call(deep, "echo", "far").path("text").asText()).isEqualTo("far");
         }
@@ -106,7 +106,7 @@ class AdminSocketTest {
         };
         List<Integer> received = new ArrayList<>();
         try (AdminServer server =
-                AdminServer.start(directory, HANDLERS, Map.of("count", counting, "never", refusing))) {
+                AdminServers.start(directory, HANDLERS, Map.of("count", counting, "never", refusing))) {
             AdminClient client = new AdminClient(directory, Duration.ofSeconds(30));
             ObjectNode none = JsonNodeFactory.instance.objectNode();
 
@@ -131,7 +131,7 @@ class AdminSocketTest {
             items.awaitClosed();
             return JsonNodeFactory.instance.nullNode();
         };
-        try (AdminServer server = AdminServer.start(directory, HANDLERS, Map.of("flood", flooding))) {
+        try (AdminServer server = AdminServers.start(directory, HANDLERS, Map.of("flood", flooding))) {
             AdminClient client = new AdminClient(directory, Duration.ofSeconds(30));
             ObjectNode none = JsonNodeFactory.instance.objectNode();
 
@@ -150,7 +150,7 @@ class AdminSocketTest {
             ended.countDown();
             return JsonNodeFactory.instance.nullNode();
         };
-        try (AdminServer server = AdminServer.start(directory, HANDLERS, Map.of("wait", waiting))) {
+        try (AdminServer server = AdminServers.start(directory, HANDLERS, Map.of("wait", waiting))) {
             AdminClient client = new AdminClient(directory, Duration.ofSeconds(30));
             ObjectNode none = JsonNodeFactory.instance.objectNode();
 

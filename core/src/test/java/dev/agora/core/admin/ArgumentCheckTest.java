@@ -56,7 +56,7 @@ class ArgumentCheckTest {
                 Map.of("x:Backup/restore", (arguments, _) -> arguments)));
         AdminClient client = new AdminClient(folder, Duration.ofSeconds(30));
 
-        try (var _ = AdminServer.start(folder, commands, AdminTrail.NONE);
+        try (var _ = AdminServer.start(folder, commands, AdminServers.NO_TRAIL);
                 PartChannel parts = client.transfer("x:Backup/restore", one("merg"))) {
             assertThat(parts.require().path("error").asText()).endsWith("did you mean 'merge'?");
             assertThatThrownBy(() -> client.stream("x:Coordinator/set", one("field"), _ -> {}))

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.admin.AdminHandler;
 import dev.agora.core.admin.AdminServer;
+import dev.agora.core.admin.AdminServers;
 import dev.agora.core.admin.AdminStream;
 import dev.agora.core.admin.Paging;
 import dev.agora.core.bootstrap.terminal.Environment;
@@ -158,7 +159,7 @@ class MainTest {
         AtomicInteger asked = new AtomicInteger();
         AdminHandler status = _ ->
                 tree("{\"mail\":{\"taken\":" + (asked.incrementAndGet() > 2) + "},\"time\":\"2026-12-17T15:10:00Z\"}");
-        try (AdminServer server = AdminServer.start(data, Map.of("x:Cluster/get", status))) {
+        try (AdminServer server = AdminServers.start(data, Map.of("x:Cluster/get", status))) {
             assertThat(server.socket()).exists();
             assertThat(run("wait")).isEqualTo(ExitCode.OK);
             assertThat(asked).hasValue(1);
@@ -171,7 +172,7 @@ class MainTest {
     void findsTheNodeByItsSettings() throws Exception {
         Path data = Files.createDirectories(directory.resolve("elsewhere"));
         Files.writeString(directory.resolve("node.toml"), "[data]\npath = \"" + data + "\"\n");
-        try (AdminServer server = AdminServer.start(
+        try (AdminServer server = AdminServers.start(
                 data, Map.of("x:Account/get", _ -> Paging.answer(new Listing<>(List.of(), Optional.empty()))))) {
             assertThat(server.socket()).exists();
             assertThat(run("account", "list", "--config=node.toml")).isEqualTo(ExitCode.OK);
@@ -187,7 +188,7 @@ class MainTest {
             return Paging.answer(
                     new Listing<>(List.of(row), asked.from().isEmpty() ? Optional.of("bob") : Optional.empty()));
         };
-        try (AdminServer _ = AdminServer.start(directory, Map.of("x:Account/get", pages))) {
+        try (AdminServer _ = AdminServers.start(directory, Map.of("x:Account/get", pages))) {
             assertThat(run("account", "list", "@example.org", "--data.path=" + directory))
                     .isEqualTo(ExitCode.OK);
         }
@@ -220,7 +221,7 @@ class MainTest {
             """)
     void sendsItsArgumentsToTheNode(String line, String method, String arguments) throws Exception {
         Path data = Files.createDirectories(directory.resolve("data"));
-        try (var _ = AdminServer.start(data, Map.of(method, given -> given))) {
+        try (var _ = AdminServers.start(data, Map.of(method, given -> given))) {
             assertThat(run((line + " --json").split(" "))).isEqualTo(ExitCode.OK);
         }
 
@@ -258,12 +259,12 @@ class MainTest {
                 "x:Cluster/get",
                         arguments -> new ObjectMapper().createObjectNode().setAll(tree(status)),
                 "x:Account/add", arguments -> arguments);
-        try (AdminServer first = AdminServer.start(one, handlers)) {
+        try (AdminServer first = AdminServers.start(one, handlers)) {
             assertThat(first.socket()).exists();
             assertThat(run("cluster", "status")).isEqualTo(ExitCode.OK);
             assertThat(run("account", "add", "a@b.example", "--password-stdin", "--force", "--json"))
                     .isEqualTo(ExitCode.OK);
-            try (AdminServer second = AdminServer.start(two, handlers)) {
+            try (AdminServer second = AdminServers.start(two, handlers)) {
                 assertThat(second.socket()).exists();
                 assertThat(run("cluster", "status")).isEqualTo(ExitCode.USAGE);
                 assertThat(run("cluster", "status", "--data.path=data/two", "--json"))
@@ -299,7 +300,7 @@ class MainTest {
             return tree(
                     "{\"@type\":\"Nats\",\"outcome\":\"rolled back\",\"epoch\":2,\"reasons\":{\"3\":\"no plug-in\"}}");
         };
-        try (AdminServer server = AdminServer.start(data, Map.of(), Map.of("x:Coordinator/set", rollsBack))) {
+        try (AdminServer server = AdminServers.start(data, Map.of(), Map.of("x:Coordinator/set", rollsBack))) {
             assertThat(server.socket()).exists();
             assertThat(run("coordinator", "set", "--file", "value.json", "--field", "useTls=false"))
                     .isEqualTo(ExitCode.FAILURE);
@@ -343,7 +344,7 @@ class MainTest {
             return tree("{}");
         };
         ClosedAfter head = new ClosedAfter(2);
-        try (AdminServer server = AdminServer.start(data, Map.of(), Map.of("x:Event/tail", endless))) {
+        try (AdminServer server = AdminServers.start(data, Map.of(), Map.of("x:Event/tail", endless))) {
             assertThat(server.socket()).exists();
             assertThat(runInto(head, "events", "tail")).isEqualTo(ExitCode.OUTPUT_CLOSED);
             readerHasGone.orTimeout(30, TimeUnit.SECONDS).join();

@@ -14,6 +14,7 @@ import dev.agora.spi.tck.LogLines;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedSet;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -110,7 +111,7 @@ class BusFaultsTest {
             }
 
             @Override
-            public void reread(long generation, SortedSet<NodeId> origins) {
+            public void reread(SortedSet<NodeId> origins) {
                 throw new StackOverflowError("in a listener");
             }
         });
@@ -141,7 +142,7 @@ class BusFaultsTest {
 
         eventually().untilAsserted(() -> assertThat(two.resyncs).hasSize(1));
         assertThat(two.resyncs.getFirst()).startsWith("frame 1 was not had within two heartbeats: node ");
-        eventually().untilAsserted(() -> assertThat(two.rereads).containsExactly(1L));
+        eventually().untilAsserted(() -> assertThat(two.rereads).containsExactly(Set.of(one.id)));
         eventually()
                 .untilAsserted(() -> assertThat(two.bus.peers())
                         .anySatisfy(peer ->

@@ -56,7 +56,7 @@ final class BusNode implements AutoCloseable {
     final List<ClusterEvent> events = Collections.synchronizedList(new ArrayList<>());
     final MemoryEpoch epochs = new MemoryEpoch();
     final List<String> resyncs = new CopyOnWriteArrayList<>();
-    final List<Long> rereads = new CopyOnWriteArrayList<>();
+    final List<Set<NodeId>> rereads = new CopyOnWriteArrayList<>();
     private final Cluster cluster;
     private final Map<String, NodeRpc.Handler> handlers = new ConcurrentHashMap<>();
     private final CoordinatorThreads threads = new CoordinatorThreads();
@@ -92,8 +92,8 @@ final class BusNode implements AutoCloseable {
             }
 
             @Override
-            public void reread(long generation, SortedSet<NodeId> origins) {
-                rereads.add(generation);
+            public void reread(SortedSet<NodeId> origins) {
+                rereads.add(origins);
             }
         });
     }

@@ -115,6 +115,6 @@ class GoldenFramesTest {
     }
 
     private static EventBatch batch(long sequence, List<ClusterEvent> events) {
-        return new EventBatch(sequence, 3, events, 0);
+        return new EventBatch(sequence, 3, events, 0, 0);
     }
 }

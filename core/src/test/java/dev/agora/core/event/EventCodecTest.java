@@ -70,7 +70,7 @@ class EventCodecTest {
                 .build();
         Optional<EventBatch> batch = EventCodec.decode(versioned(record));
 
-        assertThat(batch).contains(new EventBatch(5, 0, List.of(new ClusterEvent.CredentialRevoked(ACCOUNT)), 1));
+        assertThat(batch).contains(new EventBatch(5, 0, List.of(new ClusterEvent.CredentialRevoked(ACCOUNT)), 1, 0));
     }
 
     @Test
@@ -140,6 +140,7 @@ class EventCodecTest {
                         4,
                         9,
                         List.of(new ClusterEvent.StateChanged(ACCOUNT, Map.of(ChangeType.EMAIL, new Position(5)))),
+                        0,
                         0));
     }
 

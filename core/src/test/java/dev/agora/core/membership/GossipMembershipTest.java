@@ -196,7 +196,7 @@ class GossipMembershipTest {
                 1,
                 0,
                 0);
-        GossipMembership node = GossipMembership.start(
+        GossipMembership node = new GossipMembership(
                 settings, metadata, new TestSealer(key, new NodeId(id), boot), ticker, random, alarms());
         nodes.add(node);
         return node;

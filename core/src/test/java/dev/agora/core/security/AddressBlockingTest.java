@@ -309,7 +309,7 @@ class AddressBlockingTest {
         }
         assertThat(two.blocking.mayConnect(CLIENT)).isTrue();
 
-        two.blocking.reread(1, new TreeSet<>(List.of(new NodeId(1))));
+        two.blocking.reread(new TreeSet<>(List.of(new NodeId(1))));
 
         Awaitility.await()
                 .atMost(LIMIT)

@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * The file that marks a directory as the export of one account, and is locked while an export runs. Its first line names the account and the form. Each other line,
@@ -39,10 +38,8 @@ final class ExportJournal implements AutoCloseable {
     static ExportJournal open(Path directory, String subject) throws IOException {
         DurableFiles.createPrivateDirectory(directory);
         Path file = directory.resolve(FILE);
-        try (Stream<Path> entries = Files.list(directory)) {
-            if (!Files.exists(file) && entries.findAny().isPresent()) {
-                throw new IOException(directory + " is not empty; name a new directory, so that nothing is mixed up");
-            }
+        if (!Files.exists(file) && !DurableFiles.entries(directory).isEmpty()) {
+            throw new IOException(directory + " is not empty; name a new directory, so that nothing is mixed up");
         }
         ExportJournal journal = new ExportJournal(
                 FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE));

@@ -13,8 +13,8 @@ public sealed interface ReceiveEffect {
     /** Tell the listeners at once that events of a node may be lost. */
     record Resync(NodeId origin, String reason) implements ReceiveEffect {}
 
-    /** Tell the listeners to read their state again, once for all Resyncs since the previous generation. */
-    record Reread(long generation, SortedSet<NodeId> origins) implements ReceiveEffect {}
+    /** Tell the listeners to read their state again, once for all Resyncs since the previous time. */
+    record Reread(SortedSet<NodeId> origins) implements ReceiveEffect {}
 
     /**
      * Send a hello, which exchanges positions and asks the node to echo the random number. Every call ends in one of

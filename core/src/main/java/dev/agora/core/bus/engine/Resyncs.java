@@ -15,7 +15,6 @@ final class Resyncs {
     private final RandomSource random;
     private final Effects effects;
     private final SortedSet<NodeId> origins = new TreeSet<>();
-    private long generation;
     private long dueNanos;
 
     Resyncs(long heartbeatNanos, RandomSource random, Effects effects) {
@@ -34,9 +33,7 @@ final class Resyncs {
 
     void tick(long nowNanos) {
         if (!origins.isEmpty() && nowNanos - dueNanos >= 0) {
-            generation++;
-            effects.add(
-                    new ReceiveEffect.Reread(generation, Collections.unmodifiableSortedSet(new TreeSet<>(origins))));
+            effects.add(new ReceiveEffect.Reread(Collections.unmodifiableSortedSet(new TreeSet<>(origins))));
             origins.clear();
         }
     }

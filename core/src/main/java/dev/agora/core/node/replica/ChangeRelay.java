@@ -147,7 +147,7 @@ public final class ChangeRelay implements ChangeListener, BusListener {
     }
 
     @Override
-    public void reread(long generation, SortedSet<NodeId> origins) {
+    public void reread(SortedSet<NodeId> origins) {
         parts.ifPresent(to -> to.notifier.reread());
     }
 

@@ -102,7 +102,7 @@ public final class UntoldChanges implements BusListener, AutoCloseable {
     }
 
     @Override
-    public void reread(long generation, SortedSet<NodeId> origins) {
+    public void reread(SortedSet<NodeId> origins) {
         if (!origins.equals(Set.of(self))) {
             owe(resyncHere);
         }

@@ -222,7 +222,7 @@ public final class ClientCertificates implements BusListener, AutoCloseable {
     }
 
     @Override
-    public void reread(long generation, SortedSet<NodeId> origins) {
+    public void reread(SortedSet<NodeId> origins) {
         lookWhenCaughtUp();
     }
 

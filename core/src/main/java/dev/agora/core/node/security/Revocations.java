@@ -45,7 +45,7 @@ record Revocations(ReplicatedAccounts accounts, Sessions sessions) implements Bu
     }
 
     @Override
-    public void reread(long generation, SortedSet<NodeId> origins) {
+    public void reread(SortedSet<NodeId> origins) {
         lookAgain();
     }
 

@@ -1,5 +1,6 @@
 package dev.agora.core.raft.directory;
 
+import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.PosixProcess;
 import java.io.IOException;
 import java.nio.file.FileStore;
@@ -9,7 +10,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Refuses a data directory that this process must not use or cannot write, before anything on disk has changed. Stateless. */
 public final class DirectoryCheck {
@@ -39,7 +39,7 @@ public final class DirectoryCheck {
         Path directory = path.toRealPath();
         requireOwn(directory, directory);
         requireWritable(directory, directory);
-        List<Path> entries = entries(directory);
+        List<Path> entries = DurableFiles.entries(directory);
         if (entries.stream().noneMatch(entry -> OURS.contains(name(entry)))) {
             requireEmpty(directory, entries);
         }
@@ -108,12 +108,6 @@ public final class DirectoryCheck {
             throw new IOException("data.path " + path + " holds something else than a node's data ("
                     + String.join(", ", foreign.subList(0, Math.min(NAMES_SHOWN, foreign.size()))) + more
                     + "); name an empty or a new directory by data.path");
-        }
-    }
-
-    private static List<Path> entries(Path path) throws IOException {
-        try (Stream<Path> entries = Files.list(path)) {
-            return entries.toList();
         }
     }
 

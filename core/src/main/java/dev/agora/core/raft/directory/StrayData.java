@@ -6,8 +6,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Finds data that a node of this machine left under another address, so that a changed address does not silently start empty. */
 public final class StrayData {
@@ -24,18 +22,14 @@ public final class StrayData {
         if (parent == null || !Files.isDirectory(parent) || DataDirectory.holdsCluster(path)) {
             return;
         }
-        try (Stream<Path> siblings = Files.list(parent)) {
-            Optional<Path> stray = Optional.empty();
-            for (Path sibling : siblings.filter(Files::isDirectory).sorted().toList()) {
-                if (!sibling.equals(path) && DataDirectory.holdsCluster(sibling) && !isLocked(sibling)) {
-                    stray = Optional.of(sibling);
-                    break;
-                }
-            }
-            if (stray.isPresent()) {
-                throw new IOException("the new data directory " + path + " would start empty, but " + stray.get()
+        for (Path sibling : DurableFiles.entries(parent)) {
+            if (Files.isDirectory(sibling)
+                    && !sibling.equals(path)
+                    && DataDirectory.holdsCluster(sibling)
+                    && !isLocked(sibling)) {
+                throw new IOException("the new data directory " + path + " would start empty, but " + sibling
                         + " holds the data of a cluster and no process uses it: if the node's address has changed, set data.path to "
-                        + stray.get() + " (or rename it); if this is a further node on this machine, set data.path to "
+                        + sibling + " (or rename it); if this is a further node on this machine, set data.path to "
                         + path);
             }
         }

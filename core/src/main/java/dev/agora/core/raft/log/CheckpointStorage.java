@@ -125,11 +125,9 @@ public final class CheckpointStorage implements StateMachineStorage {
         if (!Files.isDirectory(home)) {
             return List.of();
         }
-        try (Stream<Path> entries = Files.list(home)) {
-            return entries.filter(
-                            path -> NAME.matcher(path.getFileName().toString()).matches())
-                    .toList();
-        }
+        return DurableFiles.entries(home).stream()
+                .filter(path -> NAME.matcher(path.getFileName().toString()).matches())
+                .toList();
     }
 
     /** Name of the snapshot that contains all entries up to one. */

@@ -2,6 +2,7 @@ package dev.agora.core.raft.log;
 
 import dev.agora.core.raft.formation.Founder;
 import dev.agora.core.raft.peer.PeerNames;
+import dev.agora.core.runtime.DurableFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -13,7 +14,6 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -112,11 +112,10 @@ public final class LogInspection {
         if (!Files.isDirectory(current)) {
             return List.of();
         }
-        try (Stream<Path> files = Files.list(current)) {
-            return files.flatMap(file -> Segment.of(file).stream())
-                    .sorted(Comparator.comparingLong(Segment::start))
-                    .toList();
-        }
+        return DurableFiles.entries(current).stream()
+                .flatMap(file -> Segment.of(file).stream())
+                .sorted(Comparator.comparingLong(Segment::start))
+                .toList();
     }
 
     private Optional<String> read(Segment segment) {

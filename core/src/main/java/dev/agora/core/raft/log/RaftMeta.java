@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
@@ -78,9 +77,7 @@ public final class RaftMeta {
         if (directory == null || !Files.isDirectory(directory)) {
             return false;
         }
-        try (Stream<Path> files = Files.list(directory)) {
-            return files.anyMatch(other -> !other.equals(file));
-        }
+        return DurableFiles.entries(directory).stream().anyMatch(other -> !other.equals(file));
     }
 
     /** The term to go on in: one without votes when the node may have voted, else the log's, which no leader is behind. */

@@ -6,13 +6,13 @@ import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.raft.directory.Identity;
 import dev.agora.core.raft.directory.SetAside;
 import dev.agora.core.raft.directory.StrayData;
+import dev.agora.core.runtime.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * A data directory that no node uses: one that was set aside, a backup, or that of another cluster.
@@ -44,11 +44,9 @@ public record UnusedReplica(Path folder, ClusterId cluster, Optional<Path> log) 
         Path aside = data.resolve(SetAside.ASIDE);
         List<UnusedReplica> found = new ArrayList<>();
         if (Files.isDirectory(aside)) {
-            try (Stream<Path> folders = Files.list(aside)) {
-                for (Path folder : folders.sorted().toList()) {
-                    if (!Files.exists(folder.resolve(IMPORTED)) && DataDirectory.holdsCluster(folder)) {
-                        found.add(of(folder));
-                    }
+            for (Path folder : DurableFiles.entries(aside)) {
+                if (!Files.exists(folder.resolve(IMPORTED)) && DataDirectory.holdsCluster(folder)) {
+                    found.add(of(folder));
                 }
             }
         }

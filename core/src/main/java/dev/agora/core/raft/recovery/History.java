@@ -16,9 +16,6 @@ public record History(List<Run> runs, long lastIndex) {
     /** Runs that are kept and sent at most. */
     public static final int MAX_RUNS = 1000;
 
-    /** Nothing applied. */
-    public static final History EMPTY = new History(List.of(), 0);
-
     /** Entries of one term of one epoch, from {@code firstIndex} on. */
     public record Run(long firstIndex, long epoch, long term) {}
 

@@ -80,10 +80,7 @@ public record Standing(
     }
 
     /** Number of accounts, and when the state changed last. */
-    public record Contents(long accounts, Instant lastChange) {
-        /** Of an empty replica. */
-        public static final Contents NOTHING = new Contents(0, Instant.EPOCH);
-    }
+    public record Contents(long accounts, Instant lastChange) {}
 
     /** The epoch that {@code node} begins after {@code epoch}: higher than that, and no other node begins the same one. */
     public static long nextEpoch(long epoch, NodeId node) {

@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.FileChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -144,9 +143,9 @@ public final class IncomingSnapshots {
     private static Set<Path> worthKeeping(Path folder, Path present) throws IOException {
         Path fullest = present;
         long mostBytes = 0;
-        for (Path other : list(folder)) {
+        for (Path other : DurableFiles.entries(folder)) {
             if (!other.equals(present) && String.valueOf(other.getFileName()).startsWith(WHOLE)) {
-                long bytes = list(other).stream()
+                long bytes = DurableFiles.entries(other).stream()
                         .mapToLong(file -> file.toFile().length())
                         .sum();
                 if (bytes > mostBytes) {
@@ -173,16 +172,10 @@ public final class IncomingSnapshots {
     }
 
     private static void deleteAllBut(Path folder, Set<Path> kept) throws IOException {
-        for (Path entry : list(folder)) {
+        for (Path entry : DurableFiles.entries(folder)) {
             if (!kept.contains(entry)) {
                 DurableFiles.deleteTree(entry);
             }
-        }
-    }
-
-    private static List<Path> list(Path folder) throws IOException {
-        try (Stream<Path> entries = Files.list(folder)) {
-            return entries.toList();
         }
     }
 

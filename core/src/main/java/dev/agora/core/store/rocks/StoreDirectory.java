@@ -7,7 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -120,14 +119,11 @@ final class StoreDirectory implements AutoCloseable {
 
     /** Removes databases other than the one in use. */
     void removeOthers() throws IOException {
-        List<Path> others;
-        try (Stream<Path> entries = Files.list(root)) {
-            others = entries.filter(entry -> entry.getFileName().toString().startsWith("db-"))
-                    .filter(entry -> !entry.getFileName().toString().equals(active))
-                    .toList();
-        }
-        for (Path other : others) {
-            DurableFiles.deleteTree(other);
+        for (Path entry : DurableFiles.entries(root)) {
+            String name = entry.getFileName().toString();
+            if (name.startsWith("db-") && !name.equals(active)) {
+                DurableFiles.deleteTree(entry);
+            }
         }
     }
 

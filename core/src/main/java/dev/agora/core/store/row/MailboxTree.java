@@ -22,11 +22,6 @@ public final class MailboxTree {
         return Optional.ofNullable(byId.get(mailbox));
     }
 
-    /** The full name of a mailbox in the tree. */
-    public String nameOf(MailboxId mailbox) {
-        return find(mailbox).map(this::nameOf).orElseThrow();
-    }
-
     /** The full name: the names of all levels, the highest first, parted by {@link MailboxName#SEPARATOR}. */
     public String nameOf(StoredMailbox mailbox) {
         Deque<String> levels = new ArrayDeque<>();

@@ -381,7 +381,6 @@ class ReceivingEngineTest {
 
         assertThat(effects).filteredOn(Resync.class::isInstance).hasSize(2);
         Reread reread = only(Reread.class, effects);
-        assertThat(reread.generation()).isEqualTo(1);
         assertThat(reread.origins()).containsExactly(ONE, new NodeId(2));
     }
 
@@ -417,7 +416,7 @@ class ReceivingEngineTest {
     void countsAnEventOfAnUnknownKindOnceHoweverOftenItsFrameComes() {
         follow();
         ReceiveEvent.Came ahead =
-                new ReceiveEvent.Came(new Frame(ONE, BOOT, new EventBatch(2, 1, List.of(), 1), new byte[10]));
+                new ReceiveEvent.Came(new Frame(ONE, BOOT, new EventBatch(2, 1, List.of(), 1, 0), new byte[10]));
         Counted skipped = new Counted(Count.SKIPPED, 1);
 
         assertThat(give(ahead)).doesNotContain(skipped);

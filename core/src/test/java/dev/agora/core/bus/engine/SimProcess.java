@@ -31,7 +31,6 @@ final class SimProcess {
     private final SimNetwork network;
     private final Map<NodeId, Row> rows = new HashMap<>();
     private final Map<NodeId, Long> unread = new HashMap<>();
-    private long generation;
 
     SimProcess(SimNetwork network, NodeId id, BootId boot, long epoch) {
         this.network = network;
@@ -90,7 +89,6 @@ final class SimProcess {
                 }
             }
             case ReceiveEffect.Reread reread -> {
-                holds(reread.generation() == ++generation, "RereadFollows: generation");
                 holds(reread.origins().equals(unread.keySet()), "RereadFollows: origins");
                 unread.clear();
             }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.agora.core.admin.AdminServer;
-import dev.agora.core.admin.AdminTrail;
+import dev.agora.core.admin.AdminServers;
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.certificate.KeyedChain;
 import dev.agora.core.certificate.StoredCertificate;
@@ -87,7 +87,7 @@ class BackupsTest {
                             Map.of(),
                             Map.of(),
                             Map.of("x:Backup/create", backups::give, "x:Backup/restore", backups::take)),
-                    AdminTrail.NONE);
+                    AdminServers.NO_TRAIL);
         }
 
         void deliver(String text) {

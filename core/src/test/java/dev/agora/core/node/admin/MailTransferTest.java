@@ -3,7 +3,7 @@ package dev.agora.core.node.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.admin.AdminServer;
-import dev.agora.core.admin.AdminTrail;
+import dev.agora.core.admin.AdminServers;
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.mail.MailService.NewMail;
 import dev.agora.core.mail.MailboxInfo;
@@ -68,7 +68,7 @@ class MailTransferTest {
                 data,
                 new AdminServer.Commands(
                         Map.of(), Map.of(), Map.of("x:Mail/import", transfer::take, "x:Mail/export", transfer::give)),
-                AdminTrail.NONE);
+                AdminServers.NO_TRAIL);
         node.write(new Command.CreateAccount(ANN, "hash"));
         node.write(new Command.CreateAccount(BOB, "hash"));
     }

@@ -86,7 +86,7 @@ class UntoldChangesTest {
         hasLeader.set(true);
         steps.clear();
         untold.look(new MembershipView(new TestMembers(1).view().self(), List.of(others)));
-        untold.reread(1, new TreeSet<>(List.of(WRITER)));
+        untold.reread(new TreeSet<>(List.of(WRITER)));
         await().atMost(LONG).until(() -> steps.contains("here"));
         return steps;
     }
@@ -100,7 +100,7 @@ class UntoldChangesTest {
 
     @Test
     void comparesAgainOnlyWhenALeaderHasConfirmed() {
-        untold.reread(1, new TreeSet<>(List.of(new NodeId(2))));
+        untold.reread(new TreeSet<>(List.of(new NodeId(2))));
         await().atMost(LONG).until(() -> !steps.isEmpty());
 
         hasLeader.set(true);
@@ -113,7 +113,7 @@ class UntoldChangesTest {
     void answersItsOwnResyncWithNone() {
         hasLeader.set(true);
 
-        untold.reread(1, new TreeSet<>(List.of(SELF)));
+        untold.reread(new TreeSet<>(List.of(SELF)));
         untold.outcomeIsUnknown();
 
         await().atMost(LONG).untilAsserted(() -> assertThat(steps).startsWith("confirmed", "elsewhere"));

@@ -34,7 +34,7 @@ class HistoryTest {
         History renewed = new History(List.of(FIRST, new Run(60, 7, 2)), 90);
 
         assertThat(old.common(renewed)).isEqualTo(59);
-        assertThat(old.common(History.EMPTY)).isZero();
+        assertThat(old.common(new History(List.of(), 0))).isZero();
     }
 
     @Test

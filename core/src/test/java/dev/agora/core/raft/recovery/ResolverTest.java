@@ -56,7 +56,7 @@ class ResolverTest {
                 Stage.EMPTY,
                 new Standing.Last(0, 0),
                 List.of(),
-                Standing.Contents.NOTHING);
+                new Standing.Contents(0, Instant.EPOCH));
     }
 
     private static Resolution decide(Standing self, Standing... others) {
@@ -188,7 +188,14 @@ class ResolverTest {
         Standing self = standing(1, Stage.LEADS, 9);
         Standing other = standing(founder(4), OTHER_CLUSTER, 0, Stage.LEADS, 9, List.of(founder(4)));
         Standing without = new Standing(
-                self.founder(), true, self.cluster(), 0, Stage.LEADS, self.last(), THREE, Standing.Contents.NOTHING);
+                self.founder(),
+                true,
+                self.cluster(),
+                0,
+                Stage.LEADS,
+                self.last(),
+                THREE,
+                new Standing.Contents(0, Instant.EPOCH));
 
         assertThat(decide(self, other)).isEqualTo(new TwoClusters(other));
         assertThat(decide(without, other))

@@ -85,13 +85,8 @@ public sealed interface ImapCommand {
         }
     }
 
-    /** ID (RFC 2971); empty for NIL; fields with the value NIL are empty texts. */
-    record Id(String tag, Map<String, String> fields) implements OfAnybody {
-        /** Copies the map. */
-        public Id {
-            fields = Map.copyOf(fields);
-        }
-    }
+    /** ID (RFC 2971); what the client says of itself is not kept. */
+    record Id(String tag) implements OfAnybody {}
 
     /** NAMESPACE. */
     record Namespace(String tag) implements OfAccount {}

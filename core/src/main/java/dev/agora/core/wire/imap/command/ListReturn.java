@@ -6,16 +6,10 @@ import java.util.List;
  * The return options of an extended LIST (RFC 9051 §6.3.9.2).
  *
  * @param subscribed {@code \Subscribed}
- * @param children {@code \HasChildren} and {@code \HasNoChildren}
- * @param specialUse the special use (RFC 6154)
  * @param status items of a STATUS response for each, empty for none (RFC 5819)
  * @param metadata entries to tell of each, empty for none (RFC 9590)
  */
-public record ListReturn(
-        boolean subscribed, boolean children, boolean specialUse, List<StatusItem> status, List<String> metadata) {
-    /** Nothing beyond the name. */
-    public static final ListReturn NOTHING = new ListReturn(false, false, false, List.of(), List.of());
-
+public record ListReturn(boolean subscribed, List<StatusItem> status, List<String> metadata) {
     /** Copies the lists. */
     public ListReturn {
         status = List.copyOf(status);

@@ -28,11 +28,6 @@ public final class MessageContent {
         this.source = source;
     }
 
-    /** The content of a message's bytes, which nobody changes. */
-    public static MessageContent of(byte[] message) {
-        return of(MessageBytes.of(message));
-    }
-
     /** The content of a message that need not be loaded. */
     public static MessageContent of(MessageBytes message) {
         return new MessageContent(null, () -> message);

@@ -7,13 +7,9 @@ import dev.agora.core.wire.imap.command.Octets;
 import dev.agora.core.wire.imap.decode.ParseResult.ParseFailure;
 import dev.agora.core.wire.imap.decode.ParseResult.ParseRefusal;
 import dev.agora.core.wire.imap.decode.ParseResult.Parsed;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
@@ -170,21 +166,16 @@ public final class ImapParser {
             if (!tokens.word().equals("NIL")) {
                 throw new BadSyntax("ID takes a list or NIL");
             }
-            return new ImapCommand.Id(tag, Map.of());
+        } else if (tokens.list(this::idField).size() > MOST_ID_FIELDS) {
+            throw new BadSyntax("ID takes at most " + MOST_ID_FIELDS + " fields");
         }
-        Map<String, String> fields = new LinkedHashMap<>();
-        tokens.list(() -> {
-            String field = Tokens.decode(tokens.string(), StandardCharsets.UTF_8);
-            tokens.space();
-            boolean isNil = tokens.peek() == 'N' || tokens.peek() == 'n';
-            String value = tokens.text();
-            fields.put(field.toLowerCase(Locale.ROOT), isNil ? "" : value);
-            if (fields.size() > MOST_ID_FIELDS) {
-                throw new BadSyntax("ID takes at most " + MOST_ID_FIELDS + " fields");
-            }
-            return field;
-        });
-        return new ImapCommand.Id(tag, fields);
+        return new ImapCommand.Id(tag);
+    }
+
+    private String idField() throws BadSyntax {
+        tokens.string();
+        tokens.space();
+        return tokens.text();
     }
 
     private ImapCommand rename() throws BadSyntax {

@@ -122,8 +122,7 @@ final class MailboxRead {
         if (patterns.stream().mapToInt(String::length).sum() > MOST_IN_PATTERNS) {
             throw new BadSyntax("LIST takes patterns of " + MOST_IN_PATTERNS + " letters together");
         }
-        ListReturn returns =
-                new ListReturn(selection.subscribed(), false, selection.specialUse(), List.of(), List.of());
+        ListReturn returns = new ListReturn(selection.subscribed(), List.of(), List.of());
         boolean hasReturn = tokens.skip(' ') && tokens.peek() >= 0 && tokens.peek() != ' ';
         if (hasReturn) {
             returns = returns(returns);
@@ -134,13 +133,12 @@ final class MailboxRead {
 
     private ListSelection selection() throws BadSyntax {
         boolean subscribed = false;
-        boolean remote = false;
         boolean recursive = false;
         boolean special = false;
         for (String option : tokens.list(tokens::word)) {
             switch (option) {
                 case "SUBSCRIBED" -> subscribed = true;
-                case "REMOTE" -> remote = true;
+                case "REMOTE" -> {} // No mailbox is on another server.
                 case "RECURSIVEMATCH" -> recursive = true;
                 case "SPECIAL-USE" -> special = true;
                 default -> throw new BadSyntax("Unknown selection option of LIST");
@@ -149,7 +147,7 @@ final class MailboxRead {
         if (recursive && !subscribed && !special) {
             throw new BadSyntax("RECURSIVEMATCH needs another selection option");
         }
-        return new ListSelection(subscribed, remote, recursive, special);
+        return new ListSelection(subscribed, recursive, special);
     }
 
     private ListReturn returns(ListReturn implied) throws BadSyntax {
@@ -157,15 +155,12 @@ final class MailboxRead {
             throw new BadSyntax("Expected RETURN after the patterns");
         }
         tokens.space();
-        boolean[] asked = {implied.subscribed(), false, implied.specialUse()};
         List<StatusItem> status = new ArrayList<>();
         List<String> metadata = new ArrayList<>();
-        tokens.list(() -> {
+        List<String> options = tokens.list(() -> {
             String option = tokens.word();
             switch (option) {
-                case "SUBSCRIBED" -> asked[0] = true;
-                case "CHILDREN" -> asked[1] = true;
-                case "SPECIAL-USE" -> asked[2] = true;
+                case "SUBSCRIBED", "CHILDREN", "SPECIAL-USE" -> {} // Every reply tells of children and special use.
                 case "STATUS" -> {
                     tokens.space();
                     status.addAll(statusItems());
@@ -178,7 +173,7 @@ final class MailboxRead {
             }
             return option;
         });
-        return new ListReturn(asked[0], asked[1], asked[2], status, metadata);
+        return new ListReturn(implied.subscribed() || options.contains("SUBSCRIBED"), status, metadata);
     }
 
     private List<StatusItem> statusItems() throws BadSyntax {

@@ -68,7 +68,7 @@ class SearchMatcherTest {
     private final AtomicInteger loads = new AtomicInteger();
 
     private boolean matches(String keys) {
-        return matches(keys, () -> MessageContent.of(MESSAGE.getBytes(StandardCharsets.ISO_8859_1)));
+        return matches(keys, () -> MessageContent.of(MessageBytes.of(MESSAGE.getBytes(StandardCharsets.ISO_8859_1))));
     }
 
     private boolean matches(String keys, Supplier<MessageContent> content) {

@@ -23,7 +23,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Random;
@@ -99,9 +98,8 @@ class ImapParserTest {
                 .isEqualTo(new ImapCommand.Authenticate("a", "PLAIN", Optional.empty()));
         assertThat(command("ENABLE condstore IMAP4rev2"))
                 .isEqualTo(new ImapCommand.Enable("a", List.of("CONDSTORE", "IMAP4REV2")));
-        assertThat(command("ID NIL")).isEqualTo(new ImapCommand.Id("a", Map.of()));
-        assertThat(command("ID (\"Name\" \"x\" \"os\" NIL)"))
-                .isEqualTo(new ImapCommand.Id("a", Map.of("name", "x", "os", "")));
+        assertThat(command("ID NIL")).isEqualTo(new ImapCommand.Id("a"));
+        assertThat(command("ID (\"Name\" \"x\" \"os\" NIL)")).isEqualTo(new ImapCommand.Id("a"));
     }
 
     @Test
@@ -147,18 +145,18 @@ class ImapParserTest {
     void readsListInBothForms() {
         assertThat(command("LIST \"\" *"))
                 .isEqualTo(new ImapCommand.ListMailboxes(
-                        "a", "", List.of("*"), false, ListSelection.ALL, ListReturn.NOTHING));
+                        "a", "", List.of("*"), false, ListSelection.ALL, new ListReturn(false, List.of(), List.of())));
         assertThat(command("LIST \"\" \"\""))
                 .isEqualTo(new ImapCommand.ListMailboxes(
-                        "a", "", List.of(""), false, ListSelection.ALL, ListReturn.NOTHING));
+                        "a", "", List.of(""), false, ListSelection.ALL, new ListReturn(false, List.of(), List.of())));
         assertThat(command("LIST (SUBSCRIBED RECURSIVEMATCH) x/ (% y*) RETURN (CHILDREN SPECIAL-USE STATUS (UNSEEN))"))
                 .isEqualTo(new ImapCommand.ListMailboxes(
                         "a",
                         "x/",
                         List.of("%", "y*"),
                         true,
-                        new ListSelection(true, false, true, false),
-                        new ListReturn(true, true, true, List.of(StatusItem.UNSEEN), List.of())));
+                        new ListSelection(true, true, false),
+                        new ListReturn(true, List.of(StatusItem.UNSEEN), List.of())));
     }
 
     @Test

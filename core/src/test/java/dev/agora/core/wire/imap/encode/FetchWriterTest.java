@@ -3,6 +3,7 @@ package dev.agora.core.wire.imap.encode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.mime.DecodedText;
+import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.wire.imap.command.ImapCommand;
 import dev.agora.core.wire.imap.content.MessageContent;
 import dev.agora.core.wire.imap.decode.ImapParser;
@@ -32,7 +33,7 @@ class FetchWriterTest {
                         Samples.row(7, bytes.length, "\\Seen"),
                         true,
                         fetch.items(),
-                        Optional.of(MessageContent.of(bytes)));
+                        Optional.of(MessageContent.of(MessageBytes.of(bytes))));
         String written = out.drain();
         if (!complete && written.isEmpty()) {
             return "no response";
@@ -130,7 +131,7 @@ class FetchWriterTest {
         out.writer.utf8(true);
 
         new StructureWriter(out.writer)
-                .envelope(MessageContent.of(Samples.bytes("Subject: \u00fc\r\n\r\n"))
+                .envelope(MessageContent.of(MessageBytes.of(Samples.bytes("Subject: \u00fc\r\n\r\n")))
                         .envelope());
 
         assertThat(out.drain()).startsWith("(NIL {1}\r\n\u00fc NIL");
