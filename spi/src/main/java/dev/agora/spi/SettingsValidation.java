@@ -88,7 +88,8 @@ final class SettingsValidation {
     /** The problem of an entry that is not host and port. It hides the text before an @, which may be a password. */
     static String noAddress(PropertySpec spec, String entry) {
         return "property '" + spec.key() + "' must be " + (entry.contains("@") ? "without user and password, as " : "")
-                + "host:port, was " + shown(spec, entry.replaceFirst(".*@", "***@"));
+                + "host:port, was " + shown(spec, entry.replaceFirst(".*@", "***@"))
+                + (entry.contains(",") ? "; separate addresses by ';'" : "");
     }
 
     /** With a scheme of its own the coordinator reads the rest itself. */

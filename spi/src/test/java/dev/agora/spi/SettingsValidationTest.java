@@ -106,6 +106,8 @@ class SettingsValidationTest {
             assertThatThrownBy(() -> CoordinatorSettings.of(table, Map.of("servers", "ok:1;" + wrong)))
                     .hasMessage("property 'servers' must be host:port, was '" + wrong + "'");
         }
+        assertThatThrownBy(() -> CoordinatorSettings.of(table, Map.of("servers", "a:1,b:2")))
+                .hasMessageEndingWith("was 'a:1,b:2'; separate addresses by ';'");
         assertThatThrownBy(() -> CoordinatorSettings.of(table, Map.of("servers", "me:hidden@a:1")))
                 .hasMessageContaining("without user and password")
                 .hasMessageNotContaining("hidden");

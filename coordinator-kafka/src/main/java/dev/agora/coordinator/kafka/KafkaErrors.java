@@ -17,6 +17,7 @@ import org.apache.kafka.common.errors.InvalidReplicationFactorException;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.errors.SslAuthenticationException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 
@@ -70,6 +71,12 @@ final class KafkaErrors {
             case PolicyViolationException _ ->
                 config("TOPIC_REFUSED", head + said + "; create the topic by hand as the brokers' policy asks");
             case UnsupportedVersionException _ -> config("BROKER_TOO_OLD", head + said + "; use Kafka 2.1 or later");
+            // The client's own words hold counts and times, so each timeout would be logged as a new state.
+            case TimeoutException _, java.util.concurrent.TimeoutException _ ->
+                passing(
+                        "BROKER_UNAVAILABLE",
+                        head + "no answer in time; it is tried again. If the brokers run, check that this node reaches"
+                                + " the addresses in their advertised.listeners, and that each partition has a leader");
             case ConfigException _ -> config("CLIENT_CONFIG", head + said);
             case InvalidConfigurationException _ ->
                 config("BAD_CERTIFICATE", head + said + "; mend tlsCa, tlsCertificate and tlsKey ***");
@@ -83,6 +90,13 @@ final class KafkaErrors {
                 "NO_CONNECTION",
                 "no connection to the brokers " + settings.brokerNames()
                         + ": not running or not reachable; start them, they are tried again");
+    }
+
+    /** That a quota delays this node's requests. */
+    String throttled() {
+        return "a quota of the brokers " + settings.brokerNames() + " has delayed this node for seconds; raise"
+                + " producer_byte_rate, consumer_byte_rate or request_percentage for its user or the client ids "
+                + settings.clientPrefix() + "-*";
     }
 
     /** The same as Java says it, with the thread's mark taken away. */

@@ -36,6 +36,10 @@ final class KafkaLink implements Link {
     private static final Logger LOG = LoggerFactory.getLogger(KafkaLink.class);
     private static final Duration POLL = Duration.ofMillis(100);
     private static final long LOOK_EVERY_NANOS = Duration.ofSeconds(2).toNanos();
+    /** A node that publishes nothing does not learn that the cause of a refusal is gone, so a refusal counts only this long. */
+    private static final long REFUSAL_NANOS = Duration.ofSeconds(6).toNanos();
+
+    private static final double THROTTLED_MILLIS = 1_000;
     private static final Duration CLOSE_BOUND = Duration.ofMillis(500);
 
     /** Three clients, which connect and reconnect by themselves. The consumer belongs to the thread that keeps the link. */
@@ -46,6 +50,7 @@ final class KafkaLink implements Link {
     private final Metric connections;
     private final Metric lag;
     private final Metric retries;
+    private final List<Metric> throttles; // the longest delay by a quota within the last minute
     private final TopicSetup setup;
     private final Bookmark bookmark;
     private final Envelope envelope;
@@ -55,6 +60,7 @@ final class KafkaLink implements Link {
     private CompletableFuture<TopicState> asked;
     private long askedAt = System.nanoTime();
     private volatile @Nullable CoordinatorException refused; // the last payload; published by the producer's thread
+    private volatile long refusedNanos; // likewise
     private volatile boolean isLeft; // to the thread that keeps it, by one that closes the coordinator
     private volatile @Nullable CoordinatorException broken; // the producer, for good
 
@@ -70,6 +76,9 @@ final class KafkaLink implements Link {
         this.connections = metric(clients.consumer().metrics(), "consumer-metrics", "connection-count");
         this.lag = metric(clients.consumer().metrics(), "consumer-fetch-manager-metrics", "records-lag-max");
         this.retries = metric(clients.producer().metrics(), "producer-metrics", "record-retry-total");
+        this.throttles = List.of(
+                metric(clients.producer().metrics(), "producer-metrics", "produce-throttle-time-max"),
+                metric(clients.consumer().metrics(), "consumer-fetch-manager-metrics", "fetch-throttle-time-max"));
         this.setup = setup;
         this.topic = topic;
         this.asked = CompletableFuture.completedFuture(topic);
@@ -96,6 +105,7 @@ final class KafkaLink implements Link {
             return;
         }
         CoordinatorException refusal = errors.of("to publish", failure);
+        refusedNanos = System.nanoTime();
         refused = refusal;
         if (!(failure instanceof RetriableException) && !(failure instanceof RecordTooLargeException)) {
             broken = refusal;
@@ -128,8 +138,13 @@ final class KafkaLink implements Link {
         if (value(connections) == 0) {
             throw errors.noConnection();
         }
+        if (throttles.stream().anyMatch(throttle -> value(throttle) >= THROTTLED_MILLIS)) {
+            return errors.throttled();
+        }
         CoordinatorException refusal = refused;
-        return refusal == null ? topic.trouble().orElse("") : String.valueOf(refusal.getMessage());
+        return refusal == null || System.nanoTime() - refusedNanos > REFUSAL_NANOS
+                ? topic.trouble().orElse("")
+                : String.valueOf(refusal.getMessage());
     }
 
     @Override

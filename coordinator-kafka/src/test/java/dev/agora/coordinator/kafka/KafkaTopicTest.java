@@ -20,6 +20,8 @@ import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.quota.ClientQuotaAlteration;
+import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -110,6 +112,25 @@ class KafkaTopicTest {
         assertThat(one.refused(Payload.copyOf(new byte[5_000]))).hasMessageContaining("max.message.bytes");
         one.awaitHealth(Degraded.class);
         one.accepted(Payload.EMPTY);
+
+        one.refused(Payload.copyOf(new byte[5_000]));
+        alter("max.message.bytes", "1048576");
+        one.awaitUp(); // without another publish
+    }
+
+    @Test
+    void namesAQuotaThatHoldsTheNodeBack() throws Exception {
+        Node one = nodes.started(1, Map.of("brokers", broker.plain(), "groupId", "limited"));
+        ClientQuotaEntity client = new ClientQuotaEntity(Map.of(ClientQuotaEntity.CLIENT_ID, "limited-1-receive"));
+        List<ClientQuotaAlteration.Op> little = List.of(new ClientQuotaAlteration.Op("consumer_byte_rate", 1_000.0));
+        admin.alterClientQuotas(List.of(new ClientQuotaAlteration(client, little)))
+                .all()
+                .get();
+
+        await().atMost(TestNodes.PATIENCE).untilAsserted(() -> {
+            one.accepted(Payload.copyOf(new byte[20_000]));
+            assertThat(one.coordinator().health().toString()).contains("Degraded", "quota", "limited-");
+        });
     }
 
     @Test

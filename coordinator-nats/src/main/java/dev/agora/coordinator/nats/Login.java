@@ -19,7 +19,9 @@ record Login(String shown, Consumer<Options.Builder> told) {
         String user = settings.text("authUsername").orElse("");
         if (credentials.isPresent()) {
             UserCredentials handler = UserCredentials.parse(ClientTls.pem("credentials", credentials.get(), true));
-            return new Login("the credentials *** (user JWT and NKey)", options -> options.authHandler(handler));
+            String until = handler.end().map(end -> ", valid until " + end).orElse("");
+            return new Login(
+                    "the credentials *** (user JWT and NKey" + until + ")", options -> options.authHandler(handler));
         }
         if (!user.isBlank()) {
             return new Login(

@@ -13,6 +13,7 @@ import dev.agora.spi.support.PortProbe.Finding;
 import io.nats.client.AuthenticationException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +79,13 @@ final class NatsErrors {
                         "SERVER_UNREACHABLE",
                         where + " accepts the connection and says nothing within " + late + "; " + CLIENT_PORT
                                 + ", and does the server run?");
-            case Finding.Speaking _, Finding.Nobody _ ->
+            case Finding.Speaking _ ->
+                passing(
+                        "SERVER_UNREACHABLE",
+                        where + " greets and does not take the connection ("
+                                + Failures.bounded(Objects.requireNonNullElse(attempt.serverError(), said))
+                                + "); has it reached max_connections? Else see the server's log");
+            case Finding.Nobody _ ->
                 passing(
                         "SERVER_UNREACHABLE",
                         where + " does not answer within " + late + " (" + Failures.bounded(said)

@@ -35,6 +35,10 @@ final class NatsLink implements Link {
     /** One answer of the server counts for what was published within this time: asking for each payload costs more than sending it. */
     private static final Duration GATHER = Duration.ofMillis(2);
 
+    /** A server tells its max_payload only to new connections, so one whose limit is too small ends after so many times timeoutRequest. */
+    private static final int SMALL_LINK_TIMEOUTS = 3;
+
+    private final long openedNanos = System.nanoTime();
     private final Connection connection;
     private final Attempt attempt;
     private final NatsSocket socket;
@@ -112,7 +116,14 @@ final class NatsLink implements Link {
         }
         CoordinatorException complaint = complaint();
         underWay.answered(count, attempt.publishRefused() == null ? null : complaint);
-        return complaint == null ? "" : String.valueOf(complaint.getMessage());
+        if (complaint == null) {
+            return "";
+        }
+        long lifeNanos = SMALL_LINK_TIMEOUTS * settings.timeouts().request().toNanos();
+        if (attempt.publishRefused() == null && System.nanoTime() - openedNanos > lifeNanos) {
+            throw complaint;
+        }
+        return String.valueOf(complaint.getMessage());
     }
 
     @Override

@@ -3,13 +3,17 @@ package dev.agora.coordinator.nats;
 import dev.agora.spi.CoordinatorException;
 import io.nats.client.AuthHandler;
 import io.nats.client.support.Encoding;
+import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.PrivateKey;
 import java.security.Signature;
 import java.security.spec.EdECPrivateKeySpec;
 import java.security.spec.NamedParameterSpec;
+import java.time.Instant;
 import java.util.Arrays;
+import java.util.Base64;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -21,6 +25,7 @@ final class UserCredentials implements AuthHandler {
     private static final Pattern JWT = block("NATS USER JWT");
     private static final Pattern SEED = block("USER NKEY SEED");
     private static final Pattern SEED_FORM = Pattern.compile("SU[A-Z2-7]{56}");
+    private static final Pattern EXPIRY = Pattern.compile("\"exp\":\\s*([1-9]\\d{0,10})\\b");
     private static final int PREFIX_BYTES = 2;
     private static final int KEY_BYTES = 32;
 
@@ -72,6 +77,17 @@ final class UserCredentials implements AuthHandler {
             throw new IllegalArgumentException("its check sum is wrong");
         }
         return Arrays.copyOfRange(bytes, PREFIX_BYTES, PREFIX_BYTES + KEY_BYTES);
+    }
+
+    /** When the JWT expires, which a server that refuses it does not say; empty when it never does or cannot be read. Source: RFC 7519 §4.1.4. */
+    Optional<Instant> end() {
+        String claims = jwt.replaceAll("^[^.]*\\.|\\..*", "");
+        try {
+            Matcher expiry = EXPIRY.matcher(new String(Base64.getUrlDecoder().decode(claims), StandardCharsets.UTF_8));
+            return expiry.results().findFirst().map(found -> Instant.ofEpochSecond(Long.parseLong(found.group(1))));
+        } catch (IllegalArgumentException damaged) {
+            return Optional.empty(); // The server refuses such a JWT.
+        }
     }
 
     @Override

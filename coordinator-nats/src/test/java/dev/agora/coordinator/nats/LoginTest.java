@@ -6,6 +6,7 @@ import dev.agora.spi.CoordinatorException;
 import dev.agora.spi.CoordinatorHealth.Up;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -88,6 +89,17 @@ class LoginTest {
                 assertThat(failure.code()).isEqualTo("WRONG_CREDENTIALS");
                 assertThat(failure).hasMessageContainingAll(server.address(), "credentials ***");
             }
+        }
+    }
+
+    @Test
+    void namesTheEndOfCredentialsThatHaveExpired() throws Exception {
+        TestOperator operator = new TestOperator();
+        try (NatsServer server = NatsServer.running(operator.configuration())) {
+            String expired = operator.credentialsUntil(Instant.parse("2024-01-02T03:04:05Z"));
+
+            assertThat(nodes.refused(Map.of("addresses", server.address(), "credentials", expired)))
+                    .hasMessageContaining("valid until 2024-01-02T03:04:05Z");
         }
     }
 

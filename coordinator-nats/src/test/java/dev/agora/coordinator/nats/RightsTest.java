@@ -105,6 +105,37 @@ class RightsTest {
     }
 
     @Test
+    void healsWhenAReloadRaisesTheLimitOfPayloads() throws Exception {
+        try (NatsServer server = NatsServer.running("")) {
+            Coordinator coordinator = nodes.started(Map.of("addresses", server.address(), "timeoutRequest", "600"))
+                    .coordinator();
+            server.kill();
+            server.configure("max_payload: 65536");
+            server.start();
+            Nodes.awaitHealth(coordinator, Degraded.class);
+
+            server.reload("max_payload: 1048576");
+
+            Nodes.awaitHealth(coordinator, Up.class);
+        }
+    }
+
+    @Test
+    void namesTheLimitOfConnectionsWhenTheServerIsFull() throws Exception {
+        try (NatsServer server = NatsServer.running("max_connections: 1")) {
+            Map<String, String> settings = Map.of("addresses", server.address());
+            Nodes.awaitHealth(nodes.started(settings).coordinator(), Up.class);
+
+            Coordinator second = nodes.started(settings).coordinator();
+
+            await().atMost(Nodes.PATIENCE)
+                    .untilAsserted(() -> assertThat(second.health().toString())
+                            .contains("Down", server.address(), "max_connections")
+                            .doesNotContain("firewall"));
+        }
+    }
+
+    @Test
     void aServerThatLaterTakesLessServesWhatFitsAndRefusesTheRest() throws Exception {
         try (NatsServer server = NatsServer.running("")) {
             Coordinator coordinator =

@@ -4,6 +4,7 @@ import io.nats.client.NKey;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
+import java.time.Instant;
 import java.util.Base64;
 
 /** An operator with one account, as {@code nsc} makes them: configures a server and issues users' .creds texts. */
@@ -18,10 +19,11 @@ final class TestOperator {
 
     /** The server's configuration. */
     String configuration() throws GeneralSecurityException, IOException {
-        String operatorJwt = jwt(operator, operator, "\"type\":\"operator\",\"version\":2");
+        String operatorJwt = jwt(operator, operator, "", "\"type\":\"operator\",\"version\":2");
         String accountJwt = jwt(
                 operator,
                 account,
+                "",
                 "\"limits\":{" + UNLIMITED
                         + ",\"imports\":-1,\"exports\":-1,\"wildcards\":true,\"conn\":-1,\"leaf\":-1},"
                         + "\"default_permissions\":{\"pub\":{},\"sub\":{}},\"type\":\"account\",\"version\":2");
@@ -32,16 +34,23 @@ final class TestOperator {
     /** A user's .creds text. */
     String credentials() throws GeneralSecurityException, IOException {
         NKey user = NKey.createUser(null);
-        return credentials(user, user);
+        return credentials(user, user, "");
+    }
+
+    /** A .creds text whose JWT expires. */
+    String credentialsUntil(Instant end) throws GeneralSecurityException, IOException {
+        NKey user = NKey.createUser(null);
+        return credentials(user, user, ",\"exp\":" + end.getEpochSecond());
     }
 
     /** A .creds text whose seed is of another user than its JWT. */
     String mismatchedCredentials() throws GeneralSecurityException, IOException {
-        return credentials(NKey.createUser(null), NKey.createUser(null));
+        return credentials(NKey.createUser(null), NKey.createUser(null), "");
     }
 
-    private String credentials(NKey named, NKey signing) throws GeneralSecurityException, IOException {
-        String userJwt = jwt(account, named, "\"pub\":{},\"sub\":{}," + UNLIMITED + ",\"type\":\"user\",\"version\":2");
+    private String credentials(NKey named, NKey signing, String expiry) throws GeneralSecurityException, IOException {
+        String userJwt =
+                jwt(account, named, expiry, "\"pub\":{},\"sub\":{}," + UNLIMITED + ",\"type\":\"user\",\"version\":2");
         return """
                 -----BEGIN NATS USER JWT-----
                 %s
@@ -59,10 +68,12 @@ final class TestOperator {
                 """.formatted(userJwt, new String(signing.getSeed()));
     }
 
-    private static String jwt(NKey by, NKey of, String claims) throws GeneralSecurityException, IOException {
+    private static String jwt(NKey by, NKey of, String expiry, String claims)
+            throws GeneralSecurityException, IOException {
         String subject = new String(of.getPublicKey());
-        String body = "{\"jti\":\"" + subject + "\",\"iat\":1700000000,\"iss\":\"" + new String(by.getPublicKey())
-                + "\",\"name\":\"agora-test\",\"sub\":\"" + subject + "\",\"nats\":{" + claims + "}}";
+        String body = "{\"jti\":\"" + subject + "\",\"iat\":1700000000" + expiry + ",\"iss\":\""
+                + new String(by.getPublicKey()) + "\",\"name\":\"agora-test\",\"sub\":\"" + subject + "\",\"nats\":{"
+                + claims + "}}";
         String signed =
                 base64(HEADER.getBytes(StandardCharsets.UTF_8)) + "." + base64(body.getBytes(StandardCharsets.UTF_8));
         return signed + "." + base64(by.sign(signed.getBytes(StandardCharsets.US_ASCII)));

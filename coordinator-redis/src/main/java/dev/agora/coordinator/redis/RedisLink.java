@@ -28,6 +28,7 @@ final class RedisLink implements Link {
     private final Pulse publishingPulse;
     private final Pulse subscribingPulse;
     private volatile String refusal = ""; // of publishing, published to who keeps the link
+    private volatile long refusedNanos; // likewise
     private volatile double reached = Double.NaN; // by the last payload, published to who asks for readings
 
     /** Subscribes to the topic; returns when the server has confirmed it. */
@@ -69,6 +70,7 @@ final class RedisLink implements Link {
             }
             CoordinatorException told = RedisErrors.publishing(failure, dialler.topic(), server);
             if (told.kind() == Kind.CONFIG) {
+                refusedNanos = System.nanoTime();
                 refusal = String.valueOf(told.getMessage());
             }
             sent.refused(told);
@@ -83,6 +85,12 @@ final class RedisLink implements Link {
         String lost = loss.poll(dialler.times().ping().toMillis(), TimeUnit.MILLISECONDS);
         if (lost != null) {
             throw lost(lost);
+        }
+        String refused = refusal;
+        if (!refused.isEmpty()
+                && System.nanoTime() - refusedNanos > dialler.times().connect().toNanos()) {
+            // Nothing was published since, so only a new link shows whether the right is back.
+            throw CoordinatorException.config("NO_RIGHT", refused);
         }
         // A server that owes an answer is asked nothing else, as that would be waited for longer than silence may last.
         boolean mayAsk = publishingPulse.isAnswered() && subscribingPulse.isAnswered();

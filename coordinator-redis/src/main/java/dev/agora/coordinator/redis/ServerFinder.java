@@ -25,15 +25,13 @@ interface ServerFinder {
      * @return what is wrong although it serves; empty when all is well
      * @throws CoordinatorException when it is not
      */
-    default String look(RedisServer server, StatefulRedisConnection<String, Payload> connection)
-            throws InterruptedException {
-        return "";
-    }
+    String look(RedisServer server, StatefulRedisConnection<String, Payload> connection) throws InterruptedException;
 
     /** The finder for a mode. */
     static ServerFinder of(RedisSettings settings, RedisConnector connector, CoordinatorContext context) {
         return switch (settings.mode()) {
-            case RedisSettings.Mode.Single() -> settings.servers()::getFirst;
+            case RedisSettings.Mode.Single() ->
+                new SingleFinder(settings.servers().getFirst(), settings.times().ping());
             case RedisSettings.Mode.Sentinel sentinel -> new SentinelFinder(settings.servers(), sentinel, connector);
             case RedisSettings.Mode.Cluster cluster -> new ClusterFinder(settings.servers(), cluster, context);
         };

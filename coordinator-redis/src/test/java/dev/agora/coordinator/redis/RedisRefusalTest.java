@@ -103,6 +103,34 @@ class RedisRefusalTest {
     }
 
     @Test
+    void leavesAServerWhileItIsAReplica() {
+        try (RedisProcess server = RedisProcess.start();
+                TestNode node = TestNode.started(1, PROVIDER, quick("url", server.url()))) {
+            node.awaitUp();
+
+            server.command("REPLICAOF 127.0.0.1 " + open.port());
+            node.awaitTrouble("is a replica", "address of the primary");
+
+            server.command("REPLICAOF NO ONE");
+            node.awaitUp();
+        }
+    }
+
+    @Test
+    void healsWithoutAPublishWhenARightIsGivenBack() {
+        open.command("ACL SETUSER quiet on >s3cret +@all &stwt.agora");
+        try (TestNode node = TestNode.started(1, PROVIDER, user("quiet"))) {
+            open.command("ACL SETUSER quiet -publish");
+            node.publish("refused");
+            node.awaitTrouble("NOPERM");
+
+            open.command("ACL SETUSER quiet +publish");
+
+            node.awaitUp();
+        }
+    }
+
+    @Test
     void rightsThatAreTakenAwayLaterDegradeAndSayWhy() {
         open.command("ACL SETUSER later on >s3cret +ping +hello +subscribe +unsubscribe +publish &stwt.agora");
         try (TestNode node = TestNode.started(1, PROVIDER, user("later"))) {

@@ -60,7 +60,8 @@ enum PeerFault {
                         + " remove it and restart, or choose one for all with 'agora coordinator set'";
             case LOSS ->
                 "the coordinator is up but notifications keep coming late or not at all, so they are fetched by node RPC:"
-                        + " check the broker and its size limit, or the way to cluster.bus-port; 'agora cluster status' shows whose they are";
+                        + " check that all nodes reach the same broker, that its servers reach each other, and its limits;"
+                        + " without a broker, check the way to cluster.bus-port. 'agora cluster status' shows whose they are";
         };
     }
 }

@@ -45,7 +45,10 @@ class LastingFaultsTest {
     void tellsOfLossesThatGoOn() {
         isLosing = true;
 
-        assertThat(during(40)).singleElement().asString().contains("keep coming late or not at all");
+        assertThat(during(40))
+                .singleElement()
+                .asString()
+                .contains("keep coming late or not at all", "its servers reach each other");
     }
 
     @Test

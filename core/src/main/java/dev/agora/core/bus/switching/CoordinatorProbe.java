@@ -160,7 +160,8 @@ public final class CoordinatorProbe {
         return received.await(RECEIVE_LIMIT.toMillis(), TimeUnit.MILLISECONDS)
                 ? ""
                 : "the backend took the probe and did not hand it to the subscriber within " + RECEIVE_LIMIT.toSeconds()
-                        + " s: may this user both publish and subscribe on the topic " + dev.agora.spi.Topic.NAME + "?";
+                        + " s: may this user both publish and subscribe on the topic " + dev.agora.spi.Topic.NAME
+                        + ", and do all servers behind these addresses pass messages to each other?";
     }
 
     private static String words(Throwable failure) {

@@ -65,8 +65,8 @@ final class CoordinatorSlots {
     }
 
     /**
-     * Puts a stored value in use; with trouble the bus runs on node calls alone. What is in use already stays open. Where one
-     * listens, a start that failed is not for good: its address may be free later.
+     * Puts a stored value in use; with trouble the bus runs on node calls alone. What is in use already stays open. A start
+     * that failed is tried again later: the operator may mend the server, or free the address.
      */
     Optional<Trouble> use(CoordinatorValue value) {
         Optional<Map<String, String>> given = fields.open(value);
@@ -131,8 +131,7 @@ final class CoordinatorSlots {
     }
 
     private Optional<Trouble> use(Open wanted) {
-        boolean isForGood = !maker.listens(wanted.type());
-        Optional<Trouble> trouble = attempt(wanted, isForGood, made -> bus.use(wanted.type(), made));
+        Optional<Trouble> trouble = attempt(wanted, false, made -> bus.use(wanted.type(), made));
         displaced = NOTHING;
         if (trouble.isPresent()) {
             return inUseIsLost(wanted.type(), trouble.get());
@@ -158,7 +157,7 @@ final class CoordinatorSlots {
     /**
      * Makes one and opens it, with room made for it.
      *
-     * @param isForGood whether no retry mends a start that its settings do not let succeed
+     * @param isForGood whether a start that the server or the settings refuse is final
      */
     private Optional<Trouble> attempt(Open wanted, boolean isForGood, Opening opening) {
         boolean isMade = false;
@@ -175,7 +174,8 @@ final class CoordinatorSlots {
             }
             return Optional.empty();
         } catch (CoordinatorException failed) {
-            boolean mayPass = failed.kind() == CoordinatorException.Kind.TRANSIENT || (isMade && !isForGood);
+            boolean mayPass = failed.kind() == CoordinatorException.Kind.TRANSIENT
+                    || (isMade && !isForGood && !CoordinatorLoader.isFault(failed));
             return Optional.of(new Trouble(failed.getMessage(), !mayPass));
         } catch (RuntimeException fault) {
             log.error("coordinator {} failed while it was opened", wanted.type(), fault);

@@ -166,6 +166,20 @@ class CoordinatorSlotsTest {
     }
 
     @Test
+    void triesTheClustersValueAgainAfterItsServerRefusedTheStart() {
+        CoordinatorValue refused = value("First", Map.of("password", "wrong"));
+
+        assertThat(slots.use(refused))
+                .hasValueSatisfying(trouble -> assertThat(trouble.forGood()).isFalse());
+        assertThat(slots.openBeside(2, refused))
+                .as("a change is rolled back at once")
+                .hasValueSatisfying(trouble -> assertThat(trouble.forGood()).isTrue());
+        assertThat(slots.use(value("First", Map.of("refuse", "link"))))
+                .as("no retry mends a jar")
+                .hasValueSatisfying(trouble -> assertThat(trouble.forGood()).isTrue());
+    }
+
+    @Test
     void isDegradedAndTriesAgainWhenAStrangerTookTheAddressMeanwhile() {
         CoordinatorValue before = value("Zenoh", Map.of());
         slots.use(before);

@@ -1,0 +1,27 @@
+package dev.agora.coordinator.kafka;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.agora.spi.CoordinatorSettings;
+import java.util.Map;
+import org.apache.kafka.common.errors.TimeoutException;
+import org.junit.jupiter.api.Test;
+
+/** What an operator is told when the brokers do not answer in time. */
+class KafkaErrorsTest {
+    private final KafkaErrors errors = new KafkaErrors(
+            KafkaSettings.of(CoordinatorSettings.of(new KafkaProvider().properties(), Map.of("brokers", "a:9092"))));
+
+    @Test
+    void namesTheAdvertisedListenersAfterATimeout() {
+        assertThat(errors.of("to connect", new TimeoutException("Timed out waiting for a node assignment.")))
+                .hasMessageContainingAll("a:9092", "advertised.listeners");
+    }
+
+    @Test
+    void tellsEveryTimeoutInTheSameWords() {
+        assertThat(errors.of("to publish", new TimeoutException("Expiring 12 record(s): 5006 ms has passed")))
+                .hasMessage(errors.of("to publish", new TimeoutException("Expiring 13 record(s): 5005 ms has passed"))
+                        .getMessage());
+    }
+}
