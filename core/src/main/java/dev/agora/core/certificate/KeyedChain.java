@@ -47,17 +47,21 @@ public record KeyedChain(
         names = List.copyOf(names);
     }
 
-    /** Reads and checks two texts in PEM, which may be one file that has both. @throws IllegalArgumentException with what is wrong and the remedy */
+    /** Reads and checks two texts in PEM, which may be one file that has both. The chain may be in any order. @throws IllegalArgumentException with what is wrong and the remedy */
     public static KeyedChain of(String chainText, String keyText) {
-        String chainPem = Pem.withoutKeys(chainText); // The chain is stored unsealed.
-        X509Certificate own = own(chainPem);
+        List<X509Certificate> chain = inOrder(certificates(Pem.withoutKeys(chainText)));
+        X509Certificate own = chain.getFirst();
         requireStrong(own);
         byte[] key = Pem.privateKey(keyText);
         requirePair(own, key(key, own.getPublicKey().getAlgorithm()));
         try {
             String fingerprint = HexFormat.of().formatHex(Sha256.of(own.getEncoded()));
+            StringBuilder chainPem = new StringBuilder();
+            for (X509Certificate certificate : chain) {
+                chainPem.append(Pem.encode("CERTIFICATE", certificate.getEncoded()));
+            }
             return new KeyedChain(
-                    chainPem,
+                    chainPem.toString(),
                     Pem.encode("PRIVATE KEY", key),
                     names(own),
                     fingerprint,
@@ -79,6 +83,11 @@ public record KeyedChain(
         return other.names.stream().allMatch(this::isFor);
     }
 
+    /** Whether it is another chain with more issuers at its end. */
+    boolean lengthens(KeyedChain other) {
+        return chainPem.length() > other.chainPem.length() && chainPem.startsWith(other.chainPem);
+    }
+
     /** Whether it is valid at that time. */
     public boolean isValid(Instant now) {
         return !now.isBefore(begins) && now.isBefore(ends);
@@ -98,7 +107,7 @@ public record KeyedChain(
 
     /** Whether its issuer is another than its subject, so that it is not self-signed. */
     public boolean hasAuthority() {
-        X509Certificate own = own(chainPem);
+        X509Certificate own = certificates(chainPem).getFirst();
         return !own.getIssuerX500Principal().equals(own.getSubjectX500Principal());
     }
 
@@ -108,21 +117,51 @@ public record KeyedChain(
         return !now.isBefore(ends.minus(late.compareTo(SOON) < 0 ? late : SOON));
     }
 
-    private static X509Certificate own(String chainPem) {
+    /** At least one, and none twice. */
+    private static List<X509Certificate> certificates(String chainPem) {
         try {
-            Collection<? extends java.security.cert.Certificate> chain = CertificateFactory.getInstance("X.509")
-                    .generateCertificates(new ByteArrayInputStream(chainPem.getBytes(StandardCharsets.UTF_8)));
-            if (!chain.isEmpty() && chain.iterator().next() instanceof X509Certificate first) {
-                return first;
+            List<X509Certificate> chain = CertificateFactory.getInstance("X.509")
+                    .generateCertificates(new ByteArrayInputStream(chainPem.getBytes(StandardCharsets.UTF_8)))
+                    .stream()
+                    .map(X509Certificate.class::cast)
+                    .distinct()
+                    .toList();
+            if (chain.isEmpty()) {
+                throw new IllegalArgumentException("there is no certificate in it: give a PEM chain");
             }
-            throw new IllegalArgumentException(
-                    "there is no certificate in it: give a PEM chain, the server's own first");
+            return chain;
         } catch (CertificateException malformed) {
             throw new IllegalArgumentException(
-                    "the certificate chain cannot be read (" + malformed.getMessage()
-                            + "): give PEM, the server's own first",
-                    malformed);
+                    "the certificate chain cannot be read (" + malformed.getMessage() + "): give PEM", malformed);
         }
+    }
+
+    /** The server's own certificate, then the issuer of each: TLS takes no other order (RFC 5246 §7.4.2). */
+    private static List<X509Certificate> inOrder(List<X509Certificate> given) {
+        List<X509Certificate> rest = new ArrayList<>(given);
+        List<X509Certificate> chain = new ArrayList<>();
+        Optional<X509Certificate> next = given.stream()
+                .filter(one -> given.stream().noneMatch(other -> isIssuer(one, other)))
+                .findFirst()
+                .or(() -> Optional.of(given.getFirst()));
+        while (next.isPresent()) {
+            chain.add(next.get());
+            rest.remove(next.get());
+            next = rest.stream().filter(one -> isIssuer(one, chain.getLast())).findFirst();
+        }
+        if (!rest.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "the certificate of " + rest.getFirst().getSubjectX500Principal()
+                            + " does not belong to the chain: that of "
+                            + chain.getLast().getSubjectX500Principal()
+                            + " was issued by " + chain.getLast().getIssuerX500Principal()
+                            + "; give the whole chain as the authority sent it");
+        }
+        return chain;
+    }
+
+    private static boolean isIssuer(X509Certificate issuer, X509Certificate issued) {
+        return issuer.getSubjectX500Principal().equals(issued.getIssuerX500Principal());
     }
 
     private static void requireStrong(X509Certificate certificate) {
@@ -163,8 +202,8 @@ public record KeyedChain(
             throw new IllegalArgumentException("the private key cannot be used: " + other.getMessage(), other);
         }
         if (!isPair) {
-            throw new IllegalArgumentException(
-                    "the private key does not belong to the certificate of " + certificate.getSubjectX500Principal());
+            throw new IllegalArgumentException("the private key does not belong to the certificate of "
+                    + certificate.getSubjectX500Principal() + ": give the key with which that was ordered");
         }
     }
 

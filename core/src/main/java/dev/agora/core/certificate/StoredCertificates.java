@@ -54,7 +54,7 @@ public final class StoredCertificates {
 
     /**
      * Stores the certificate of a watched file, unless the cluster has a better one for one of its names. Each certificate has this chance once, so a file never
-     * undoes what an administrator did afterwards. Returns whether it was stored.
+     * undoes what an administrator did afterwards. Only issuers that a file lacked at first are added later. Returns whether it was stored.
      *
      * @throws IOException when that cannot be decided now, or is not known to be stored; to be tried again
      */
@@ -69,15 +69,22 @@ public final class StoredCertificates {
         if (!catchUp()) {
             throw new IOException("this node cannot confirm which certificates the cluster has");
         }
+        // In a row of its own, it cannot overwrite a better one that another node stores at this moment.
+        String key = OBJECT + "/" + file.fingerprint();
+        List<StoredCertificate> all = all();
+        for (StoredCertificate row : all) {
+            if (row.key().equals(key) && row.chain().filter(file::lengthens).isPresent()) {
+                write(placing(file, key, List.of(row)).getFirst());
+                return true;
+            }
+        }
         if (store.read(reads -> reads.setting(SEEN + file.fingerprint())).isPresent()) {
             return false;
         }
-        List<StoredCertificate> all = all();
         boolean isNews = CertificateRank.isNews(
                 file, all.stream().flatMap(row -> row.chain().stream()).toList(), now);
         if (isNews) {
-            // In a row of its own, it cannot overwrite a better one that another node stores at this moment.
-            for (Command command : placing(file, OBJECT + "/" + file.fingerprint(), all)) {
+            for (Command command : placing(file, key, all)) {
                 write(command);
             }
         }

@@ -231,7 +231,7 @@ public final class Roles implements AutoCloseable {
             } catch (Exception failed) {
                 String words = failed.getMessage() == null ? failed.toString() : failed.getMessage();
                 if (!threads.isShutdown()) {
-                    log.warn("task {} failed, and runs again in {}: {}", name, task.period(), words);
+                    log.warn("task {} failed on this node: {}", name, words);
                 }
                 return new Outcome(true, words.substring(0, Math.min(LONGEST_WORDS, words.length())));
             }

@@ -70,7 +70,7 @@ class KeyedChainTest {
                 files.resolve("both.pem"),
                 selfSigned(pair) + Pem.encode("PRIVATE KEY", pair.getPrivate().getEncoded()));
 
-        assertThatThrownBy(new WatchedFiles(both, both)::changed)
+        assertThatThrownBy(() -> new WatchedFiles(both, both).changed(_ -> {}))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContainingAll("1024 bits", "at least 2048");
     }
@@ -119,35 +119,52 @@ class KeyedChainTest {
 
     @Test
     void filesAreReadOnceForEachChange() throws IOException {
-        write(ONE.chainPem(), ONE.privateKeyPem(), 1);
+        write(ONE.chainPem(), ONE.privateKeyPem());
         WatchedFiles files = new WatchedFiles(folder.resolve("chain.pem"), folder.resolve("key.pem"));
 
-        assertThat(files.changed()).hasValue(KeyedChain.of(ONE.chainPem(), ONE.privateKeyPem()));
-        assertThat(files.changed()).isEmpty();
+        assertThat(files.changed(_ -> {})).hasValue(KeyedChain.of(ONE.chainPem(), ONE.privateKeyPem()));
+        assertThat(files.changed(_ -> {})).isEmpty();
 
-        write(OTHER.chainPem(), OTHER.privateKeyPem(), 2);
-        assertThat(files.changed()).hasValue(KeyedChain.of(OTHER.chainPem(), OTHER.privateKeyPem()));
-        assertThat(files.changed()).isEmpty();
+        write(OTHER.chainPem(), OTHER.privateKeyPem());
+        assertThat(files.changed(_ -> {})).hasValue(KeyedChain.of(OTHER.chainPem(), OTHER.privateKeyPem()));
+        assertThat(files.changed(_ -> {})).isEmpty();
+    }
+
+    @Test
+    void putsAChainInOrderAndDropsWhatIsThereTwice() throws Exception {
+        TestChain made = TestChain.of("EC", NOW);
+
+        KeyedChain chain = KeyedChain.of(made.root() + made.own() + made.own() + made.middle(), made.key());
+
+        assertThat(chain.chainPem()).isEqualTo(made.own() + made.middle() + made.root());
+    }
+
+    @Test
+    void namesTheIssuerThatAChainLacks() throws Exception {
+        TestChain made = TestChain.of("EC", NOW);
+
+        assertThatThrownBy(() -> KeyedChain.of(made.own() + made.root(), made.key()))
+                .hasMessageContainingAll("CN=root does not belong", "issued by CN=middle");
     }
 
     @Test
     void aRenewalHalfWrittenIsTriedAgain() throws IOException {
-        write(ONE.chainPem(), ONE.privateKeyPem(), 1);
+        write(ONE.chainPem(), ONE.privateKeyPem());
         WatchedFiles files = new WatchedFiles(folder.resolve("chain.pem"), folder.resolve("key.pem"));
-        assertThat(files.changed()).isPresent();
+        assertThat(files.changed(_ -> {})).isPresent();
 
-        write(OTHER.chainPem(), ONE.privateKeyPem(), 2);
-        assertThatThrownBy(files::changed).isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(files::changed).isInstanceOf(IllegalArgumentException.class);
-        write(OTHER.chainPem(), OTHER.privateKeyPem(), 3);
+        write(OTHER.chainPem(), ONE.privateKeyPem());
+        assertThatThrownBy(() -> files.changed(_ -> {})).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> files.changed(_ -> {})).isInstanceOf(IllegalArgumentException.class);
+        write(OTHER.chainPem(), OTHER.privateKeyPem());
 
-        assertThat(files.changed()).isPresent();
+        assertThat(files.changed(_ -> {})).isPresent();
     }
 
-    private void write(String chain, String key, int second) throws IOException {
+    private void write(String chain, String key) throws IOException {
         Path chainFile = Files.writeString(folder.resolve("chain.pem"), chain);
         Path keyFile = Files.writeString(folder.resolve("key.pem"), key);
-        FileTime time = FileTime.from(NOW.plusSeconds(second));
+        FileTime time = FileTime.from(NOW); // Some tools give each file the same time.
         Files.setLastModifiedTime(chainFile, time);
         Files.setLastModifiedTime(keyFile, time);
     }

@@ -36,7 +36,7 @@ final class CertificateCommand extends CommandGroup {
                             names = "--cert",
                             required = true,
                             paramLabel = "FILE",
-                            description = "Chain in PEM, the server's own first.")
+                            description = "The certificate and its chain in PEM.")
                     String chain,
             @Option(
                             names = "--key",

@@ -27,8 +27,10 @@ import org.shredzone.acme4j.OrderBuilder;
 import org.shredzone.acme4j.Status;
 import org.shredzone.acme4j.exception.AcmeException;
 import org.shredzone.acme4j.exception.AcmeLazyLoadingException;
+import org.shredzone.acme4j.exception.AcmeNetworkException;
 import org.shredzone.acme4j.exception.AcmeProtocolException;
 import org.shredzone.acme4j.exception.AcmeServerException;
+import org.shredzone.acme4j.exception.AcmeUnauthorizedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -178,7 +180,7 @@ public final class AcmeRenewal implements Task.Work {
                     ? new DnsHook(settings.dnsHook().orElseThrow())
                     : new StoredProof(tenure);
             try {
-                Login login = server.login(account());
+                Login login = login(server);
                 Order order = open(login, server, present);
                 return new CertificateOrder(settings, proof)
                         .finish(order, state.order().orElseThrow().key());
@@ -191,6 +193,19 @@ public final class AcmeRenewal implements Task.Work {
                     throw new InterruptedException("this node stops");
                 }
                 throw server.failure(failed);
+            }
+        }
+
+        /** An account that was closed never opens again, so another one takes its place once the server has accepted that. */
+        private Login login(AcmeServer server) throws AcmeException, IOException {
+            try {
+                return server.login(account());
+            } catch (AcmeUnauthorizedException closed) {
+                AcmeKey key = AcmeKey.create();
+                Login login = server.login(key);
+                note(state.withAccount(key));
+                log.warn("a new account was made at {}: {}", settings.directory(), closed.getMessage());
+                return login;
             }
         }
 
@@ -208,7 +223,9 @@ public final class AcmeRenewal implements Task.Work {
                     if (order.getStatus() != Status.INVALID) {
                         return order;
                     }
-                } catch (AcmeServerException forgotten) {
+                } catch (AcmeNetworkException unreachable) {
+                    throw unreachable;
+                } catch (AcmeException forgotten) { // Also a bare 404, which says nothing of a problem.
                     log.debug("order {} is begun anew: {}", begun.get().url(), forgotten.getMessage());
                 }
             }

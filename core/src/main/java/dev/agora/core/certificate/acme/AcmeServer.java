@@ -6,7 +6,10 @@ import dev.agora.core.config.AcmeConfig;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ConnectException;
 import java.net.URI;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.UnresolvedAddressException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -204,15 +207,26 @@ final class AcmeServer implements AutoCloseable {
                         busy.getRetryAfter());
             case AcmeServerException refused ->
                 new AcmeFailure(host + " refused: " + words(refused.getProblem()), refused, Optional.empty());
+            case AcmeException other ->
+                new AcmeFailure(
+                        settings.directory() + " does not answer as an ACME server should (" + other.getMessage()
+                                + "): look at acme.directory, and whether the authority is down",
+                        other,
+                        Optional.empty());
             case null, default -> new AcmeFailure(host + " was asked in vain: " + cause, cause, Optional.empty());
         };
     }
 
     private static String reason(AcmeNetworkException lost) {
         Throwable root = root(lost);
-        return root instanceof CertPathBuilderException
-                ? "nobody whom this node trusts vouches for it; if the server is your own, name its authority in acme.trust"
-                : String.valueOf(root);
+        return switch (root) {
+            case CertPathBuilderException _ ->
+                "nobody whom this node trusts vouches for it; if the server is your own, name its authority in acme.trust";
+            case UnresolvedAddressException _ -> "its name is not found; look at acme.directory and this node's DNS";
+            case ClosedChannelException _, ConnectException _ ->
+                "it takes no connection; look at acme.directory and the firewall";
+            default -> String.valueOf(root);
+        };
     }
 
     /** What an error began with. */

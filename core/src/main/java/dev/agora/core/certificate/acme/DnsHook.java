@@ -45,6 +45,7 @@ record DnsHook(Path program) implements Proof {
                         + words(said));
             }
         } finally {
+            process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly();
             Files.deleteIfExists(said);
         }

@@ -48,6 +48,9 @@ record Renewal(List<String> names, String directory) {
         if (issued.filter(last -> !last.directory().equals(directory)).isPresent()) {
             return new Decision.Order("the one before came from " + issued.get().directory());
         }
+        if (state.setback().isPresent()) {
+            return new Decision.Order("the last order had failed");
+        }
         Instant due =
                 issued.map(last -> last.suggestion().renew()).orElseGet(() -> Suggestion.afterTwoThirds(present.get()));
         return now.isBefore(due)

@@ -17,8 +17,10 @@ record Setback(int count, Instant since, Instant next, String words) {
     private static final Duration LONGEST = Duration.ofDays(1);
     private static final int MOST_DOUBLINGS = 5;
     private static final double SPREAD = 0.2;
+    /** The longest pause that a server is granted: Let's Encrypt counts by the week. */
+    private static final Duration MOST_GRANTED = Duration.ofDays(8);
 
-    /** No authority asks for a longer pause: a failure with one was noted while clocks were ahead. */
+    /** A failure with a longer pause was noted while clocks were ahead. */
     private static final Duration INCREDIBLE = Duration.ofDays(10);
 
     /** Whether the next order must still wait. */
@@ -38,10 +40,14 @@ record Setback(int count, Instant since, Instant next, String words) {
         Duration pause = FIRST.multipliedBy(1L << Math.min(earlier, MOST_DOUBLINGS));
         Duration bounded = pause.compareTo(LONGEST) < 0 ? pause : LONGEST;
         Instant next = now.plusMillis((long) (bounded.toMillis() * (1 - SPREAD / 2 + SPREAD * fraction)));
+        Instant latest = now.plus(MOST_GRANTED);
         return new Setback(
                 earlier + 1,
                 before.map(Setback::since).orElse(now),
-                notBefore.filter(next::isBefore).orElse(next),
+                notBefore
+                        .filter(next::isBefore)
+                        .map(asked -> asked.isBefore(latest) ? asked : latest)
+                        .orElse(next),
                 words);
     }
 }

@@ -18,6 +18,7 @@ import dev.agora.core.role.Roles;
 import dev.agora.core.role.TaskName;
 import dev.agora.core.store.write.OperationWriter;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -49,9 +50,12 @@ final class CertificateRenewal implements BusListener {
         }
     }
 
-    /** How it stands with the certificate. */
+    /** How it stands with the certificate. Without {@code acme.names} no order follows, so a failure of earlier days is no problem any more. */
     Outlook outlook() {
-        return parts.memory().outlook();
+        Outlook stored = parts.memory().outlook();
+        return settings.names().isEmpty()
+                ? new Outlook(stored.fingerprint(), Optional.empty(), Optional.empty())
+                : stored;
     }
 
     /** {@code x:Certificate/renew}: wishes for a new certificate, and returns at once. */

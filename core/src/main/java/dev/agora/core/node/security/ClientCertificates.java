@@ -13,6 +13,7 @@ import dev.agora.core.event.ClusterEvent;
 import dev.agora.core.event.ClusterEvent.CertificateChanged;
 import dev.agora.core.event.ClusterEvent.SettingsChanged;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.node.keys.StoreSecret;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.WallClock;
@@ -119,8 +120,7 @@ public final class ClientCertificates implements BusListener, AutoCloseable {
     /** Reads the files as a start does, and keeps nothing. @throws IOException when they cannot be used; the message says what to mend */
     public static void require(TlsFiles files) throws IOException {
         try {
-            Optional<KeyedChain> chain = new WatchedFiles(files.certificate(), files.key()).changed();
-            new PemTlsContext(_ -> Optional.empty()).load(chain.stream().toList());
+            var _ = new WatchedFiles(files.certificate(), files.key()).changed(PemTlsContext::requireUsable);
         } catch (IOException | IllegalArgumentException unusable) {
             throw new IOException(refusal(files, unusable), unusable);
         }
@@ -185,6 +185,7 @@ public final class ClientCertificates implements BusListener, AutoCloseable {
 
     /** Stores a certificate and tells all nodes. Blocks. @throws IOException when it is not known to be stored */
     void add(KeyedChain chain) throws IOException {
+        PemTlsContext.requireUsable(chain); // Once stored, it would keep all nodes from starting.
         stored.put(chain);
         announce(chain);
     }
@@ -200,6 +201,13 @@ public final class ClientCertificates implements BusListener, AutoCloseable {
         stored.remove(certificate);
         publish.accept(new SettingsChanged(List.of(StoredCertificates.OBJECT)));
         logged();
+    }
+
+    /** The log brought another value of a setting. A node that joined after a change of the cluster key opens older certificates only with the former keys. */
+    void logged(String setting) {
+        if (setting.startsWith(StoredCertificates.OBJECT) || setting.equals(StoreSecret.FORMER)) {
+            logged();
+        }
     }
 
     /** The log brought other stored certificates. */
@@ -267,9 +275,20 @@ public final class ClientCertificates implements BusListener, AutoCloseable {
 
     private void lookAtFiles() throws IOException {
         if (isOperatorsFiles || known.isEmpty()) {
-            Optional<KeyedChain> changed = files.changed();
+            Optional<KeyedChain> changed = files.changed(this::requireNoWorse);
             changed.ifPresent(chain -> filed = List.of(chain));
             changed.filter(_ -> use == FileUse.SHARED).ifPresent(sharing::offer);
+        }
+    }
+
+    /** A certificate that clients would refuse does not take the place of one that they accept. */
+    private void requireNoWorse(KeyedChain next) {
+        PemTlsContext.requireUsable(next);
+        Instant now = clock.instant();
+        if (isOperatorsFiles && filed.stream().anyMatch(before -> before.isValid(now))) {
+            next.flaw(now).ifPresent(flaw -> {
+                throw new IllegalArgumentException(flaw);
+            });
         }
     }
 

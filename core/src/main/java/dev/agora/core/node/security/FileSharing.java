@@ -4,10 +4,8 @@ import dev.agora.core.certificate.KeyedChain;
 import dev.agora.core.certificate.StoredCertificates;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.store.remote.StoreUnreachableException;
-import dev.agora.core.wire.net.PemTlsContext;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -45,17 +43,11 @@ final class FileSharing implements AutoCloseable {
         }
         String names = String.join(", ", file.names());
         try {
-            // A certificate that TLS refuses would keep all nodes from loading the stored ones.
-            new PemTlsContext(_ -> Optional.empty()).load(List.of(file));
+
             if (stored.offer(file)) {
                 log.info("the certificate for {} in this node's files is stored for all nodes", names);
                 announce.accept(file);
             }
-        } catch (IllegalArgumentException unusable) {
-            log.warn(
-                    "the certificate for {} in this node's files is not stored for all nodes: {}",
-                    names,
-                    unusable.getMessage());
         } catch (IOException | StoreUnreachableException notNow) {
             String problem = String.valueOf(notNow.getMessage());
             if (!problem.equals(lastProblem)) {

@@ -317,9 +317,7 @@ public final class NodeSecurity implements ChangeListener {
 
     @Override
     public void setting(String key) {
-        if (key.startsWith(StoredCertificates.OBJECT)) {
-            certificates.logged();
-        }
+        certificates.logged(key);
         certificateAdmin.renewal().changed(key);
     }
 

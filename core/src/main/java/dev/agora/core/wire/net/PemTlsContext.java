@@ -72,6 +72,11 @@ public final class PemTlsContext implements TlsContextSource {
         served = List.copyOf(next);
     }
 
+    /** Tries a certificate before anybody depends on it. @throws IllegalArgumentException when TLS cannot use it */
+    public static void requireUsable(KeyedChain chain) {
+        var _ = context(chain, ApplicationProtocolConfig.DISABLED);
+    }
+
     private static SslContext context(KeyedChain chain, ApplicationProtocolConfig protocols) {
         try {
             SslContext context = SslContextBuilder.forServer(stream(chain.chainPem()), stream(chain.keyPem()))
@@ -86,7 +91,7 @@ public final class PemTlsContext implements TlsContextSource {
         } catch (SSLException | IllegalArgumentException broken) {
             throw new IllegalArgumentException(
                     "the certificate chain and key cannot be used for TLS: " + broken.getMessage()
-                            + "; give a PEM chain with the server's certificate first and its PKCS #8 key",
+                            + "; bring a certificate with a key of RSA, P-256 or P-384",
                     broken);
         }
     }

@@ -27,11 +27,16 @@ import dev.agora.core.wire.net.PemTlsContext;
 import dev.agora.core.wire.net.TlsContextSource;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.function.UnaryOperator;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -129,6 +134,40 @@ class AcmeRenewalIT {
     }
 
     @Test
+    void ordersAnewWhenTheServerHasForgottenTheOrderAndClosedTheAccount() throws Exception {
+        AcmeKey account = AcmeKey.create();
+        try (AcmeServer server = new AcmeServer(settings(Challenge.HTTP_01))) {
+            server.login(account).getAccount().deactivate();
+        }
+        String forgotten = pebble.directory().replace("/dir", "/my-order/forgotten");
+        var order = new AcmeState.OpenOrder(pebble.directory(), forgotten, List.of("example.org"), AcmeKey.create());
+        node.write(memory.store(AcmeState.NONE.withAccount(account).withOrder(order)));
+
+        run(Challenge.HTTP_01, UnaryOperator.identity(), "example.org");
+
+        assertThat(certificate().names()).containsExactly("example.org");
+        assertThat(memory.read().account().orElseThrow().pem()).isNotEqualTo(account.pem());
+    }
+
+    @Test
+    void endsWhatAStuckHookHasStarted() throws Exception {
+        Path child = folder.resolve("child");
+        Files.writeString(
+                pebble.dnsHook(), "#!/bin/sh\n[ $1 = cleanup ] && exit\nsleep 100 &\necho $! >" + child + "\nwait\n");
+        try (ExecutorService holder = Executors.newSingleThreadExecutor()) {
+            var _ = holder.submit(() -> run(Challenge.DNS_01, UnaryOperator.identity(), "example.org"));
+            Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> Files.exists(child) && Files.size(child) > 0);
+            holder.shutdownNow();
+        }
+
+        long pid = Long.parseLong(Files.readString(child).strip());
+        Awaitility.await()
+                .until(() -> ProcessHandle.of(pid)
+                        .flatMap(left -> left.info().command())
+                        .isEmpty());
+    }
+
+    @Test
     void goesOnWithAnOrderWhoseNodeDied() throws Exception {
         UnaryOperator<Command> dying = command -> {
             if (command instanceof Command.PutSetting(String key, var _) && key.startsWith("Certificate")) {
@@ -158,7 +197,12 @@ class AcmeRenewalIT {
     }
 
     private String run(Challenge challenge, UnaryOperator<Command> fence, String... names) throws Exception {
-        AcmeConfig settings = new AcmeConfig(
+        AcmeRenewal.Parts parts = new AcmeRenewal.Parts(stored, memory, told::add, Sources.system());
+        return AcmeRenewal.task(settings(challenge, names), parts).work().run(new Tenure(node.writer, fence));
+    }
+
+    private AcmeConfig settings(Challenge challenge, String... names) {
+        return new AcmeConfig(
                 List.of(names),
                 URI.create(pebble.directory()),
                 Optional.of("postmaster@example.org"),
@@ -168,7 +212,5 @@ class AcmeRenewalIT {
                 Optional.of(pebble.trust()),
                 Optional.empty(),
                 Optional.empty());
-        AcmeRenewal.Parts parts = new AcmeRenewal.Parts(stored, memory, told::add, Sources.system());
-        return AcmeRenewal.task(settings, parts).work().run(new Tenure(node.writer, fence));
     }
 }

@@ -115,7 +115,7 @@ class AcmeServerTest {
 
         assertThatThrownBy(() -> server.renewal(chain(), AcmeKey.create()))
                 .isInstanceOf(AcmeFailure.class)
-                .hasMessageStartingWith("127.0.0.1 cannot be reached from this node");
+                .hasMessageStartingWith("127.0.0.1 cannot be reached from this node: it takes no connection");
     }
 
     @Test
@@ -156,6 +156,12 @@ class AcmeServerTest {
                     .hasMessageContaining("the next order is made after");
             assertThat(memory.outlook().problem()).isPresent();
         }
+    }
+
+    @Test
+    void namesTheSettingWhenNoAcmeServerAnswers() {
+        assertThatThrownBy(() -> server.renewal(chain(), AcmeKey.create()))
+                .hasMessageContainingAll(url("/directory"), "404", "acme.directory");
     }
 
     @Test

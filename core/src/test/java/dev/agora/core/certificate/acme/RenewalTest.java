@@ -99,6 +99,22 @@ class RenewalTest {
     }
 
     @Test
+    void repeatsAFailedOrderAlsoWhileTheCertificateIsYoung() {
+        Setback setback = Setback.after(Optional.empty(), NOW, "no", Optional.empty(), 0.5);
+        AcmeState state = issued(HERE, Suggestion.first(fitting, NOW)).failed(setback, 1);
+
+        assertThat(renewal.decide(Optional.of(fitting), state, 1, setback.next()))
+                .isInstanceOf(Decision.Order.class);
+    }
+
+    @Test
+    void waitsAlsoWhenTheServerAsksForAMonth() {
+        Setback setback = Setback.after(Optional.empty(), NOW, "busy", Optional.of(NOW.plus(DAY.multipliedBy(30))), 0);
+
+        assertThat(setback.holds(NOW.plusSeconds(1))).isTrue();
+    }
+
+    @Test
     void waitsForAsLongAsTheServerWantsAndNeverComesAtTheSameMomentAsOthers() {
         Instant nextWeek = NOW.plus(DAY.multipliedBy(7));
 

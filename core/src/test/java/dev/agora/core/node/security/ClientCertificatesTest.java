@@ -7,6 +7,7 @@ import dev.agora.core.bus.EventPlace;
 import dev.agora.core.certificate.KeyedChain;
 import dev.agora.core.certificate.StoredCertificate;
 import dev.agora.core.certificate.StoredCertificates;
+import dev.agora.core.certificate.TestChain;
 import dev.agora.core.config.TlsFiles;
 import dev.agora.core.crypto.KeyRing;
 import dev.agora.core.crypto.SecretSealer;
@@ -15,6 +16,7 @@ import dev.agora.core.crypto.TestKeys;
 import dev.agora.core.event.ClusterEvent;
 import dev.agora.core.event.ClusterEvent.CertificateChanged;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.node.keys.StoreSecret;
 import dev.agora.core.node.security.ClientCertificates.FileUse;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Sources;
@@ -271,6 +273,59 @@ class ClientCertificatesTest {
             write(UPLOADED);
             awaitShown(here, UPLOADED);
             assertThat(here.warnings()).isEmpty();
+        }
+    }
+
+    @Test
+    void storesNoCertificateThatTlsCannotUse() throws Exception {
+        TestChain made = TestChain.of("Ed448", NOW);
+        try (ClientCertificates here = start(FileUse.SELF_SIGNED, "secret")) {
+            assertThatThrownBy(() -> here.add(KeyedChain.of(made.own(), made.key())))
+                    .hasMessageContaining("cannot be used for TLS");
+        }
+
+        assertThat(storedChains()).isEmpty();
+    }
+
+    @Test
+    void storesTheIssuersThatAFileLackedAtFirst() throws Exception {
+        TestChain made = TestChain.of("EC", NOW);
+        KeyedChain bare = KeyedChain.of(made.own(), made.key());
+        KeyedChain whole = KeyedChain.of(made.own() + made.middle(), made.key());
+        StoredCertificates stored = stored("secret");
+
+        assertThat(stored.offer(bare)).isTrue();
+        assertThat(stored.offer(whole)).isTrue();
+        assertThat(stored.offer(bare)).isFalse();
+
+        assertThat(storedChains()).containsExactly(whole);
+    }
+
+    @Test
+    void keepsAValidFileUntilTheNextOneIsValidToo() throws IOException {
+        KeyedChain early = issued(-5, "localhost");
+        try (ClientCertificates here = start(FileUse.ALONE, "secret")) {
+            List<ClientCertificates.Shown> before = here.shown();
+            write(early);
+
+            Awaitility.await()
+                    .atMost(LIMIT)
+                    .until(() -> here.fileProblem().orElse("").contains("not valid before"));
+            assertThat(here.shown()).isEqualTo(before);
+
+            ahead.set(Duration.ofDays(6));
+            awaitShown(here, early);
+        }
+    }
+
+    @Test
+    void looksAgainWhenTheLogBringsTheFormerKeys() throws IOException {
+        try (ClientCertificates joined = start(FileUse.SELF_SIGNED, "secret")) {
+            stored("secret").put(UPLOADED);
+
+            joined.logged(StoreSecret.FORMER);
+
+            awaitShown(joined, UPLOADED);
         }
     }
 
