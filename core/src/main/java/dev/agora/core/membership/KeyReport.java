@@ -28,6 +28,26 @@ public record KeyReport(List<KeyFingerprint> accepted, Optional<KeyFingerprint> 
                 ring.removed().reversed().stream().findFirst().map(ClusterKey::fingerprint));
     }
 
+    /**
+     * Another node's ring without the keys that this node has removed. A node that was away may never have had the key that is named as removed. It then gives
+     * up each earlier key that this node does not accept.
+     */
+    public KeyRing prune(KeyRing ring) {
+        if (removed.isEmpty()) {
+            return ring;
+        }
+        List<KeyFingerprint> known =
+                ring.keys().stream().map(ClusterKey::fingerprint).toList();
+        if (known.contains(removed.get()) || !sealsWith(ring.primary().fingerprint())) {
+            return ring.without(removed.get());
+        }
+        KeyRing pruned = ring;
+        for (KeyFingerprint key : known) {
+            pruned = accepted.contains(key) ? pruned : pruned.without(key);
+        }
+        return pruned;
+    }
+
     /** Whether the node seals with that key. */
     public boolean sealsWith(KeyFingerprint key) {
         return !accepted.isEmpty() && accepted.getFirst().equals(key);

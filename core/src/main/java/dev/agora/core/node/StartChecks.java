@@ -90,7 +90,7 @@ public final class StartChecks {
     private static void requireKeys(AgoraConfig config) throws IOException {
         Optional<ClusterKey> key = config.cluster().key().map(Secret::reveal).map(ClusterKey::ofSecret);
         if (key.isPresent()) {
-            var _ = new KeyRingFile(config.dataPath(), RandomSource.secure()).read(key.get());
+            var _ = new KeyRingFile(config.dataPath(), key.get(), RandomSource.secure()).read();
         }
     }
 

@@ -12,12 +12,14 @@ import java.security.PrivateKey;
 import java.security.cert.Certificate;
 import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
+import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Collection;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
+import javax.security.auth.x500.X500Principal;
 
 /** Builds the JDK's key and trust managers, which every TLS library accepts, from a node's {@link TlsMaterial}. */
 public final class NodeTrust {
@@ -56,6 +58,15 @@ public final class NodeTrust {
             return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
         } catch (GeneralSecurityException | IOException unreadable) {
             throw new IllegalArgumentException("the cluster's authorities cannot be read", unreadable);
+        }
+    }
+
+    /** The authority that issued this node's certificate. */
+    public static X500Principal issuer(TlsMaterial tls) {
+        try {
+            return ((X509Certificate) certificates(tls.chainPem()).iterator().next()).getIssuerX500Principal();
+        } catch (CertificateException unreadable) {
+            throw new IllegalArgumentException("the node's certificate cannot be read", unreadable);
         }
     }
 

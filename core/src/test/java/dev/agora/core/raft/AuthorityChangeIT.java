@@ -60,14 +60,17 @@ class AuthorityChangeIT {
             });
             NodeId leader = server.status().leader().orElseThrow();
             HostPort address = server.address("127.0.0.1");
-            try (GrpcNodeRpc stranger = new GrpcNodeRpc(
-                    STRANGER, issue(KeyRing.of(OLD), STRANGER), _ -> Optional.of(address), new RpcDispatcher(), LONG)) {
-                assertThat(isAnswered(stranger, leader)).isTrue();
+            try (GrpcNodeRpc excepted = caller(KeyRing.of(OLD), address);
+                    GrpcNodeRpc stranger = caller(ADDED, address)) {
+                assertThat(isAnswered(excepted, leader)).isTrue();
 
                 renew(cluster, ADDED);
                 cluster.commit("added");
                 renew(cluster, CHANGED);
                 cluster.commit("changed");
+                await("a node without the new key loses its connection")
+                        .atMost(LONG)
+                        .until(() -> !isAnswered(excepted, leader));
                 assertThat(isAnswered(stranger, leader)).isTrue();
                 var underWay = stranger.call(leader, "hang", new byte[1], LONG.multipliedBy(10))
                         .toCompletableFuture();
@@ -80,6 +83,10 @@ class AuthorityChangeIT {
                 cluster.awaitEntries("before", "added", "changed", "alone");
             }
         }
+    }
+
+    private static GrpcNodeRpc caller(KeyRing ring, HostPort address) {
+        return new GrpcNodeRpc(STRANGER, issue(ring, STRANGER), _ -> Optional.of(address), new RpcDispatcher(), LONG);
     }
 
     private static void renew(TestCluster cluster, KeyRing ring) {

@@ -120,16 +120,17 @@ final class KeyCommand extends CommandGroup {
                 named.arguments(),
                 key -> "key " + key.path("fingerprint").asText() + " is in use on "
                         + nodes(key.path("sealing"))
-                        + ". Put it into the settings of all nodes as cluster.key, then remove the old one\n");
+                        + ". Put it into the settings of all nodes as cluster.key, then remove the old one\n"
+                        + notCutOff(key));
     }
 
     @Command(
             name = "remove",
             description =
-                    "Removes a key that is not in use: nodes that have no other one are shut out, and tokens of that time end. Refused while a live node"
-                            + " seals with it.")
+                    "Removes a key that is not in use: nodes that have no other one are shut out, and tokens of that time end. Refused while a node"
+                            + " lacks the key in use.")
     void remove(@Mixin NodeOptions node, @Mixin OnKey named) {
-        node.call("x:ClusterKey/remove", named.arguments(), KeyCommand::removed);
+        node.call("x:ClusterKey/remove", named.arguments(), key -> removed(key) + notCutOff(key));
     }
 
     private static String removed(JsonNode key) {
@@ -137,6 +138,14 @@ final class KeyCommand extends CommandGroup {
         return key.path("having").isEmpty()
                 ? "key " + fingerprint + " is removed: whoever has only that one is shut out\n"
                 : "key " + fingerprint + " is removed here; these still have it: " + nodes(key.path("having")) + "\n";
+    }
+
+    private static String notCutOff(JsonNode key) {
+        return key.path("notCutOff").isEmpty()
+                ? ""
+                : "warning: --except does not cut off these nodes, for they have the key in use: "
+                        + nodes(key.path("notCutOff"))
+                        + ". To shut them out, change the key once more and do not give it to them\n";
     }
 
     /** Names one key, and the nodes that may be left out. */

@@ -134,6 +134,7 @@ public final class Administration {
                 replication.secret(),
                 replication.served(),
                 parts.writer::write,
+                parts.writer::catchUp,
                 replication.membership(),
                 () -> replication.raft().status().replicas(),
                 Ticker.system());

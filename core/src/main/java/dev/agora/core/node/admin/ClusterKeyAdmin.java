@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -46,12 +47,14 @@ import java.util.stream.Stream;
  *
  * @param secret what seals secrets in {@code store}, with the keys
  * @param writer changes the store
+ * @param catchUp waits until {@code store} shows what the cluster has acknowledged; false when this node cannot learn that
  * @param replicas the nodes that the log counts, of which membership may not know all
  */
 record ClusterKeyAdmin(
         StoreSecret secret,
         Store store,
         Function<Command, CommitOutcome<Applied>> writer,
+        BooleanSupplier catchUp,
         Membership membership,
         Supplier<List<NodeId>> replicas,
         Ticker ticker) {
@@ -102,16 +105,33 @@ record ClusterKeyAdmin(
     private JsonNode step(JsonNode arguments, BiFunction<KeyRing, KeyFingerprint, KeyRing> step) throws AdminException {
         String named = AdminHandler.required(arguments, "fingerprint");
         KeyFingerprint key = checked(() -> KeyFingerprint.parse(named));
-        KeyRing next = checked(() -> step.apply(keychain().ring(), key));
+        KeyRing before = keychain().ring();
+        KeyRing next = checked(() -> step.apply(before, key));
         Set<NodeId> except = new HashSet<>();
         for (JsonNode node : arguments.path("except")) {
             except.add(Departure.node(node.asText()));
         }
-        refuseToCutOff(next.primary().fingerprint(), except);
-        keepFormer(next.primary());
+        KeyFingerprint inUse = next.primary().fingerprint();
+        // A node that is shut out must be able to give up a key that it never used, to make room for the present one.
+        if (next.keys().equals(before.keys())) {
+            refuseToCutOff(inUse, except);
+        }
+        // A removal does not depend on the log, which the owner of the old key can disturb.
+        boolean isStored = catchUp.getAsBoolean() && keepFormer(next.primary());
+        if (!isStored && next.inUse() != before.inUse()) {
+            throw new AdminException(
+                    "the keys stay as they were, for the cluster takes no changes now and must store the former"
+                            + " ones first: 'agora cluster status' says why");
+        }
         change(ring -> step.apply(ring, key));
         awaitOthers(next, except);
-        return row(key);
+        ObjectNode row = row(key);
+        ArrayNode stay = row.putArray("notCutOff");
+        members()
+                .filter(member ->
+                        except.contains(member.id()) && keys(member).accepted().contains(inUse))
+                .forEach(member -> stay.add(member.id().value()));
+        return row;
     }
 
     private void refuseToCutOff(KeyFingerprint inUse, Set<NodeId> except) throws AdminException {
@@ -178,14 +198,10 @@ record ClusterKeyAdmin(
         }
     }
 
-    /** Has the store hold all earlier keys, sealed with {@code next}: a node that knows only that one opens with them what was sealed before. */
-    private void keepFormer(ClusterKey next) throws AdminException {
+    /** Has the store hold all earlier keys, sealed with {@code next}, for nodes that know only that one. Returns whether it is known to be done. */
+    private boolean keepFormer(ClusterKey next) {
         Command former = new Command.PutSetting(StoreSecret.FORMER, secret.sealFormer(store, next));
-        if (!(writer.apply(former) instanceof CommitOutcome.Committed<Applied>)) {
-            throw new AdminException(
-                    "the keys stay as they were, for the cluster takes no changes now and must store the former"
-                            + " ones first: 'agora cluster status' says why");
-        }
+        return writer.apply(former) instanceof CommitOutcome.Committed<Applied>;
     }
 
     private JsonNode list() {

@@ -31,8 +31,18 @@ public record ClusterSecret(Keychain keychain, Optional<ClusterKey> configured) 
             return new ClusterSecret(new Keychain(KeyRing.of(alone), _ -> {}), given);
         }
         ClusterKey configured = given.get();
-        KeyRingFile file = new KeyRingFile(directory, random);
-        KeyRing ring = file.read(configured).orElseGet(() -> KeyRing.of(configured));
+        KeyRingFile file = new KeyRingFile(directory, configured, random);
+        KeyRing ring = file.read().orElseGet(() -> KeyRing.of(configured));
+        if (!ring.removed().isEmpty()) {
+            try {
+                file.keep(
+                        ring); // The settings may hold a later key now, so the earlier ones must stop opening the file.
+            } catch (IOException failed) {
+                log.warn(
+                        "removed cluster keys may open this node's key file until its next start: {}",
+                        failed.toString());
+            }
+        }
         if (ring.keys().indexOf(configured) < ring.inUse()) {
             log.warn(
                     "cluster.key is an older key, {}; this node goes on with {}, which it was given while it ran. Put that one into its settings: without its data"

@@ -25,9 +25,6 @@ public record KeyFollower(Keychain keychain, Membership membership) {
         membership
                 .view()
                 .live()
-                .forEach(member -> member.metadata()
-                        .keys()
-                        .removed()
-                        .ifPresent(removed -> keychain.follow(ring -> ring.without(removed))));
+                .forEach(member -> keychain.follow(member.metadata().keys()::prune));
     }
 }

@@ -71,9 +71,12 @@ public final class StoreSecret {
         return sealer(() -> hasClusterKey() ? join(List.of(ring().primary()), history(store), kept) : kept);
     }
 
-    /** Seals what users carry, and opens it until its key is removed: whoever has that could make one for any account. */
+    /**
+     * Seals what users carry, and opens it until its key is removed: whoever has that could make one for any account. The key of a node that stood alone opens
+     * none once there is a cluster key, because all nodes learn it and nobody can remove it.
+     */
     public SecretSealer tokens() {
-        return sealer(() -> hasClusterKey() ? join(ring().all(), kept) : kept);
+        return sealer(() -> hasClusterKey() ? ring().all() : kept);
     }
 
     /** The key by which push services know the cluster. */

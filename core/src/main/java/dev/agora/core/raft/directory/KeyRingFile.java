@@ -16,26 +16,26 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The cluster keys that a node was given while it ran, in its data directory. Each of the latest keys opens the file, so that a node comes up whose settings still hold
- * an older one; a disk without the settings gives nothing away. Written by one thread at a time.
+ * The cluster keys that a node was given while it ran, in its data directory. The key of the settings opens the file, and so does each key that may be
+ * put there next. A removed key that the settings have left behind does not, so a copy of the directory tells its owner no later key. Written by one thread at a time.
  */
 public final class KeyRingFile implements Keychain.Keeper {
     private static final String NAME = "cluster.keys";
     private static final String PURPOSE = "key ring";
-    /** Keys by which it can be opened: an operator who is further behind than that gives the node the new one. */
-    private static final int OPENED_BY = 8;
 
     private final Path file;
+    private final ClusterKey configured;
     private final RandomSource random;
 
-    /** The file of that data directory; it need not be there. */
-    public KeyRingFile(Path directory, RandomSource random) {
+    /** The file of that data directory, for a node whose settings hold {@code configured}; it need not be there. */
+    public KeyRingFile(Path directory, ClusterKey configured, RandomSource random) {
+        this.configured = configured;
         this.file = directory.resolve(NAME);
         this.random = random;
     }
 
-    /** The ring as it was kept last; empty when there is none that this key opens. @throws IOException when the file is damaged; says what to do */
-    public Optional<KeyRing> read(ClusterKey configured) throws IOException {
+    /** The ring as it was kept last; empty when there is none that the key of the settings opens. @throws IOException when the file is damaged; says what to do */
+    public Optional<KeyRing> read() throws IOException {
         if (!Files.exists(file)) {
             return Optional.empty();
         }
@@ -63,7 +63,7 @@ public final class KeyRingFile implements Keychain.Keeper {
         byte[] clear = record.build().toByteArray();
         KeyRingCopies.Builder copies = KeyRingCopies.newBuilder();
         List<ClusterKey> keys = ring.keys();
-        for (ClusterKey key : keys.subList(Math.max(0, keys.size() - OPENED_BY), keys.size())) {
+        for (ClusterKey key : keys.subList(Math.clamp(keys.indexOf(configured), 0, ring.accepted()), keys.size())) {
             copies.addSealed(ByteString.copyFrom(sealer(key).seal(clear, PURPOSE)));
         }
         CheckedFile.write(file, copies.build().toByteArray());

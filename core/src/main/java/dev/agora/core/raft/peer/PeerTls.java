@@ -6,17 +6,22 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSessionContext;
 import javax.net.ssl.X509ExtendedTrustManager;
+import javax.security.auth.x500.X500Principal;
 import org.apache.ratis.thirdparty.io.grpc.netty.GrpcHttp2ConnectionHandler;
 import org.apache.ratis.thirdparty.io.grpc.netty.GrpcSslContexts;
 import org.apache.ratis.thirdparty.io.grpc.netty.InternalProtocolNegotiator;
@@ -44,6 +49,9 @@ public final class PeerTls {
     /** Whoever has no certificate can only begin them, and each takes a descriptor for ten seconds. */
     public static final int MOST_HANDSHAKES = 64;
 
+    /** How long the others have to follow a new key in use and to connect anew, before their old connections are ended. */
+    private static final Duration GRACE = Duration.ofSeconds(3);
+
     private final Present server;
     private final Present client;
     private final Set<Channel> incoming = ConcurrentHashMap.newKeySet();
@@ -51,28 +59,44 @@ public final class PeerTls {
     private final Map<SocketAddress, Integer> handshakes = new ConcurrentHashMap<>();
 
     private volatile X509ExtendedTrustManager trust;
+    /** The authority of the key in use. Published to the event loops. */
+    private volatile X500Principal issuer;
 
     /** Uses {@code tls} until {@link #renew} is called. */
     public PeerTls(TlsMaterial tls) {
         trust = NodeTrust.trustManager(tls);
+        issuer = NodeTrust.issuer(tls);
         server = new Present(server(tls));
         client = new Present(client(tls));
     }
 
-    /** Takes another certificate and other authorities. Ends the connections of nodes that are trusted no more. */
+    /**
+     * Takes another certificate and other authorities. Ends the connections of nodes that are trusted no more. When another key is in use, soon ends those that the
+     * key before has proven: a node without the new key can be called by nobody, and would go on to win elections over its old connections.
+     */
     public void renew(TlsMaterial tls) {
         trust = NodeTrust.trustManager(tls);
         server.now = server(tls);
         client.now = client(tls);
-        incoming.forEach(channel -> channel.eventLoop().execute(() -> endUnlessTrusted(channel)));
+        X500Principal before = issuer;
+        issuer = NodeTrust.issuer(tls);
+        for (Channel channel : incoming) {
+            channel.eventLoop().execute(() -> endUnless(channel, this::isTrusted));
+            if (!issuer.equals(before)) {
+                Runnable late = () -> endUnless(
+                        channel, chain -> chain[0].getIssuerX500Principal().equals(issuer));
+                var _ = channel.eventLoop().schedule(late, GRACE.toMillis(), TimeUnit.MILLISECONDS);
+            }
+        }
     }
 
     /** Looks at a connection once its handshake is over: one that is under way goes by the authorities before. */
-    private void endUnlessTrusted(Channel channel) {
+    private static void endUnless(Channel channel, Predicate<X509Certificate[]> isWelcome) {
         SslHandler tls = channel.pipeline().get(SslHandler.class);
         if (tls != null) {
             var _ = tls.handshakeFuture().addListener(_ -> {
-                if (channel.isActive() && !isTrusted(tls.engine())) {
+                if (channel.isActive()
+                        && peerChain(tls.engine()).filter(isWelcome).isEmpty()) {
                     var _ = channel.pipeline()
                             .firstContext()
                             .close(); // Past gRPC, which would wait for the calls under way.
@@ -81,15 +105,22 @@ public final class PeerTls {
         }
     }
 
-    /** Whether the other end has proven itself by an authority that is trusted now. */
-    private boolean isTrusted(SSLEngine engine) {
+    private static Optional<X509Certificate[]> peerChain(SSLEngine engine) {
         try {
-            X509Certificate[] chain = Arrays.stream(engine.getSession().getPeerCertificates())
+            return Optional.of(Arrays.stream(engine.getSession().getPeerCertificates())
                     .map(X509Certificate.class::cast)
-                    .toArray(X509Certificate[]::new);
+                    .toArray(X509Certificate[]::new));
+        } catch (SSLPeerUnverifiedException stranger) {
+            return Optional.empty();
+        }
+    }
+
+    /** Whether a chain is of an authority that is trusted now. */
+    private boolean isTrusted(X509Certificate[] chain) {
+        try {
             trust.checkClientTrusted(chain, chain[0].getPublicKey().getAlgorithm());
             return true;
-        } catch (SSLPeerUnverifiedException | CertificateException stranger) {
+        } catch (CertificateException stranger) {
             return false;
         }
     }

@@ -63,6 +63,8 @@ class ClusterKeyAdminTest {
     private CommitOutcome<Applied> outcome =
             new CommitOutcome.Committed<>(new Applied(new OperationResult.Done(), new Position(0), 0));
 
+    private boolean isCaughtUp = true;
+
     @TempDir
     private Path directory = Path.of("");
 
@@ -134,6 +136,48 @@ class ClusterKeyAdminTest {
     }
 
     @Test
+    void withdrawsAWaitingKeyOnANodeThatIsShutOut() throws Exception {
+        ask("add", "key", SECRET);
+        members.keySet().retainAll(List.of(1));
+        isCaughtUp = false;
+
+        ask("remove", "fingerprint", NEW_NAME);
+
+        assertThat(keychain.ring()).isEqualTo(KeyRing.of(OLD));
+        assertThat(written).isEmpty();
+    }
+
+    @Test
+    void overwritesNoFormerKeysFromAReplicaThatIsBehind() throws Exception {
+        ask("add", "key", SECRET);
+        isCaughtUp = false;
+
+        assertThatThrownBy(() -> ask("use", "fingerprint", NEW_NAME, 2, 3)).hasMessageContaining("stay as they were");
+
+        assertThat(written).isEmpty();
+    }
+
+    @Test
+    void namesAnExceptedNodeThatHasTheNewKey() throws Exception {
+        ask("add", "key", SECRET);
+        say(2, MemberState.STOPPED, ADDED);
+
+        JsonNode row = ask("use", "fingerprint", NEW_NAME, 2, 3);
+
+        assertThat(row.path("notCutOff").toString()).isEqualTo("[2]");
+    }
+
+    @Test
+    void removesTheOldKeyAlsoWhileItsOwnerDisturbsTheLog() throws Exception {
+        keychain.change(_ -> ADDED.use(NEW.fingerprint()));
+        outcome = new CommitOutcome.Unknown<>("no leader");
+
+        ask("remove", "fingerprint", OLD_NAME, 2, 3);
+
+        assertThat(keychain.ring().all()).containsExactly(NEW);
+    }
+
+    @Test
     void takesNoKeyThatIsEasyToGuess() {
         assertThatThrownBy(() -> ask("add", "key", "changeme changeme"))
                 .hasMessageContaining("easy to guess")
@@ -148,7 +192,13 @@ class ClusterKeyAdminTest {
             arguments.withArray("except").add(Integer.toString(node));
         }
         ClusterKeyAdmin admin = new ClusterKeyAdmin(
-                stored, StoreSecretTest.EMPTY, this::write, new Members(), () -> REPLICAS, Ticker.system());
+                stored,
+                StoreSecretTest.EMPTY,
+                this::write,
+                () -> isCaughtUp,
+                new Members(),
+                () -> REPLICAS,
+                Ticker.system());
         return Objects.requireNonNull(admin.handlers().get("x:ClusterKey/" + verb))
                 .handle(arguments);
     }

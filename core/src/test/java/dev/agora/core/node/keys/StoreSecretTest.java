@@ -164,6 +164,15 @@ public class StoreSecretTest {
     }
 
     @Test
+    void takesNoTokenOfTheKeyWithWhichItStoodAlone() throws Exception {
+        RandomSource random = RandomSource.secure();
+        byte[] token = secret(CLUSTER, false, directory, random).tokens().seal(SECRET, "token");
+
+        assertThat(secret(CLUSTER, true, directory, random).tokens().open(token, "token"))
+                .isEmpty();
+    }
+
+    @Test
     void tellsTheClusterTheKeyOfANodeThatStoodAlone(@TempDir Path another) throws Exception {
         RandomSource random = RandomSource.secure();
         byte[] sealed = sealer(KeyRing.of(TestKeys.named("a key of one process")), false, directory, random)

@@ -24,30 +24,59 @@ class KeyRingFileTest {
 
     @Test
     void isOpenedByAnyKeyOfTheRingAndByNoOther() throws IOException {
-        KeyRingFile file = new KeyRingFile(directory, RandomSource.secure());
-        assertThat(file.read(OLD)).isEmpty();
+        KeyRingFile file = file(OLD);
+        assertThat(file.read()).isEmpty();
         KeyRing changed = KeyRing.of(OLD).add(NEW).use(NEW.fingerprint()).remove(OLD.fingerprint());
 
         file.keep(changed);
 
-        assertThat(file.read(OLD)).contains(changed);
-        assertThat(file.read(NEW)).contains(changed);
-        assertThat(file.read(TestKeys.named("another key"))).isEmpty();
+        assertThat(file.read()).contains(changed);
+        assertThat(file(NEW).read()).contains(changed);
+        assertThat(file(TestKeys.named("another key")).read()).isEmpty();
         assertThat(Files.readString(directory.resolve("cluster.keys"), StandardCharsets.ISO_8859_1))
                 .doesNotContain(new String(NEW.toBytes(), StandardCharsets.ISO_8859_1));
     }
 
     @Test
+    void staysShutToARemovedKeyOnceTheSettingsHoldANewOne() throws IOException {
+        KeyRing changed = KeyRing.of(OLD).add(NEW).use(NEW.fingerprint());
+        file(NEW).keep(changed);
+        assertThat(file(OLD).read()).isPresent();
+
+        file(NEW).keep(changed.remove(OLD.fingerprint()));
+
+        assertThat(file(OLD).read()).isEmpty();
+        assertThat(file(NEW).read()).isPresent();
+    }
+
+    @Test
+    void opensForSettingsThatAreManyChangesBehind() throws IOException {
+        KeyRing ring = KeyRing.of(OLD);
+        for (int change = 0; change < 12; change++) {
+            ClusterKey next = ClusterKey.ofBytes(RandomSource.secure().bytes(ClusterKey.BYTES));
+            ring = ring.add(next).use(next.fingerprint()).remove(ring.primary().fingerprint());
+        }
+
+        file(OLD).keep(ring);
+
+        assertThat(file(OLD).read()).contains(ring);
+    }
+
+    @Test
     void saysWhatToDoWhenItIsDamaged() throws IOException {
-        KeyRingFile file = new KeyRingFile(directory, RandomSource.secure());
+        KeyRingFile file = file(OLD);
         file.keep(KeyRing.of(OLD).add(NEW));
         Path path = directory.resolve("cluster.keys");
         byte[] bytes = Files.readAllBytes(path);
         bytes[9] ^= 1;
         Files.write(path, bytes);
 
-        assertThatThrownBy(() -> file.read(OLD))
+        assertThatThrownBy(() -> file.read())
                 .hasMessageContaining("cluster.keys")
                 .hasMessageContaining("remove it");
+    }
+
+    private KeyRingFile file(ClusterKey configured) {
+        return new KeyRingFile(directory, configured, RandomSource.secure());
     }
 }
