@@ -66,7 +66,7 @@ public record FieldValue(String value, Map<String, String> parameters) {
     }
 
     /** Reads a field's value. */
-    static FieldValue parse(String text) {
+    public static FieldValue parse(String text) {
         Matcher unended = UNENDED.matcher(text);
         FieldReader reader =
                 new FieldReader(unended.lookingAt() ? unended.group() + ";" + text.substring(unended.end()) : text);

@@ -43,7 +43,13 @@ final class EmailOrder {
     private void addKey(SortedRows rows, EmailSort rule, EmailObject email, Optional<Envelope> envelope) {
         boolean isReversed = !rule.isAscending();
         switch (rule.property()) {
-            case RECEIVED_AT -> rows.number(email.received().toEpochMilli(), isReversed);
+            // Clients see whole seconds, and expect the next rule to decide within one.
+            case RECEIVED_AT ->
+                rows.number(
+                        rule.equals(rules.getLast())
+                                ? email.received().toEpochMilli()
+                                : email.received().getEpochSecond(),
+                        isReversed);
             case SIZE -> rows.number(email.octets(), isReversed);
             case SENT_AT -> rows.number(sent(envelope).orElse(email.received()).toEpochMilli(), isReversed);
             case FROM -> rows.text(name(envelope.map(own -> own.participants().from())), isReversed);
@@ -69,11 +75,9 @@ final class EmailOrder {
     private static String name(Optional<List<Address>> addresses) {
         return Collation.key(addresses.stream()
                 .flatMap(List::stream)
+                .filter(address -> !address.isGroupStart() && !address.isGroupEnd())
                 .findFirst()
-                .map(first -> first.name()
-                        .map(DecodedText::ofHeader)
-                        .orElseGet(() ->
-                                first.mailbox().orElse("") + "@" + first.host().orElse("")))
+                .map(first -> DecodedText.ofHeader(first.name().orElseGet(first::addrSpec)))
                 .orElse(""));
     }
 }

@@ -13,6 +13,7 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.EmailId;
 import dev.agora.core.model.MailboxId;
+import dev.agora.core.model.Position;
 import dev.agora.core.runtime.Longs;
 import dev.agora.core.runtime.SortedRows;
 import dev.agora.core.runtime.Turns;
@@ -88,11 +89,18 @@ public final class EmailQuery {
     /** The same, and {@code then} reads on in the account as it was at that moment. */
     public <T> Optional<T> run(
             AccountId account, Question question, Workspace workspace, BiFunction<AccountView, Found, T> then) {
+        List<Words> wanted = allWords(question.filter);
+        // The index answers for this state at least. Mail may arrive before the view below is opened.
+        Optional<Position> searched =
+                wanted.isEmpty() ? Optional.empty() : mail.read(account, view -> view.state(ChangeType.EMAIL));
         Map<Words, FoundEmails> found = new HashMap<>();
-        for (Words words : allWords(question.filter)) {
+        for (Words words : wanted) {
             found.put(words, search.find(account, words, searchWait).orElseThrow(SearchNotReadyException::new));
         }
-        return mail.read(account, view -> then.apply(view, new Run(view, question, found, workspace).run()));
+        return mail.read(account, view -> {
+            Position state = searched.orElseGet(() -> view.state(ChangeType.EMAIL));
+            return then.apply(view, new Run(view, state, question, found, workspace).run());
+        });
     }
 
     private static List<Words> allWords(EmailFilter filter) {
@@ -122,6 +130,11 @@ public final class EmailQuery {
     /** One query over one moment of an account. */
     private final class Run {
         private final AccountView view;
+        private final Position state;
+
+        /** Messages that came after {@link #state}. They are left out, and the client hears of them with the next changes. */
+        private final Set<Long> late;
+
         private final Question question;
         private final Map<Words, FoundEmails> found;
         private final Workspace workspace;
@@ -130,8 +143,12 @@ public final class EmailQuery {
         private final Map<EmailId, Optional<Summary>> summaries = new HashMap<>();
         private List<EmailObject> visited = List.of();
 
-        Run(AccountView view, Question question, Map<Words, FoundEmails> found, Workspace workspace) {
+        Run(AccountView view, Position state, Question question, Map<Words, FoundEmails> found, Workspace workspace) {
             this.view = view;
+            this.state = state;
+            this.late = view.state(ChangeType.EMAIL).isAfter(state)
+                    ? Set.copyOf(view.changes(ChangeType.EMAIL, state).created())
+                    : Set.of();
             this.workspace = workspace;
             this.question = question;
             this.found = found;
@@ -252,7 +269,7 @@ public final class EmailQuery {
             summaries.clear();
             for (EmailObject email : emails) {
                 turns.next();
-                if (!visitor.visit(email)) {
+                if (!late.contains(email.id().value()) && !visitor.visit(email)) {
                     return false;
                 }
             }
@@ -338,7 +355,7 @@ public final class EmailQuery {
             }
 
             Found found(long all) {
-                return new Found(view.state(ChangeType.EMAIL), emails, all);
+                return new Found(state, emails, all);
             }
         }
     }

@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * Messages that a query found, in its order.
  *
- * @param state of the account's messages at that moment
+ * @param state of the account's messages; the changes since this state bring the result up to date
  * @param emails the ids of the first of them, or all
  * @param total number of all; only known when the query was to count, or these are all
  */

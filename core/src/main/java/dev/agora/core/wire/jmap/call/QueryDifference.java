@@ -39,7 +39,7 @@ public record QueryDifference(Collection<String> removed, Set<String> changed, b
                 added.addObject().put("id", ids.get(index)).put("index", index);
             }
         }
-        long most = arguments.number("maxChanges", 1).orElse(Long.MAX_VALUE);
+        long most = arguments.number("maxChanges", 0).orElse(Long.MAX_VALUE);
         if (removed.size() + added.size() > most) {
             throw new MethodError("tooManyChanges", "more than " + most + " objects changed");
         }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,12 +23,15 @@ import org.jspecify.annotations.Nullable;
 
 /** One call of a {@code /set} method: its creates, updates and destroys, and their outcomes. Confined to its call. */
 public final class SetCall {
+    /** Each round tries all refused objects again, and some refusals cost an entry of the log. */
+    private static final int MOST_ROUNDS = 8;
+
     private final AccountId account;
     private final Arguments arguments;
     private final CallContext context;
     private final Map<String, ObjectNode> creates;
     private final Map<String, ObjectNode> updates;
-    private final Map<String, String> destroys = new LinkedHashMap<>();
+    private final Set<String> destroys;
     private final Map<String, ObjectNode> response = new LinkedHashMap<>();
     private final List<String> destroyed = new ArrayList<>();
     private final Optional<Position> condition;
@@ -47,8 +51,8 @@ public final class SetCall {
         this.condition = condition;
         this.creates = objects(creations);
         this.updates = objects("update");
-        arguments.texts("destroy").orElse(List.of()).forEach(id -> destroys.put(id, context.id(id)));
-        SetMethod.requireFew(creates.size() + updates.size() + destroys.size());
+        this.destroys = new LinkedHashSet<>(arguments.texts("destroy").orElse(List.of()));
+        SetMethod.requireFew(left());
     }
 
     private Map<String, ObjectNode> objects(String name) {
@@ -82,9 +86,26 @@ public final class SetCall {
         return updates;
     }
 
-    /** Objects to destroy: real ids by the ids that the client gave. */
-    public Map<String, String> destroys() {
-        return destroys;
+    /** Ids of the objects to destroy. Those that this call creates have theirs once they are created. */
+    public List<String> destroys() {
+        return destroys.stream().map(context::id).distinct().toList();
+    }
+
+    /**
+     * Runs the changes, and the refused ones again while others succeed: a later change may give up a name that an earlier one wants, and only the end of
+     * the call has to be valid (RFC 8620 §5.3).
+     */
+    public void inRounds(Runnable changes) {
+        int before = Integer.MAX_VALUE;
+        for (int round = 0; round < MOST_ROUNDS && left() > 0 && left() < before; round++) {
+            before = left();
+            response.keySet().removeAll(Set.of("notCreated", "notUpdated", "notDestroyed"));
+            changes.run();
+        }
+    }
+
+    private int left() {
+        return creates.size() + updates.size() + destroys.size();
     }
 
     /** The state that the next write depends on; empty once the call has changed something. */
@@ -108,6 +129,7 @@ public final class SetCall {
                 context.created(next, made.path("id").asText());
                 put("created", next, made);
                 changed.add(made.path("id").asText());
+                creates.remove(next);
             });
         }
     }
@@ -132,10 +154,13 @@ public final class SetCall {
 
     /** Changes each object; {@code update} returns properties that changed beside those that the client set. */
     public void updateEach(Update update) {
-        updates.forEach((id, patch) -> attempt("notUpdated", id, () -> {
-            Optional<ObjectNode> others = update.update(context.id(id), patch);
-            updated(id, others);
-        }));
+        new LinkedHashMap<>(updates).forEach((given, patch) -> {
+            String id = context.id(given);
+            attempt("notUpdated", id, () -> {
+                updated(id, update.update(id, patch));
+                updates.remove(given);
+            });
+        });
     }
 
     /** Changes one object. */
@@ -152,15 +177,17 @@ public final class SetCall {
 
     /** Destroys each object in an order of their ids. */
     public void destroyEach(Comparator<String> order, Consumer<String> destruction) {
-        destroys.entrySet().stream()
-                .sorted(Map.Entry.comparingByValue(order))
-                .forEach(object -> attempt("notDestroyed", object.getKey(), () -> {
-                    destruction.accept(object.getValue());
-                    destroyed(object.getValue());
-                }));
+        for (String id : destroys().stream().sorted(order).toList()) {
+            attempt("notDestroyed", id, () -> {
+                destruction.accept(id);
+                destroyed(id);
+                destroys.removeIf(given -> context.id(given).equals(id));
+            });
+        }
     }
 
-    private void attempt(String failures, String id, Runnable change) {
+    /** Runs a change of one object; its error goes to the property {@code failures} of the response. */
+    public void attempt(String failures, String id, Runnable change) {
         context.takeTurn();
         try {
             change.run();
@@ -172,7 +199,7 @@ public final class SetCall {
     /** An object was changed. */
     public void updated(String id, Optional<ObjectNode> others) {
         put("updated", id, others.orElse(null));
-        changed.add(context.id(id));
+        changed.add(id);
     }
 
     /** An object was destroyed. */

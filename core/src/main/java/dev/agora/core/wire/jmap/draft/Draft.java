@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** A message that a client writes as JSON, all rules of RFC 8621 §4.6 kept. Immutable. */
 public final class Draft {
@@ -79,12 +80,15 @@ public final class Draft {
         }
         DraftPart body = new DraftBody(email, blobs, mostOctets).read();
         // The fields of the outermost part are those of the message too.
-        for (String line : body.fields().lines().toList()) {
-            if (!line.startsWith("\t")
-                    && !line.startsWith(" ")
-                    && !names.add(line.split(":", 2)[0].toLowerCase(Locale.ROOT))) {
+        Set<String> inner = body.fields()
+                .lines()
+                .filter(line -> !line.startsWith("\t") && !line.startsWith(" "))
+                .map(line -> line.split(":", 2)[0].toLowerCase(Locale.ROOT))
+                .collect(Collectors.toSet());
+        for (String field : inner) {
+            if (!names.add(field)) {
                 throw MethodError.invalidProperties(
-                        "the message and its part have this field: " + line, "bodyStructure");
+                        "the message and its part have the field " + field, "bodyStructure");
             }
         }
         return new Draft(fields.toString(), names, body);

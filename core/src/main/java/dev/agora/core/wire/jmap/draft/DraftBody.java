@@ -8,7 +8,6 @@ import dev.agora.core.wire.jmap.call.MethodError;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -90,7 +89,9 @@ final class DraftBody {
 
     /** Parts in a multipart, unless there is one alone, or none. */
     private static List<DraftPart> wrapped(String subtype, List<DraftPart> parts) {
-        return parts.size() < 2 ? parts : List.of(new DraftPart.Multipart(subtype, parts));
+        return parts.size() < 2
+                ? parts
+                : List.of(new DraftPart.Multipart("Content-Type: multipart/" + subtype + "\r\n", parts));
     }
 
     /** The part of a list that has one. */
@@ -126,8 +127,8 @@ final class DraftBody {
     }
 
     private DraftPart read(ObjectNode part, String property) {
-        String type = part.path("type").asText("").toLowerCase(Locale.ROOT);
         PartFields fields = new PartFields(part).given();
+        String type = fields.type();
         boolean hasText = part.hasNonNull("partId");
         boolean hasBlob = part.hasNonNull("blobId");
         if (type.startsWith("multipart/") || part.path("subParts").size() > 0) {
@@ -139,7 +140,7 @@ final class DraftBody {
             }
             List<DraftPart> parts = new ArrayList<>();
             part.path("subParts").forEach(inner -> parts.add(part(inner, property)));
-            return new DraftPart.Multipart(fields.describing("", "", ""), type.substring(10), parts);
+            return new DraftPart.Multipart(fields.describing(type, "", ""), parts);
         }
         if (hasText == hasBlob) {
             throw MethodError.invalidProperties("a part has either a partId or a blobId");

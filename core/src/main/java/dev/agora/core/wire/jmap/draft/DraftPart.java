@@ -5,7 +5,7 @@ import java.util.List;
 
 /** A part of a message that a client writes. */
 sealed interface DraftPart {
-    /** Its header fields with their line ends, but for the transfer encoding and a multipart's type. */
+    /** Its header fields with their line ends, but for the transfer encoding. Content-Type is the last one, and lacks the boundary. */
     String fields();
 
     /** Text. */
@@ -14,11 +14,6 @@ sealed interface DraftPart {
     /** Bytes that the client uploaded or has in another message; {@code isMessage} when they are a message themselves. */
     record Stored(String fields, Slice bytes, boolean isMessage) implements DraftPart {}
 
-    /** Parts in a multipart of a subtype. */
-    record Multipart(String fields, String subtype, List<DraftPart> parts) implements DraftPart {
-        /** Parts without fields of their own around them. */
-        Multipart(String subtype, List<DraftPart> parts) {
-            this("", subtype, parts);
-        }
-    }
+    /** Parts in a multipart. */
+    record Multipart(String fields, List<DraftPart> parts) implements DraftPart {}
 }

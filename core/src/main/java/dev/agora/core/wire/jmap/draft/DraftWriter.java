@@ -28,7 +28,8 @@ final class DraftWriter {
     /** Writes fields, then a part with its own. */
     void write(String fields, DraftPart part) {
         try {
-            text(fields + part.fields());
+            // A multipart continues its last field with the boundary.
+            text(fields + (part instanceof DraftPart.Multipart ? part.fields().stripTrailing() : part.fields()));
             switch (part) {
                 case DraftPart.Text(var _, String value) -> body(value.replaceAll("\\r\\n?|\\n", "\r\n"));
                 case DraftPart.Stored(var _, Slice bytes, boolean isMessage) -> stored(bytes, isMessage);
@@ -85,7 +86,7 @@ final class DraftWriter {
     private void multipart(DraftPart.Multipart multipart) throws IOException {
         // Neither Base64 nor quoted-printable text has "=_".
         String boundary = "=_" + HexFormat.of().formatHex(random.bytes(16));
-        text("Content-Type: multipart/" + multipart.subtype() + ";\r\n\tboundary=\"" + boundary + "\"\r\n\r\n");
+        text(";\r\n\tboundary=\"" + boundary + "\"\r\n\r\n");
         for (DraftPart part : multipart.parts()) {
             text("--" + boundary + "\r\n");
             write("", part);

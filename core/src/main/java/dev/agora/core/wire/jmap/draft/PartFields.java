@@ -2,6 +2,7 @@ package dev.agora.core.wire.jmap.draft;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.mime.FieldValue;
 import dev.agora.core.wire.jmap.call.MethodError;
 import dev.agora.core.wire.jmap.header.HeaderProperty;
 import java.nio.charset.StandardCharsets;
@@ -20,6 +21,9 @@ final class PartFields {
     private final Set<String> names = new HashSet<>();
     private final ObjectNode part;
 
+    /** The value of a Content-Type field that the client gives; the server adds parameters to it. */
+    private String givenType = "";
+
     PartFields(ObjectNode part) {
         this.part = part;
     }
@@ -29,27 +33,36 @@ final class PartFields {
         for (Map.Entry<String, JsonNode> entry : part.properties()) {
             HeaderProperty.ofNew(entry.getKey()).ifPresent(header -> {
                 String name = header.name().toLowerCase(Locale.ROOT);
-                if (name.equals("content-transfer-encoding") || !names.add(name)) {
+                boolean isType = name.equals("content-type");
+                if (name.equals("content-transfer-encoding") || (isType && header.isAll()) || !names.add(name)) {
                     throw MethodError.invalidProperties(
                             "a part has no such field, or has it twice: " + name, entry.getKey());
                 }
-                lines.append(header.lines(entry.getValue()));
+                String line = header.lines(entry.getValue());
+                if (isType) {
+                    givenType = line.substring(line.indexOf(':') + 1).strip();
+                } else {
+                    lines.append(line);
+                }
             });
         }
         return this;
     }
 
-    /** The fields that describe the content; {@code charset} is empty where there is none. */
+    /** The media type in small letters, by its property or its field; empty when the client names none. */
+    String type() {
+        return text("type", parsedType().value()).toLowerCase(Locale.ROOT);
+    }
+
+    private FieldValue parsedType() {
+        return FieldValue.parse(givenType.replace("\r\n", ""));
+    }
+
+    /** All fields, Content-Type last; {@code charset} is empty where there is none, and {@code disposition} is a default. */
     String describing(String type, String charset, String disposition) {
-        String shown = text("disposition", disposition).toLowerCase(Locale.ROOT);
+        String shown = text("disposition", names.contains("content-disposition") ? "" : disposition)
+                .toLowerCase(Locale.ROOT);
         String name = text("name", "");
-        if (!type.isEmpty()) {
-            add(
-                    "Content-Type",
-                    token(type, "type")
-                            + (charset.isEmpty() ? "" : parameter("charset", charset))
-                            + (shown.isEmpty() && !name.isEmpty() ? parameter("name", name) : ""));
-        }
         if (!shown.isEmpty()) {
             add(
                     "Content-Disposition",
@@ -74,7 +87,26 @@ final class PartFields {
                                     .map(language -> plain(language.asText(), "language"))
                                     .toList()));
         }
-        return lines.toString();
+        return lines + "Content-Type: " + contentType(token(type, "type"), charset)
+                + (shown.isEmpty() && !name.isEmpty() ? parameter("name", name) : "") + "\r\n";
+    }
+
+    private String contentType(String type, String charset) {
+        FieldValue given = parsedType();
+        String named = given.parameter("charset");
+        boolean isSameCharset = named.isEmpty()
+                || charset.isEmpty()
+                || named.equalsIgnoreCase(charset)
+                || (charset.equals("us-ascii") && named.equalsIgnoreCase("utf-8"));
+        boolean fits = given.value().equalsIgnoreCase(type)
+                && isSameCharset
+                && given.parameter("boundary").isEmpty();
+        if (!givenType.isEmpty() && !fits) {
+            throw MethodError.invalidProperties(
+                    "Content-Type names a boundary, or another type or charset than the part has", "type");
+        }
+        return (givenType.isEmpty() ? type : givenType)
+                + (charset.isEmpty() || !named.isEmpty() ? "" : parameter("charset", charset));
     }
 
     private void add(String name, String value) {

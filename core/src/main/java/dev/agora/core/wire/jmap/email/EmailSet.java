@@ -33,28 +33,22 @@ record EmailSet(BlobAccess blobs, Sources sources, long mostOctets) implements S
     public void run(SetCall call) {
         call.createEach(email -> create(call, email));
         Map<String, EmailChange> changes = new LinkedHashMap<>();
-        call.updates()
-                .forEach((given, patch) -> plan(call, "notUpdated", given, () -> {
-                    EmailObject email = find(call, call.context().id(given));
-                    changes.put(given, new EmailPatch(patch, call.context()).of(email));
-                }));
+        call.updates().forEach((given, patch) -> {
+            String id = call.context().id(given);
+            call.attempt(
+                    "notUpdated",
+                    id,
+                    () -> changes.put(given, new EmailPatch(patch, call.context()).of(find(call, id))));
+        });
         Map<String, EmailChange> destructions = new LinkedHashMap<>();
-        call.destroys()
-                .forEach((given, id) -> plan(
-                        call,
-                        "notDestroyed",
-                        given,
-                        () -> destructions.put(
-                                given, new EmailChange.Destroy(find(call, id).id()))));
-        apply(call, changes, destructions);
-    }
-
-    private static void plan(SetCall call, String failures, String given, Runnable reading) {
-        try {
-            reading.run();
-        } catch (MethodError error) {
-            call.failed(failures, given, error);
+        for (String id : call.destroys()) {
+            call.attempt(
+                    "notDestroyed",
+                    id,
+                    () -> destructions.put(
+                            id, new EmailChange.Destroy(find(call, id).id())));
         }
+        apply(call, changes, destructions);
     }
 
     private static EmailObject find(SetCall call, String id) {
@@ -76,18 +70,19 @@ record EmailSet(BlobAccess blobs, Sources sources, long mostOctets) implements S
                 Results.require(call.context().mail().changeEmails(call.account(), all, call.condition()));
         int next = 0;
         for (String given : updates.keySet()) {
+            String id = call.context().id(given);
             outcomes.get(next++)
                     .refusal()
                     .ifPresentOrElse(
-                            refusal -> call.failed("notUpdated", given, Results.error(refusal)),
-                            () -> call.updated(given, Optional.empty()));
+                            refusal -> call.failed("notUpdated", id, Results.error(refusal)),
+                            () -> call.updated(id, Optional.empty()));
         }
-        for (String given : destructions.keySet()) {
+        for (String id : destructions.keySet()) {
             outcomes.get(next++)
                     .refusal()
                     .ifPresentOrElse(
-                            refusal -> call.failed("notDestroyed", given, Results.error(refusal)),
-                            () -> call.destroyed(call.context().id(given)));
+                            refusal -> call.failed("notDestroyed", id, Results.error(refusal)),
+                            () -> call.destroyed(id));
         }
     }
 

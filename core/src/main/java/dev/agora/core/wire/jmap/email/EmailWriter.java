@@ -161,10 +161,13 @@ final class EmailWriter {
             case "charset" -> charset(structure);
             case "disposition" ->
                 text(labels.disposition().map(FieldValue::value).map(value -> value.toLowerCase(Locale.ROOT)));
-            case "cid" -> text(labels.id().map(id -> id.replaceAll("^<|>$", "")));
+            case "cid" ->
+                text(labels.id()
+                        .map(id -> MessageIds.of(id).stream().findFirst().orElseGet(() -> id.replaceAll("^<|>$", ""))));
             case "language" ->
                 labels.language()
-                        .<JsonNode>map(value -> Json.array(List.of(value.split("[\\s,]+")), one -> one))
+                        .<JsonNode>map(value -> Json.array(
+                                List.of(FieldValue.parse(value).value().split("[\\s,]+")), one -> one))
                         .orElse(NullNode.instance);
             case "location" -> text(labels.location());
             case "headers" -> headers(content.read(part).headerBlock().fields());

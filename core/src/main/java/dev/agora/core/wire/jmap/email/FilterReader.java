@@ -144,6 +144,9 @@ final class FilterReader {
     }
 
     private static String flag(JsonNode value) {
+        if (!Keywords.isKeyword(text(value))) {
+            throw MethodError.invalid("a keyword is expected, not " + value);
+        }
         return Keywords.flag(text(value));
     }
 

@@ -20,11 +20,7 @@ final class Keywords {
 
     /** The flag of a keyword. @throws MethodError when it is none */
     static String flag(String keyword) {
-        boolean isKeyword = !keyword.isEmpty()
-                && keyword.length() <= LONGEST
-                && keyword.chars()
-                        .allMatch(letter -> letter > ' ' && letter < 0x7F && "(){]%*\"\\".indexOf(letter) < 0);
-        if (!isKeyword) {
+        if (!isKeyword(keyword)) {
             throw MethodError.invalidProperties(
                     "'" + keyword + "' is no keyword: 1 to " + LONGEST
                             + " characters of US-ASCII but ( ) { ] % * \" \\",
@@ -32,6 +28,13 @@ final class Keywords {
         }
         String lower = keyword.toLowerCase(Locale.ROOT);
         return FLAGS.getOrDefault(lower, lower);
+    }
+
+    /** Whether a message may have this keyword. */
+    static boolean isKeyword(String text) {
+        return !text.isEmpty()
+                && text.length() <= LONGEST
+                && text.chars().allMatch(letter -> letter > ' ' && letter < 0x7F && "(){]%*\"\\".indexOf(letter) < 0);
     }
 
     /** The keywords of a message. */

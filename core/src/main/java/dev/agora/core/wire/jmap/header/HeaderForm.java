@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -42,7 +41,8 @@ public enum HeaderForm {
     /** URLs without angle brackets. */
     URLS(Names.LISTS);
 
-    private static final Pattern URL = Pattern.compile("<([^<>]++)>");
+    /** A comment, or a URL as group 1. */
+    private static final Pattern URL = Pattern.compile("\\([^()]*+\\)|<([^<>]++)>");
 
     private final Set<String> fields;
 
@@ -83,7 +83,8 @@ public enum HeaderForm {
             case URLS ->
                 list(URL.matcher(line)
                         .results()
-                        .map((MatchResult match) -> match.group(1).strip())
+                        .filter(match -> match.group(1) != null)
+                        .map(match -> match.group(1).replaceAll("\\s", ""))
                         .toList());
         };
     }

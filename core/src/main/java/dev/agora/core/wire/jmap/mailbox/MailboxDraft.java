@@ -53,7 +53,7 @@ final class MailboxDraft {
                 case PARENT -> parent = Optional.of(parent(value));
                 case NAME -> name = Optional.of(name(value));
                 case "role" -> role = Optional.of(role(value));
-                case "sortOrder" -> sortOrder = Optional.of(order(value));
+                case "sortOrder" -> sortOrder = Optional.of(value.isNull() ? 0 : order(value));
                 case "isSubscribed" -> isSubscribed = Optional.of(flag(value));
                 default ->
                     throw MethodError.invalidProperties(

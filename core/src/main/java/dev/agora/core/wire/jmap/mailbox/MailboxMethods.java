@@ -62,7 +62,8 @@ public final class MailboxMethods {
         return List.of(
                 new GetMethod("Mailbox/get", Capability.MAIL, PROPERTIES, MailboxMethods::read),
                 new ChangesMethod("Mailbox/changes", Capability.MAIL, ChangeType.MAILBOX, Ids.MAILBOX),
-                new SetMethod("Mailbox/set", Capability.MAIL, ChangeType.MAILBOX, MailboxMethods::set),
+                new SetMethod(
+                        "Mailbox/set", Capability.MAIL, ChangeType.MAILBOX, call -> call.inRounds(() -> set(call))),
                 new ReadMethod("Mailbox/query", Capability.MAIL, new MailboxQuery()::call),
                 new ReadMethod("Mailbox/queryChanges", Capability.MAIL, new MailboxQueryChanges()::call));
     }
@@ -115,6 +116,7 @@ public final class MailboxMethods {
     }
 
     private static void set(SetCall call) {
+        boolean removesEmails = call.arguments().flag("onDestroyRemoveEmails");
         call.createEach(object -> {
             // RFC 8621 §2: who makes a mailbox wants to see it.
             MailboxFields fields = new MailboxDraft(call, Optional.empty())
@@ -134,12 +136,8 @@ public final class MailboxMethods {
                     .changeMailbox(call.account(), Optional.of(present.id()), fields, call.condition()));
             return Optional.empty();
         });
-        boolean removesEmails = call.arguments().flag("onDestroyRemoveEmails");
         call.destroyEach(
-                call.context()
-                        .read(
-                                call.account(),
-                                view -> lowestFirst(view, call.destroys().values())),
+                call.context().read(call.account(), view -> lowestFirst(view, call.destroys())),
                 id -> Results.require(call.context()
                         .mail()
                         .dropMailbox(call.account(), mailbox(id), removesEmails, call.condition())));

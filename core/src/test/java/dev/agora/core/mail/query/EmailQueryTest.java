@@ -1,0 +1,93 @@
+package dev.agora.core.mail.query;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.agora.core.mail.MailService;
+import dev.agora.core.mail.SingleNodeMail;
+import dev.agora.core.mail.WriteResult;
+import dev.agora.core.mail.objects.ObjectChanges;
+import dev.agora.core.model.AccountId;
+import dev.agora.core.model.ChangeType;
+import dev.agora.core.runtime.Allowance;
+import dev.agora.core.runtime.Workspace;
+import dev.agora.core.search.FoundEmails;
+import dev.agora.core.search.TextHits;
+import dev.agora.core.search.WordSearch;
+import dev.agora.core.search.Words;
+import dev.agora.core.store.command.Command;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A message arrives just after the search index has answered. */
+final class EmailQueryTest {
+    private static final AccountId ANNA = new AccountId(1);
+    private static final EmailFilter HARBOUR = new EmailFilter.HasWords(new Words(Words.Field.TEXT, "harbour"));
+
+    private SingleNodeMail node;
+
+    @BeforeEach
+    void start(@TempDir Path folder) {
+        node = new SingleNodeMail(folder);
+        node.write(new Command.CreateAccount("anna@example.org", "hash"));
+        append();
+    }
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    @Test
+    void leavesALateMessageToTheNextChanges() {
+        Found found = run(HARBOUR);
+
+        assertThat(found.ids()).containsExactly("e1");
+        assertThat(node.objects
+                        .read(ANNA, view -> view.changes(ChangeType.EMAIL, found.state()))
+                        .map(ObjectChanges::created))
+                .contains(List.of(2L));
+    }
+
+    @Test
+    void doesNotSayThatALateMessageLacksItsWords() {
+        assertThat(run(new EmailFilter.Not(List.of(HARBOUR))).ids()).isEmpty();
+    }
+
+    private Found run(EmailFilter filter) {
+        return new EmailQuery(node.objects, new OvertakenSearch(), Duration.ofSeconds(30))
+                .run(
+                        ANNA,
+                        new EmailQuery.Question(filter, List.of(), false, 10, true),
+                        new Workspace(Allowance.UNBOUNDED))
+                .orElseThrow();
+    }
+
+    private void append() {
+        byte[] message = "Subject: harbour\r\n\r\nx\r\n".getBytes(StandardCharsets.US_ASCII);
+        MailService.NewMail mail = new MailService.NewMail(node.spool(message), Set.of(), Instant.EPOCH);
+        assertThat(node.mail.append(ANNA, node.inbox(ANNA).id(), List.of(mail))).isInstanceOf(WriteResult.Done.class);
+    }
+
+    private final class OvertakenSearch implements WordSearch {
+        @Override
+        public Optional<FoundEmails> find(AccountId account, Words words, Duration timeout) {
+            Optional<FoundEmails> found = node.search.find(account, words, timeout);
+            append();
+            return found;
+        }
+
+        @Override
+        public TextHits holding(AccountId account, Words text, Duration timeout) {
+            return node.search.holding(account, text, timeout);
+        }
+    }
+}
