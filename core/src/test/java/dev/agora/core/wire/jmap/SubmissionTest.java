@@ -55,6 +55,7 @@ final class SubmissionTest extends OnJmapNode {
     @ValueSource(
             strings = {
                 "Anna B. Ärger <anna@example.org>",
+                "anna@example.org <anna@example.org>",
                 "\"anna@example.org, \\\"at\\\" [work]\"\r\n <anna@example.org>",
                 "=?UTF-8?Q?=C3=84_=40_work?= <anna@example.org> (Anna)",
                 "anna@example.org (Anna, at work), anna+news@example.org"

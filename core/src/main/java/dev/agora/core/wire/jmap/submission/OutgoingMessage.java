@@ -41,6 +41,9 @@ record OutgoingMessage(Outgoing.Letter letter, ObjectNode envelope) {
     /** RFC 5322 §3.4. Mail programs disagree on who wrote {@code boss@example.org <ann@example.org>}, and on all else that this leaves out. */
     private static final Pattern AUTHORS = Pattern.compile("(?:W(?:@W|<W@W>W)(?:,|\\z))++".replace("W", WORDS));
 
+    /** An address that is its own name, without the quotes that it would need; some mail programs write that. */
+    private static final Pattern REPEATED = Pattern.compile("\\A\\s*+([^\\s<>]++)\\s*+(?=<\\1>)");
+
     /** Fields for the sender's eyes, and those that the last delivery wrote. */
     private static final Set<String> LEFT_OUT = Set.of("bcc", "resent-bcc", "return-path", "delivered-to");
 
@@ -108,7 +111,8 @@ record OutgoingMessage(Outgoing.Letter letter, ObjectNode envelope) {
                                     "From and Sender have at most " + MOST_OCTETS_OF_AUTHORS + " octets")
                             .about("from");
                 }
-                if (!AUTHORS.matcher(field.raw()).matches()) {
+                String value = REPEATED.matcher(field.raw()).replaceFirst("");
+                if (!AUTHORS.matcher(value).matches()) {
                     throw new MethodError(
                                     "invalidEmail",
                                     field.name() + " must be addresses, each alone or as \"Name\" <address>")
