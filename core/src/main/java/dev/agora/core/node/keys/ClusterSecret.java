@@ -34,9 +34,9 @@ public record ClusterSecret(Keychain keychain, Optional<ClusterKey> configured) 
         KeyRingFile file = new KeyRingFile(directory, configured, random);
         KeyRing ring = file.read().orElseGet(() -> KeyRing.of(configured));
         if (!ring.removed().isEmpty()) {
+            // The settings may hold a later key now, so the earlier ones must stop opening the file.
             try {
-                file.keep(
-                        ring); // The settings may hold a later key now, so the earlier ones must stop opening the file.
+                file.keep(ring);
             } catch (IOException failed) {
                 log.warn(
                         "removed cluster keys may open this node's key file until its next start: {}",

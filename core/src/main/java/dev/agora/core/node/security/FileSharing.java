@@ -43,7 +43,6 @@ final class FileSharing implements AutoCloseable {
         }
         String names = String.join(", ", file.names());
         try {
-
             if (stored.offer(file)) {
                 log.info("the certificate for {} in this node's files is stored for all nodes", names);
                 announce.accept(file);

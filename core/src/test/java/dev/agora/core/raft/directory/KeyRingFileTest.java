@@ -71,9 +71,7 @@ class KeyRingFileTest {
         bytes[9] ^= 1;
         Files.write(path, bytes);
 
-        assertThatThrownBy(() -> file.read())
-                .hasMessageContaining("cluster.keys")
-                .hasMessageContaining("remove it");
+        assertThatThrownBy(file::read).hasMessageContaining("cluster.keys").hasMessageContaining("remove it");
     }
 
     private KeyRingFile file(ClusterKey configured) {

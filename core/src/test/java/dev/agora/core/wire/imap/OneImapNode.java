@@ -45,7 +45,7 @@ abstract class OneImapNode {
         start(new SingleNodeMail(folder));
     }
 
-    void start(SingleNodeMail made) {
+    final void start(SingleNodeMail made) {
         node = made;
         node.useLatestFormat();
         account = ((OperationResult.AccountChanged) node.write(new Command.CreateAccount("anna", "hash"))).account();
