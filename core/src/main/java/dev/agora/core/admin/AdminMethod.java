@@ -123,8 +123,8 @@ public record AdminMethod(
                     StateCheck.ARGUMENT),
             change(
                     "x:Account/issueToken",
-                    "Makes a token by which a program uses JMAP without the password; it does not open the administration. It ends when the password is changed.",
-                    "{\"address\":\"ada@example.org\",\"days\":90}",
+                    "Makes a token by which a program uses JMAP without the password; with admin, one for this API alone. It ends when the password is changed.",
+                    "{\"address\":\"ada@example.org\",\"days\":90,\"admin\":false}",
                     "made a token for {address}"),
             local(
                     "x:Account/signIn",

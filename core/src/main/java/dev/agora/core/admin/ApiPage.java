@@ -16,6 +16,8 @@ public final class ApiPage {
               -d '{"using":["urn:ietf:params:jmap:core"],"methodCalls":[["x:Cluster/get",{},"0"]]}'
             ```
 
+            A script need not hold the password: `agora account token ada@example.org --admin` prints a token for `Authorization: Bearer`. It opens this API alone, with the role that the account has at each call.
+
             A result that is a list comes as `{"list":[…]}`, one that is a text as `{"value":"…"}`. What cannot be done is answered by an error of the type `refused`,
             whose `description` says why and what to do. `/events` is an event source (`text/event-stream`) of what the nodes tell each other. `/healthz/live` and
             `/healthz/ready` need no login.

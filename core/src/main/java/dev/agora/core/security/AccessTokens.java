@@ -19,8 +19,10 @@ import java.util.Optional;
 public record AccessTokens(SecretSealer sealer, Authenticator accounts, WallClock clock) {
     /** The purpose for which a token is valid. */
     public enum Use {
-        /** In a field of a request. */
+        /** In the Authorization field of a request of JMAP. */
         PROGRAM,
+        /** In the Authorization field of a request to the administration. It gives what the account's role allows at that moment. */
+        ADMINISTRATION,
         /** In the cookie of the administration's pages. */
         SESSION,
         /** In the link by which the command line signs an administrator in, once. */

@@ -201,7 +201,7 @@ class MainTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             account role a viewer             | x:Account/setRole        | {role:'viewer',address:'a'}
-            account token a                   | x:Account/issueToken     | {days:90,address:'a'}
+            account token a --admin           | x:Account/issueToken     | {days:90,admin:true,address:'a'}
             account quota a 2KB               | x:Account/setQuota       | {octets:2000,address:'a'}
             account alias a b --remove        | x:Account/setAlias       | {alias:'b',present:false,address:'a'}
             account share a b --read-only     | x:Account/share          | {with:'b',sharing:'READ',address:'a'}

@@ -25,9 +25,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Authenticates an administrator: by a session cookie, which is valid on all nodes, or by the account's own password.
- * A session ends with that password. App passwords and the tokens of JMAP are for mail, and are not taken. Safe for all
- * threads; may block.
+ * Authenticates an administrator: by a session cookie, which is valid on all nodes, by the account's own password, or by a token for the administration.
+ * Sessions and tokens end with that password. App passwords and the tokens of JMAP are for mail, and are not taken. Safe for all threads; may block.
  */
 public final class SignIn {
     /** How long a link of the command line is good. */
@@ -71,7 +70,7 @@ public final class SignIn {
     Administrator require(HttpExchange exchange) throws RequestError {
         Optional<String> session = cookie(exchange);
         if (session.isEmpty() || exchange.request().field("Authorization").isPresent()) {
-            return administrator(login.byPassword(exchange));
+            return administrator(login.user(exchange, Use.ADMINISTRATION));
         }
         if (!exchange.request().is("GET")) {
             requireOwnPage(exchange);

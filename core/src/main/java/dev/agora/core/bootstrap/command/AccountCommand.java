@@ -66,9 +66,15 @@ final class AccountCommand extends CommandGroup {
     void token(
             @Mixin OnAccount account,
             @Option(names = "--days", defaultValue = "90", description = "How long it is good; 90 days unless given.")
-                    int days) {
+                    int days,
+            @Option(
+                            names = "--admin",
+                            description = "For the administration's API in place of JMAP; the account needs a role.")
+                    boolean admin) {
         account.call(
-                "x:Account/issueToken", NodeOptions.noArguments().put("days", days), result -> result.asText() + "\n");
+                "x:Account/issueToken",
+                NodeOptions.noArguments().put("days", days).put("admin", admin),
+                result -> result.asText() + "\n");
     }
 
     @Command(

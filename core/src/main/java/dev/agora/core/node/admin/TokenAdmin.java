@@ -6,6 +6,7 @@ import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.AdminHandler;
 import dev.agora.core.admin.web.SignIn;
 import dev.agora.core.security.AccessTokens;
+import dev.agora.core.security.AccessTokens.Use;
 import dev.agora.core.security.AccountService;
 import dev.agora.core.security.AdminRole;
 import dev.agora.core.security.Authenticator.LoginOutcome;
@@ -33,8 +34,11 @@ public record TokenAdmin(
 
     JsonNode token(JsonNode arguments) throws AdminException {
         Duration validity = validity(arguments);
-        LoginOutcome.Accepted user = vouch(AdminHandler.required(arguments, "address"));
-        return JSON.textNode(tokens.issue(user.account(), user.credential(), AccessTokens.Use.PROGRAM, validity));
+        String address = AdminHandler.required(arguments, "address");
+        boolean isForAdministration = arguments.path("admin").asBoolean();
+        LoginOutcome.Accepted user = isForAdministration ? vouchWithRole(address) : vouch(address);
+        Use use = isForAdministration ? Use.ADMINISTRATION : Use.PROGRAM;
+        return JSON.textNode(tokens.issue(user.account(), user.credential(), use, validity));
     }
 
     /** A link that signs in to the web interface once: the account that is named, else the first administrator. */
@@ -50,13 +54,18 @@ public record TokenAdmin(
                         .orElseThrow(() -> new AdminException("no account is an administrator yet:"
                                 + " make one with 'agora account role ADDRESS admin'"))
                 : named;
+        LoginOutcome.Accepted user = vouchWithRole(address);
+        String token = signIn.link(user.account(), user.credential());
+        return JSON.objectNode().put("address", address).put("url", url + "#sign-in=" + token);
+    }
+
+    private LoginOutcome.Accepted vouchWithRole(String address) throws AdminException {
         LoginOutcome.Accepted user = vouch(address);
         if (accounts.role(user.account()) == AdminRole.NONE) {
             throw new AdminException(address + " is a mail account without a role: 'agora account role " + address
                     + " admin' gives it one");
         }
-        String token = signIn.link(user.account(), user.credential());
-        return JSON.objectNode().put("address", address).put("url", url + "#sign-in=" + token);
+        return user;
     }
 
     private LoginOutcome.Accepted vouch(String address) throws AdminException {

@@ -145,7 +145,7 @@ public final class JmapService implements HttpService {
                     Replies.json(exchange, 200, session.of(user(exchange, "GET"), exchange.request()));
                     return HttpBody.IGNORED;
                 }
-                User user = login.user(exchange);
+                User user = login.user(exchange, Use.PROGRAM);
                 if (!exchange.request().contentType().equals("application/json")) {
                     throw RequestError.of("notJSON", "the content type must be application/json");
                 }
@@ -215,7 +215,7 @@ public final class JmapService implements HttpService {
     /** Who asks, by a method that there is. */
     private User user(HttpExchange exchange, String method) throws RequestError {
         RequestError.requireMethod(exchange.request(), method);
-        return login.user(exchange);
+        return login.user(exchange, Use.PROGRAM);
     }
 
     /** The same where browsers come by a URL alone. */

@@ -19,20 +19,20 @@ public record Login(Authenticator authenticator, AccessTokens tokens) {
 
     private static final String BEARER = "Bearer ";
 
-    /** The user, by a token or a password. @throws RequestError when there is none, or it cannot be known now */
-    User user(HttpExchange exchange) throws RequestError {
+    /** The user, by a password or a token for this use. @throws RequestError when there is none, or it cannot be known now */
+    public User user(HttpExchange exchange, Use use) throws RequestError {
         Optional<String> token = credentials(exchange, BEARER);
         if (token.isEmpty()) {
             return byPassword(exchange);
         }
         return known(
                 exchange,
-                tokens.verify(token.get(), Use.PROGRAM),
-                "this token is none of this cluster, or too old, or the account's password was changed");
+                tokens.verify(token.get(), use),
+                "this token is too old, or of another cluster, or the account's password was changed;"
+                        + " and the administration takes only those of 'agora account token --admin', which JMAP does not take");
     }
 
-    /** The same where no token is taken. */
-    public User byPassword(HttpExchange exchange) throws RequestError {
+    private User byPassword(HttpExchange exchange) throws RequestError {
         String pair = decode(credentials(exchange, "Basic ")
                 .orElseThrow(() -> RequestError.http(401, "log in with the account's address and password")));
         int colon = pair.indexOf(':');
@@ -45,7 +45,7 @@ public record Login(Authenticator authenticator, AccessTokens tokens) {
                 "wrong name or password");
     }
 
-    /** The same where the URL may have a token for this use, as the session object gives it. */
+    /** The user of JMAP where the URL may have a token for this use, as the session object gives it. */
     User linked(HttpExchange exchange, Use use) throws RequestError {
         HttpRequest request = exchange.request();
         String token = request.parameter(PARAMETER);
@@ -55,7 +55,7 @@ public record Login(Authenticator authenticator, AccessTokens tokens) {
                 && !request.isOfOwnPage()
                 && credentials(exchange, BEARER).isEmpty();
         if (!needsToken && (token.isEmpty() || request.field("Authorization").isPresent())) {
-            return user(exchange);
+            return user(exchange, Use.PROGRAM);
         }
         return known(
                 exchange,

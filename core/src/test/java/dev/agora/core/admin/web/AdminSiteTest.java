@@ -287,13 +287,16 @@ final class AdminSiteTest {
     }
 
     @Test
-    void takesAPasswordAndNoTokenForMail() throws Exception {
+    void takesItsOwnTokenAndNoneForMail() throws Exception {
         LoginOutcome.Accepted ada = (LoginOutcome.Accepted) node.accounts.vouch(ADMIN);
         String token = tokens.issue(ada.account(), ada.credential(), AccessTokens.Use.PROGRAM, Duration.ofDays(1));
+        String own = tokens.issue(ada.account(), ada.credential(), AccessTokens.Use.ADMINISTRATION, Duration.ofDays(1));
         String basic = Base64.getEncoder().encodeToString((ADMIN + ":" + PASSWORD).getBytes(StandardCharsets.UTF_8));
 
         assertThat(send("GET", "/session", "", "Authorization", "Basic " + basic)
                         .statusCode())
+                .isEqualTo(200);
+        assertThat(send("GET", "/session", "", "Authorization", "Bearer " + own).statusCode())
                 .isEqualTo(200);
         assertThat(send("GET", "/session", "", "Authorization", "Bearer " + token)
                         .statusCode())
@@ -338,11 +341,11 @@ final class AdminSiteTest {
                 send("POST", "/session", form, "Origin", site),
                 send("POST", "/session", link, "Origin", site),
                 send("POST", "/api", call, "Authorization", "Basic " + basic),
-                send("POST", "/api", call, "Authorization", "Bearer " + token.apply(AccessTokens.Use.PROGRAM)),
+                send("POST", "/api", call, "Authorization", "Bearer " + token.apply(AccessTokens.Use.ADMINISTRATION)),
                 send("GET", "/events", "", "Cookie", "agora-test=" + token.apply(AccessTokens.Use.SESSION)),
                 send("POST", "/api", call, "Authorization", "Bearer " + token.apply(AccessTokens.Use.LINK)));
 
-        assertThat(answers).map(HttpResponse::statusCode).containsExactly(403, 403, 403, 401, 403, 401);
+        assertThat(answers).map(HttpResponse::statusCode).containsExactly(403, 403, 403, 403, 403, 401);
         assertThat(answers.getFirst().body()).contains("an app password is for mail alone");
     }
 

@@ -1,0 +1,75 @@
+package dev.agora.core.node.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.agora.core.admin.AdminException;
+import dev.agora.core.admin.web.SignIn;
+import dev.agora.core.crypto.KeyRing;
+import dev.agora.core.crypto.SecretSealer;
+import dev.agora.core.crypto.TestKeys;
+import dev.agora.core.mail.SingleNodeMail;
+import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.runtime.WallClock;
+import dev.agora.core.security.AccessTokens;
+import dev.agora.core.security.AccessTokens.Use;
+import dev.agora.core.security.AdminRole;
+import dev.agora.core.security.Authenticator.LoginOutcome;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Which tokens an administrator can make, and what each opens. */
+final class TokenAdminTest {
+    private static final String ADA = "ada@example.org";
+
+    private SingleNodeMail node;
+    private AccessTokens tokens;
+
+    @BeforeEach
+    void start(@TempDir Path folder) {
+        node = new SingleNodeMail(folder);
+        node.accounts.add(ADA, "a good password");
+        KeyRing ring = KeyRing.of(TestKeys.named("a key of these tests"));
+        tokens = new AccessTokens(
+                new SecretSealer(ring, RandomSource.secure()::bytes), node.accounts, WallClock.system());
+    }
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    @Test
+    void makesEachTokenForOneUse() throws AdminException {
+        node.accounts.edit(ADA).setRole(AdminRole.VIEWER);
+
+        assertThat(uses(issue(false))).containsExactly(Use.PROGRAM);
+        assertThat(uses(issue(true))).containsExactly(Use.ADMINISTRATION);
+    }
+
+    @Test
+    void refusesATokenForTheAdministrationToAMailAccount() {
+        assertThatThrownBy(() -> issue(true)).hasMessageContaining("agora account role " + ADA);
+    }
+
+    private String issue(boolean isForAdministration) throws AdminException {
+        SignIn signIn = new SignIn(node.accounts, tokens, node.accounts::role, () -> "test");
+        return new TokenAdmin(node.accounts, tokens, signIn, Optional::empty)
+                .token(JsonNodeFactory.instance
+                        .objectNode()
+                        .put("address", ADA)
+                        .put("days", 1)
+                        .put("admin", isForAdministration))
+                .asText();
+    }
+
+    private Stream<Use> uses(String token) {
+        return Stream.of(Use.values()).filter(use -> tokens.verify(token, use) instanceof LoginOutcome.Accepted);
+    }
+}
