@@ -64,6 +64,7 @@ class WebIT {
                 page.awaitText("agora-coordinator-nats");
                 page.choose("NATS");
                 page.fill("Addresses", "127.0.0.1:" + broker.port());
+                page.fill("Auth secret", "for this server alone");
                 page.press("Test connection");
                 page.awaitText("Works.");
                 cluster.node(2).run("coordinator", "set", "--type", "Disabled");
@@ -73,6 +74,7 @@ class WebIT {
 
                 page.press("Switch all nodes");
                 page.awaitText("All nodes use it.");
+                removesAStoredSecret(page, broker);
 
                 cluster.node(3).kill();
                 page.go("Overview");
@@ -95,6 +97,15 @@ class WebIT {
         assertThatThrownBy(() -> node.ask("x:Coordinator/test", misshapen)).hasMessageContaining("need a type");
         assertThatThrownBy(() -> node.ask("x:Account/delete", mailOnly.put("ifinstate", "0")))
                 .hasMessageContaining("did you mean 'ifInState'?");
+    }
+
+    private static void removesAStoredSecret(WebPage page, BrokerProcess broker) {
+        page.fill("Addresses", "localhost:" + broker.port());
+        page.press("Test connection");
+        page.awaitText("type them again, or remove them");
+        page.tick("Remove the stored");
+        page.press("Test connection");
+        page.awaitText("Works.");
     }
 
     /** One range is blocked already, and it sorts first. */

@@ -144,6 +144,10 @@ public final class WebPage implements AutoCloseable {
                 .check(new Locator.CheckOptions().setForce(true));
     }
 
+    void tick(String label) {
+        page.getByLabel(label).check();
+    }
+
     void press(String button) {
         page.getByRole(
                         AriaRole.BUTTON,

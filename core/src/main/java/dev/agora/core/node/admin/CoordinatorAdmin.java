@@ -188,8 +188,8 @@ public final class CoordinatorAdmin {
                 (key, value) -> value.equals(EffectiveSetting.HIDDEN) ? stored.getOrDefault(key, value) : value);
         boolean isMoved = servers.stream().anyMatch(key -> !Objects.equals(fields.get(key), stored.get(key)));
         if (isMoved && !fields.equals(given)) {
-            throw new AdminException("stored secrets go only to the servers that they were given for: type them again,"
-                    + " or leave them out with 'agora coordinator set'");
+            throw new AdminException(
+                    "stored secrets go only to the servers that they were given for: type them again, or remove them");
         }
         return fields;
     }

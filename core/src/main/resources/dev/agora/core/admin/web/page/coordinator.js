@@ -51,7 +51,9 @@ function field(property, fields) {
     : html`<input name=${key} type=${secret ? 'password' : 'text'} autocomplete="off" spellcheck="false" ?required=${required && value !== KEPT}
         inputmode=${type === 'number' || type === 'duration' ? 'numeric' : 'text'} placeholder=${hint}
         .value=${value === KEPT ? '' : isList(type) ? value.replaceAll(';', ', ') : value} aria-describedby="help-${key}">`;
-  return html`<label>${words(key)}${isList(type) && property.maximum > 1 ? html`<small>several with a comma</small>` : nothing}${input}${help}</label>`;
+  const removal = html`<label class="check"><input type="checkbox" name="remove ${key}"><span>Remove the stored “${words(key)}”</span></label>`;
+  return html`<label>${words(key)}${isList(type) && property.maximum > 1 ? html`<small>several with a comma</small>` : nothing}${input}${help}</label>
+    ${value === KEPT && !required ? removal : nothing}`;
 }
 
 /** What the form says, as the API takes it; what is empty stays at its default. */
@@ -63,11 +65,18 @@ function given(form, type, fields) {
       if (String(input.checked) !== property.default) values[property.key] = String(input.checked);
     } else if (input.value.trim() !== '') {
       values[property.key] = isList(property.type) ? input.value.split(/[\s,;]+/).filter(Boolean).join(';') : input.value.trim();
-    } else if (fields[property.key] === KEPT) {
+    } else if (fields[property.key] === KEPT && !form.elements[`remove ${property.key}`]?.checked) {
       values[property.key] = KEPT;
     }
   }
   return { type: type.type, fields: values };
+}
+
+/** Once secrets are stored, the page does not keep them. */
+function emptySecrets(form, type) {
+  for (const input of form.elements) {
+    if (type.properties.some(({ key, secret }) => secret && key === input.name)) input.value = '';
+  }
 }
 
 async function test(form, type, fields, draw) {
@@ -101,6 +110,7 @@ async function change(form, type, fields, ifInState, { draw, refresh }) {
   let outcome;
   try {
     const result = await call('x:Coordinator/set', { ...given(form, type, fields), ifInState });
+    if (result.outcome !== 'rolled back') emptySecrets(form, type);
     outcome = {
       switched: html`<b>Done.</b> All nodes use it.`,
       unchanged: html`It is in use like that already.`,
