@@ -129,7 +129,8 @@ final class EmailChanges {
         return places;
     }
 
-    private static boolean isDropped(AccountEdit edit, MailboxId mailbox) {
+    /** Whether a mailbox is deleted, though its messages may not have left it yet. */
+    static boolean isDropped(AccountEdit edit, MailboxId mailbox) {
         Optional<StoredMailbox> found = edit.mailboxes().find(mailbox);
         found.ifPresent(edit.load()::add);
         return found.map(StoredMailbox::isDropped).orElse(true);

@@ -19,6 +19,7 @@ import dev.agora.core.store.command.OperationResult;
 import dev.agora.core.store.command.OperationResult.MessagesChanged;
 import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.StoredEmail;
+import dev.agora.core.store.row.StoredEmail.Membership;
 import dev.agora.core.store.row.Table;
 import dev.agora.core.store.row.UidBlock;
 import java.util.ArrayList;
@@ -162,7 +163,7 @@ final class Jobs {
             removed.add(uid.value());
             // Another client may have expunged or moved a copy meanwhile.
             reads.present(job.mailbox(), uid)
-                    .filter(copy -> !keepsLastPlaces || !isLastPlace(copy, job.mailbox()))
+                    .filter(copy -> !keepsLastPlaces || !isLastPlace(edit, copy, job.mailbox()))
                     .ifPresent(copy -> MessageChanges.remove(edit, copy, job.mailbox()));
         }
         begin(
@@ -173,15 +174,16 @@ final class Jobs {
     }
 
     /**
-     * Whether a copy is all that is left of its original, which a client may have removed because it saw the copy. A copy that is a message of its own arrived
+     * Whether a copy is all that will be left of its original, which a client may have removed because it saw the copy. A copy that is a message of its own arrived
      * together with its place, and does not count.
      */
-    private static boolean isLastPlace(StoredEmail copy, MailboxId mailbox) {
-        return copy.mailboxes().size() == 1
-                && copy.in(mailbox)
-                        .orElseThrow()
-                        .changed()
-                        .isAfter(copy.changes().arrived());
+    private static boolean isLastPlace(AccountEdit edit, StoredEmail copy, MailboxId mailbox) {
+        Membership own = copy.in(mailbox).orElseThrow();
+        return own.changed().isAfter(copy.changes().arrived())
+                && copy.mailboxes().entrySet().stream()
+                        .filter(other -> !other.getKey().equals(mailbox))
+                        .allMatch(other -> (other.getValue().isDeleted() && !own.isDeleted())
+                                || EmailChanges.isDropped(edit, other.getKey()));
     }
 
     /** Removes messages of a mailbox without a name; then what else it had, and the mailbox. */

@@ -194,19 +194,49 @@ final class OvertakenJobsTest {
         assertThat(changed(copy).copied()).isEqualTo(UidSet.range(1, MESSAGES - 1));
     }
 
-    /** The target has the last message already, so its copy needs room. JMAP has moved the first one to where its copy was. */
+    /** JMAP has moved the first message to where its copy was. */
     @Test
     void keepsACopyThatHasBecomeTheOnlyPlaceOfItsMessage() {
-        apply(new Command.FormatVersion(LogFormats.OVERTAKEN_JOBS));
-        apply(change(source, UidSet.of(MESSAGES), new Change.CopyTo(target)));
-        apply(new Command.SetQuota("ann", MESSAGES));
-        OperationId copy = begin(new Change.CopyTo(target));
+        OperationId copy = beginACopyThatWillExceedTheQuota();
         update(new SetEdit<>(false, List.of(), List.of()), SetEdit.replace(List.of(target)));
 
         assertRefused(finish(copy), Reason.OVER_QUOTA);
 
         assertThat(uids(target)).isEqualTo(UidSet.of(1, 2));
         assertThat(octets()).isEqualTo(MESSAGES);
+    }
+
+    @Test
+    void keepsACopyWhoseOriginalIsMarkedDeleted() {
+        OperationId copy = beginACopyThatWillExceedTheQuota();
+        apply(change(
+                source,
+                UidSet.of(1),
+                new Change.SetFlags(Command.FlagMode.ADD, List.of("\\Deleted"), Optional.empty())));
+
+        assertRefused(finish(copy), Reason.OVER_QUOTA);
+
+        assertThat(uids(target)).isEqualTo(UidSet.of(1, 2));
+    }
+
+    @Test
+    void keepsTheCopiesWhoseSourceIsBeingDeleted() {
+        OperationId copy = beginACopyThatWillExceedTheQuota();
+        OperationId deletion = random.operationId();
+        apply(deletion, new Command.DeleteMailbox(ANN, "Drafts"));
+
+        assertRefused(finish(copy), Reason.OVER_QUOTA);
+        finish(deletion);
+
+        assertThat(uids(target).size()).isGreaterThan(500);
+    }
+
+    /** The target has the last message already, so its copy needs room. */
+    private OperationId beginACopyThatWillExceedTheQuota() {
+        apply(new Command.FormatVersion(LogFormats.OVERTAKEN_JOBS));
+        apply(change(source, UidSet.of(MESSAGES), new Change.CopyTo(target)));
+        apply(new Command.SetQuota("ann", MESSAGES));
+        return begin(new Change.CopyTo(target));
     }
 
     @Test
