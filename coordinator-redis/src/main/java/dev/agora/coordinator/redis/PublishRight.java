@@ -18,18 +18,19 @@ import java.nio.charset.StandardCharsets;
  * @param step the command
  */
 record PublishRight(String step) implements ProtocolKeyword {
-    /** Throws the server's refusal when the user may not; one whose rights do not tell finds out by publishing. */
-    static void require(StatefulRedisConnection<String, Payload> connection, String topic) {
+    /** Throws the server's refusal when the user may not publish. Returns false when the user may not ask, and so finds out only by publishing. */
+    static boolean confirm(StatefulRedisConnection<String, Payload> connection, String topic) {
         RedisCommands<String, Payload> server = connection.sync();
         try {
             server.dispatch(new PublishRight("MULTI"), new StatusOutput<>(CODEC));
         } catch (RedisCommandExecutionException mayNotAsk) {
-            return; // Outside a transaction the next step would publish.
+            return false; // Outside a transaction the next step would publish.
         }
         try {
             CommandArgs<String, Payload> nothing =
                     new CommandArgs<>(CODEC).addKey(topic).addValue(Payload.EMPTY);
             server.dispatch(new PublishRight("PUBLISH"), new StatusOutput<>(CODEC), nothing);
+            return true;
         } finally {
             server.dispatch(new PublishRight("DISCARD"), new StatusOutput<>(CODEC));
         }

@@ -53,8 +53,8 @@ record RedisDialler(String topic, RedisSettings.Times times, RedisConnector conn
                                 + " is a sentinel; choose the type RedisSentinel, or mend the port");
             }
             finder.look(server, publishing);
-            PublishRight.require(publishing, topic);
-            link = new RedisLink(this, server, publishing, connector.subscribing(server), arriving);
+            boolean canAskRight = PublishRight.confirm(publishing, topic);
+            link = new RedisLink(this, server, canAskRight, publishing, connector.subscribing(server), arriving);
             return link;
         } catch (RedisException e) {
             throw RedisErrors.subscribing(e, topic, server);

@@ -23,6 +23,7 @@ import java.util.stream.Stream;
 final class RedisLink implements Link {
     private final RedisDialler dialler;
     private final RedisServer server;
+    private final boolean canAskRight; // whether a new link learns of the right to publish without publishing
     private final StatefulRedisConnection<String, Payload> publishing;
     private final BlockingQueue<String> loss = new ArrayBlockingQueue<>(1); // the first reason counts
     private final Pulse publishingPulse;
@@ -35,11 +36,13 @@ final class RedisLink implements Link {
     RedisLink(
             RedisDialler dialler,
             RedisServer server,
+            boolean canAskRight,
             StatefulRedisConnection<String, Payload> publishing,
             StatefulRedisPubSubConnection<String, Payload> subscribing,
             Inboxes arriving) {
         this.dialler = dialler;
         this.server = server;
+        this.canAskRight = canAskRight;
         this.publishing = publishing;
         this.publishingPulse = new Pulse("the publishing connection", publishing, loss::offer);
         this.subscribingPulse = new Pulse("the subscribed connection", subscribing, loss::offer);
@@ -87,7 +90,8 @@ final class RedisLink implements Link {
             throw lost(lost);
         }
         String refused = refusal;
-        if (!refused.isEmpty()
+        if (canAskRight
+                && !refused.isEmpty()
                 && System.nanoTime() - refusedNanos > dialler.times().connect().toNanos()) {
             // Nothing was published since, so only a new link shows whether the right is back.
             throw CoordinatorException.config("NO_RIGHT", refused);

@@ -14,6 +14,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -140,6 +141,9 @@ class RedisRefusalTest {
             node.publish("refused");
 
             node.awaitTrouble("NOPERM", "+publish");
+            await().during(Duration.ofSeconds(3))
+                    .atMost(PATIENCE)
+                    .until(() -> node.coordinator().health() instanceof CoordinatorHealth.Degraded);
             open.command("ACL SETUSER later +publish");
             await().atMost(PATIENCE).until(() -> {
                 node.publish("taken");
