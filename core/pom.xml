@@ -66,4 +66,8 @@
         <executions><execution><goals><goal>generate</goal></goals></execution></executions></plugin>
     </plugins>
   </build>
+  <profiles>
+    <!-- ./verify runs Error Prone over this module beside its tests, which would else wait two minutes for it. -->
+    <profile><id>core-checked-apart</id><properties><epExtra>-XepDisableAllChecks</epExtra></properties></profile>
+  </profiles>
 </project>
