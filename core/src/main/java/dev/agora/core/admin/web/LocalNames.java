@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 /**
  * Guards a port without TLS against DNS rebinding: a foreign page whose name suddenly means the loopback address could
  * read metrics and guess passwords, and loopback is never blocked. Such a request has the foreign name and this port in
- * {@code Host}. A proxy passes its own port on, and is let through. Safe for all threads.
+ * {@code Host}. A proxy on another port passes that port on, and is let through. Safe for all threads.
  */
 public final class LocalNames implements HttpService {
     /** Names that no DNS server decides: addresses, and localhost (RFC 6761 §6.3). */
@@ -36,7 +36,11 @@ public final class LocalNames implements HttpService {
             return behind.begin(exchange);
         }
         AdminReplies.problem(
-                exchange, RequestError.http(421, "this port answers to localhost and to its address, not to " + host));
+                exchange,
+                RequestError.http(
+                        421,
+                        "this port answers to localhost and to its address, not to " + host
+                                + "; a proxy in front must use another port number"));
         return HttpBody.IGNORED;
     }
 
