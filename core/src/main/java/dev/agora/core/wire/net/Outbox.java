@@ -53,7 +53,8 @@ final class Outbox {
     boolean send(ByteBuffer bytes) {
         for (int from = bytes.position(); from < bytes.limit() && channel.isOpen(); from += PIECE_BYTES) {
             ChannelFuture written = add(bytes.slice(from, Math.min(PIECE_BYTES, bytes.limit() - from)));
-            channel.flush();
+            channel.eventLoop()
+                    .execute(channel::flush); // Called here, it would leave five objects with the channel for good.
             if (!hasRoom() && !awaitWhileReading(written)) {
                 return false;
             }

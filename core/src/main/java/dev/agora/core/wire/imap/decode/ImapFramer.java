@@ -34,7 +34,7 @@ public final class ImapFramer {
 
     private FrameLimits limits;
     private Allowance allowance;
-    private final List<Octets> lines = new ArrayList<>();
+    private final List<Octets> lines = new ArrayList<>(1);
     private final List<Octets> literals = new ArrayList<>();
     private byte[] room = NOTHING;
     private int used;

@@ -31,7 +31,7 @@ public final class ImapWriter {
     private static final List<String> MONTHS =
             List.of("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec");
 
-    private final List<ByteBuffer> done = new ArrayList<>();
+    private final List<ByteBuffer> done = new ArrayList<>(1);
     private ByteArrayOutputStream current = new ByteArrayOutputStream();
     private boolean utf8;
     private long size;
