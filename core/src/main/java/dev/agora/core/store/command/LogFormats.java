@@ -44,7 +44,7 @@ public record LogFormats(int highest, Map<Class<? extends Command>, Integer> sin
 
     /**
      * From this format on, a COPY also copies the messages that leave its source while it runs, and a refused one removes no message's last place. A mailbox
-     * that is being deleted does not hinder changes of its messages (ADR 79).
+     * that is being deleted does not hinder changes of its messages (ADR 76).
      */
     public static final int OVERTAKEN_JOBS = 12;
 

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Counts connections and enforces three limits: per server, per process, and per address for connections without a
  * login. The process limit leaves descriptors for files. When server or process is full, the account that holds the most connections
- * gives up its oldest one for each newcomer (ADR 81). Safe for all threads.
+ * gives up its oldest one for each newcomer (ADR 77). Safe for all threads.
  */
 final class Guests {
     private static final int ADDRESSES = 16;
