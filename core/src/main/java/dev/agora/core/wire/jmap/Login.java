@@ -28,8 +28,8 @@ public record Login(Authenticator authenticator, AccessTokens tokens) {
         return known(
                 exchange,
                 tokens.verify(token.get(), use),
-                "this token is too old, or of another cluster, or the account's password was changed;"
-                        + " and the administration takes only those of 'agora account token --admin', which JMAP does not take");
+                "this token is too old, or of another cluster or use, or the account's password was changed:"
+                        + " 'agora account token' makes one for JMAP, and with --admin one for the administration");
     }
 
     private User byPassword(HttpExchange exchange) throws RequestError {

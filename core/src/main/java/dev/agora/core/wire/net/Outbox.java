@@ -53,8 +53,8 @@ final class Outbox {
     boolean send(ByteBuffer bytes) {
         for (int from = bytes.position(); from < bytes.limit() && channel.isOpen(); from += PIECE_BYTES) {
             ChannelFuture written = add(bytes.slice(from, Math.min(PIECE_BYTES, bytes.limit() - from)));
-            channel.eventLoop()
-                    .execute(channel::flush); // Called here, it would leave five objects with the channel for good.
+            // A flush from this thread would make Netty keep five more objects for the connection.
+            channel.eventLoop().execute(channel::flush);
             if (!hasRoom() && !awaitWhileReading(written)) {
                 return false;
             }
