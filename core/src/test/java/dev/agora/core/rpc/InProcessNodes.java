@@ -10,6 +10,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 
 /** Node RPC between nodes of one process; nodes may be cut off. */
 public final class InProcessNodes {
@@ -22,6 +24,18 @@ public final class InProcessNodes {
     public volatile Duration eachKibibyte = Duration.ZERO;
 
     private final Map<String, NodeRpc.Handler> handlers = new ConcurrentHashMap<>();
+
+    /** Each running handler holds the read lock, which also guards {@link #isStopped}. */
+    private final ReadWriteLock running = new ReentrantReadWriteLock();
+
+    private boolean isStopped;
+
+    /** Waits for the handlers that run, and drops the calls that are still on their way. */
+    public void stop() {
+        running.writeLock().lock();
+        isStopped = true;
+        running.writeLock().unlock();
+    }
 
     /** Runs a node's handler on the caller's thread. */
     public byte[] handle(NodeId node, String method, byte[] request) {
@@ -44,13 +58,25 @@ public final class InProcessNodes {
                     return CompletableFuture.failedFuture(
                             new RpcException(RpcException.Kind.NOT_SENT, "node " + node + " is cut off", null));
                 }
-                CompletableFuture<byte[]> answer = carried(request).thenApplyAsync(_ -> handler.handle(self, request));
+                CompletableFuture<byte[]> answer = carried(request).thenApplyAsync(_ -> arrive(handler, self, request));
                 return eachKibibyte.isZero()
                         ? answer
                         : answer.thenCompose(InProcessNodes.this::carried)
                                 .orTimeout(timeout.toNanos(), TimeUnit.NANOSECONDS);
             }
         };
+    }
+
+    private byte[] arrive(NodeRpc.Handler handler, NodeId caller, byte[] request) {
+        running.readLock().lock();
+        try {
+            if (isStopped) {
+                throw new IllegalStateException("the nodes have stopped");
+            }
+            return handler.handle(caller, request);
+        } finally {
+            running.readLock().unlock();
+        }
     }
 
     private CompletableFuture<byte[]> carried(byte[] bytes) {

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
@@ -41,10 +42,12 @@ final class BlobServer {
 
     private final BlobFiles files;
     private final Duration patience;
+    private final Executor checkers;
     private final Map<Path, CompletableFuture<Boolean>> checks = new ConcurrentHashMap<>();
 
-    BlobServer(BlobFiles files, Duration callTimeout) {
+    BlobServer(BlobFiles files, Duration callTimeout, Executor checkers) {
         this.files = files;
+        this.checkers = checkers;
         this.patience = callTimeout.dividedBy(2);
     }
 
@@ -117,7 +120,7 @@ final class BlobServer {
         return checks.computeIfAbsent(incoming, path -> {
             CompletableFuture<Boolean> running = new CompletableFuture<>();
             CompletableFuture<Boolean> forgotten = running.whenComplete((_, _) -> checks.remove(path));
-            Thread.ofVirtual().name("blob-check").start(() -> {
+            checkers.execute(() -> {
                 try {
                     running.complete(store(path, blob));
                 } catch (IOException | RuntimeException failed) {

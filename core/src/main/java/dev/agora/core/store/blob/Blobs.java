@@ -25,6 +25,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -32,6 +33,7 @@ import org.slf4j.LoggerFactory;
 /** Stores and serves the large blobs of one node, and fetches missing ones. Safe for all threads; may block. */
 public final class Blobs implements BlobListener, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Blobs.class);
+    private static final int CLOSE_SECONDS = 5;
 
     private final BlobFiles files;
     private final Store store;
@@ -54,7 +56,7 @@ public final class Blobs implements BlobListener, AutoCloseable {
         this.upload = new BlobUpload(files, replica, sources.ticker(), settings, threads);
         this.fetcher = new BlobFetcher(files, replica, sources, settings, threads, lane);
         this.sweeper = new BlobSweeper(files, store, replica.log, replica.writer, sources.clock(), settings);
-        new BlobServer(files, settings.callTimeout()).serve(replica.rpc);
+        new BlobServer(files, settings.callTimeout(), threads).serve(replica.rpc);
         this.prefetch = new BlobPrefetch(files, fetcher, replica.rpc, settings.callTimeout());
         prefetch.serve(store);
         this.scrub = new BlobScrub(store, fetcher::mend);
@@ -217,6 +219,13 @@ public final class Blobs implements BlobListener, AutoCloseable {
         lane.close();
         scrub.close();
         threads.shutdownNow();
+        try {
+            if (!threads.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) {
+                log.warn("work on blobs did not end within {} s", CLOSE_SECONDS);
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     /**

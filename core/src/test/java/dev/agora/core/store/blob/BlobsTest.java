@@ -33,9 +33,11 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -69,6 +71,7 @@ class BlobsTest {
 
     @AfterEach
     void close() {
+        wire.stop();
         nodes.forEach(Node::close);
     }
 
@@ -85,7 +88,7 @@ class BlobsTest {
 
     @Test
     void sendsAndFetchesOverALinkOnWhichAChunkTakesLongerThanACallMay() throws IOException {
-        close();
+        nodes.forEach(Node::close);
         nodes.clear();
         open(Duration.ofMillis(300), Duration.ofSeconds(10));
         wire.eachKibibyte = Duration.ofMillis(2);
@@ -235,7 +238,7 @@ class BlobsTest {
 
     @Test
     void takesChunksAgainAndRefusesAWholeOfAnotherDigest() {
-        BlobServer server = new BlobServer(nodes.get(0).files, Duration.ofMinutes(1));
+        BlobServer server = new BlobServer(nodes.get(0).files, Duration.ofMinutes(1), Thread::startVirtualThread);
         NodeId caller = new NodeId(9);
         LargeBlob blob = blob(bytes);
         Chunk first = new Chunk(
@@ -260,19 +263,20 @@ class BlobsTest {
     @Test
     void storesABlobAgainWhoseFirstCheckNobodyWaitedFor() throws IOException {
         BlobFiles files = nodes.get(0).files;
-        BlobServer server = new BlobServer(files, Duration.ZERO);
+        Queue<Runnable> checks = new ArrayDeque<>();
+        BlobServer server = new BlobServer(files, Duration.ZERO, checks::add);
         LargeBlob blob = blob(bytes);
 
         for (int round = 0; round < 2; round++) {
             Files.deleteIfExists(files.path(blob.blob()));
 
-            await().atMost(PATIENCE).until(() -> {
-                for (int offset = 0; offset < OCTETS; offset += BlobCodec.CHUNK_BYTES) {
-                    var _ = server.write(
-                            new NodeId(9), chunk(blob, offset, Math.min(BlobCodec.CHUNK_BYTES, OCTETS - offset)));
-                }
-                return files.has(blob.blob(), OCTETS);
-            });
+            for (int offset = 0; offset < OCTETS; offset += BlobCodec.CHUNK_BYTES) {
+                var _ = server.write(
+                        new NodeId(9), chunk(blob, offset, Math.min(BlobCodec.CHUNK_BYTES, OCTETS - offset)));
+            }
+            checks.remove().run();
+
+            assertThat(files.has(blob.blob(), OCTETS)).isTrue();
         }
     }
 
