@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.agora.spi.CoordinatorSettings;
 import java.util.Map;
 import org.apache.kafka.common.errors.TimeoutException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.junit.jupiter.api.Test;
 
-/** What an operator is told when the brokers do not answer in time. */
+/** What an operator is told of the client's errors. */
 class KafkaErrorsTest {
     private final KafkaErrors errors = new KafkaErrors(
             KafkaSettings.of(CoordinatorSettings.of(new KafkaProvider().properties(), Map.of("brokers", "a:9092"))));
@@ -16,6 +17,12 @@ class KafkaErrorsTest {
     void namesTheAdvertisedListenersAfterATimeout() {
         assertThat(errors.of("to connect", new TimeoutException("Timed out waiting for a node assignment.")))
                 .hasMessageContainingAll("a:9092", "advertised.listeners");
+    }
+
+    @Test
+    void saysThatAnUnknownTopicWasDeleted() {
+        assertThat(errors.of("to read", new UnknownTopicOrPartitionException()))
+                .hasMessageContaining("the topic was deleted");
     }
 
     @Test
