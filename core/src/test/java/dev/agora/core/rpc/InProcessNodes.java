@@ -33,8 +33,11 @@ public final class InProcessNodes {
     /** Waits for the handlers that run, and drops the calls that are still on their way. */
     public void stop() {
         running.writeLock().lock();
-        isStopped = true;
-        running.writeLock().unlock();
+        try {
+            isStopped = true;
+        } finally {
+            running.writeLock().unlock();
+        }
     }
 
     /** Runs a node's handler on the caller's thread. */
