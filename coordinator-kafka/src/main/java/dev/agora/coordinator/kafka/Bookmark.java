@@ -19,12 +19,17 @@ final class Bookmark {
     private final Map<TopicPartition, OffsetAndMetadata> next = new HashMap<>();
     private @Nullable Uuid topic;
 
+    /** Whether a consumer was placed before, on a topic of the same name that has been deleted since. */
+    boolean isOfOtherTopic(TopicState found) {
+        return topic != null && !topic.equals(found.id());
+    }
+
     /** Places a consumer, which is connected afterwards. */
     void place(Consumer<byte[], byte[]> consumer, TopicState found) {
         Map<TopicPartition, Long> ends = consumer.endOffsets(found.partitions());
         if (topic == null) {
             ends.forEach((partition, end) -> next.put(partition, new OffsetAndMetadata(end)));
-        } else if (!topic.equals(found.id())) {
+        } else if (isOfOtherTopic(found)) {
             next.clear();
         }
         topic = found.id();

@@ -3,6 +3,7 @@ package dev.agora.coordinator.kafka;
 import dev.agora.spi.CoordinatorContext;
 import dev.agora.spi.CoordinatorException;
 import dev.agora.spi.CoordinatorException.Kind;
+import dev.agora.spi.EventReporter;
 import dev.agora.spi.support.Dialler;
 import dev.agora.spi.support.Inboxes;
 import dev.agora.spi.support.Link;
@@ -28,6 +29,7 @@ final class KafkaDialler implements Dialler {
     private final TopicSetup setup;
     private final Bookmark bookmark = new Bookmark();
     private final Envelope envelope;
+    private final EventReporter reporter;
 
     KafkaDialler(CoordinatorContext context, KafkaSettings settings) {
         this.settings = settings;
@@ -36,6 +38,7 @@ final class KafkaDialler implements Dialler {
         this.probe = new BrokerProbe(settings);
         this.setup = new TopicSetup(settings, context);
         this.envelope = new Envelope(context.nodeId());
+        this.reporter = context.reporter();
     }
 
     @Override
@@ -65,6 +68,10 @@ final class KafkaDialler implements Dialler {
             }
             consumer = new KafkaConsumer<>(config.consumer(), new ByteArrayDeserializer(), new ByteArrayDeserializer());
             producer = new KafkaProducer<>(config.producer(), new ByteArraySerializer(), new ByteArraySerializer());
+            if (bookmark.isOfOtherTopic(topic)) {
+                // The last link may have ended with another sign, such as an offset that is gone.
+                reporter.possibleGap("the topic was deleted and created again: what was not read before is lost");
+            }
             bookmark.place(consumer, topic);
             awaitTopic(producer, topic);
             return new KafkaLink(

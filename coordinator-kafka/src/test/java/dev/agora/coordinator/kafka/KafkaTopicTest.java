@@ -151,12 +151,11 @@ class KafkaTopicTest {
         Node two = nodes.started(2, Map.of("brokers", broker.plain()));
         one.accepted(Payload.EMPTY);
         await().atMost(TestNodes.PATIENCE).until(() -> two.taken().contains(Payload.EMPTY));
-        int gaps = two.reporter().gaps().size();
 
         admin.deleteTopics(List.of(nodes.topic())).all().get();
 
-        // The words vary: once the other node has made the topic anew, this one may first find that its offset is gone.
-        await().atMost(TestNodes.PATIENCE).until(() -> two.reporter().gaps().size() > gaps);
+        await().atMost(TestNodes.PATIENCE)
+                .until(() -> two.reporter().gaps().stream().anyMatch(gap -> gap.contains("the topic was deleted")));
         Payload later = Payload.copyOf(new byte[] {7});
         await().atMost(TestNodes.PATIENCE)
                 .until(() -> one.coordinator()
