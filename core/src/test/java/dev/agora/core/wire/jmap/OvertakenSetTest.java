@@ -6,12 +6,16 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.agora.core.mail.Spool;
 import dev.agora.core.model.EmailChange;
 import dev.agora.core.model.EmailId;
+import dev.agora.core.model.ObjectChange;
+import dev.agora.core.model.ObjectKind;
 import dev.agora.core.model.SetEdit;
 import dev.agora.core.store.command.Command;
+import dev.agora.core.submission.Vacation;
 import dev.agora.core.wire.jmap.call.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -76,6 +80,35 @@ final class OvertakenSetTest extends OnJmapNode {
         assertThat(call("Email/get", "'ids': ['e3'], 'properties': ['bodyValues'], 'fetchAllBodyValues': true")
                         .findValuesAsText("value"))
                 .containsExactly("x".repeat(Spool.MOST_IN_MEMORY));
+    }
+
+    @Test
+    void keepsWhatAnotherClientPatchedInTheSameIdentity() throws IOException {
+        byte[] other = "{\"name\":\"Anna\"}".getBytes(StandardCharsets.UTF_8);
+        node.node.log.before(Command.class, () -> put(ObjectKind.IDENTITY, other));
+
+        call("Identity/set", "'update': {'i1': {'textSignature': 'Bye'}}");
+
+        JsonNode identity = call("Identity/get", "'ids': null").at("/list/0");
+        assertThat(identity.path("name").asText()).isEqualTo("Anna");
+        assertThat(identity.path("textSignature").asText()).isEqualTo("Bye");
+    }
+
+    @Test
+    void keepsAVacationOffThatAnotherClientEndedMeanwhile() throws IOException {
+        call("VacationResponse/set", "'update': {'singleton': {'isEnabled': true}}");
+        node.node.log.before(Command.class, () -> put(ObjectKind.VACATION_RESPONSE, Vacation.OFF.encode()));
+
+        call("VacationResponse/set", "'update': {'singleton': {'subject': 'Away'}}");
+
+        JsonNode vacation = call("VacationResponse/get", "'ids': null").at("/list/0");
+        assertThat(vacation.path("isEnabled").asBoolean()).isFalse();
+        assertThat(vacation.path("subject").asText()).isEqualTo("Away");
+    }
+
+    private void put(ObjectKind kind, byte[] value) {
+        List<ObjectChange> change = List.of(new ObjectChange(ObjectChange.ONLY, Optional.of(value)));
+        node.node.writeMany(1, _ -> new Command.SetObjects(node.account, kind, change));
     }
 
     private void flagTheSecond() {

@@ -85,27 +85,12 @@ final class Identities {
                 throw new MethodError("forbiddenFrom", "'" + email + "' is no address of yours");
             }
             long id = SmallObjects.put(call, ObjectKind.IDENTITY, 0, Optional.of(Json.write(object)));
-            ObjectNode made = find(call, Ids.IDENTITY.of(id));
+            ObjectNode made = call.context().read(call.account(), view -> find(view, Ids.IDENTITY.of(id)));
             object.fieldNames().forEachRemaining(made::remove);
             return made;
         });
         call.updateEach((id, patch) -> {
-            ObjectNode identity = find(call, id);
-            for (Map.Entry<String, JsonNode> property :
-                    Patch.changes(identity, patch).properties()) {
-                if (property.getKey().equals(EMAIL)) {
-                    throw MethodError.invalidProperties("the address of an identity does not change", EMAIL);
-                }
-                boolean isText = identity.path(property.getKey()).isTextual();
-                JsonNode value = isText && property.getValue().isNull() ? new TextNode("") : property.getValue();
-                require(property.getKey(), value);
-                identity.set(property.getKey(), value);
-            }
-            identity.remove(List.of("id", MAY_DELETE));
-            if (number(id) == ObjectChange.ONLY) {
-                identity.remove(EMAIL); // It is the account's, whatever that becomes.
-            }
-            SmallObjects.put(call, ObjectKind.IDENTITY, number(id), Optional.of(Json.write(identity)));
+            SmallObjects.patch(call, ObjectKind.IDENTITY, number(id), view -> patched(find(view, id), patch));
             return Optional.empty();
         });
         call.destroyEach(id -> {
@@ -116,8 +101,27 @@ final class Identities {
         });
     }
 
-    private static ObjectNode find(SetCall call, String id) {
-        return call.context().read(call.account(), Identities::all).stream()
+    private static byte[] patched(ObjectNode identity, ObjectNode patch) {
+        boolean isFirst = number(id(identity)) == ObjectChange.ONLY;
+        for (Map.Entry<String, JsonNode> property :
+                Patch.changes(identity, patch).properties()) {
+            if (property.getKey().equals(EMAIL)) {
+                throw MethodError.invalidProperties("the address of an identity does not change", EMAIL);
+            }
+            boolean isText = identity.path(property.getKey()).isTextual();
+            JsonNode value = isText && property.getValue().isNull() ? new TextNode("") : property.getValue();
+            require(property.getKey(), value);
+            identity.set(property.getKey(), value);
+        }
+        identity.remove(List.of("id", MAY_DELETE));
+        if (isFirst) {
+            identity.remove(EMAIL); // It is the account's, whatever that becomes.
+        }
+        return Json.write(identity);
+    }
+
+    private static ObjectNode find(AccountView view, String id) {
+        return all(view).stream()
                 .filter(identity -> id(identity).equals(id))
                 .findFirst()
                 .orElseThrow(() -> missing(id));

@@ -66,25 +66,24 @@ final class VacationMethods {
             if (!id.equals(ID)) {
                 throw new MethodError("notFound", "the id of the vacation response is " + ID);
             }
-            ObjectNode whole = json(call.context().read(call.account(), VacationMethods::stored));
-            for (Map.Entry<String, JsonNode> property :
-                    Patch.changes(whole, patch).properties()) {
-                if (!PROPERTIES.contains(property.getKey())) {
-                    throw MethodError.invalidProperties(
-                            "there is no property '" + property.getKey() + "'", property.getKey());
-                }
-                whole.set(property.getKey(), property.getValue());
-            }
-            SmallObjects.put(
-                    call,
-                    ObjectKind.VACATION_RESPONSE,
-                    ObjectChange.ONLY,
-                    Optional.of(vacation(whole).encode()));
+            SmallObjects.patch(
+                    call, ObjectKind.VACATION_RESPONSE, ObjectChange.ONLY, view -> patched(json(stored(view)), patch));
             return Optional.empty();
         });
         call.destroyEach(_ -> {
             throw new MethodError(ID, "the vacation response stays: set isEnabled to false");
         });
+    }
+
+    private static byte[] patched(ObjectNode whole, ObjectNode patch) {
+        for (Map.Entry<String, JsonNode> property : Patch.changes(whole, patch).properties()) {
+            if (!PROPERTIES.contains(property.getKey())) {
+                throw MethodError.invalidProperties(
+                        "there is no property '" + property.getKey() + "'", property.getKey());
+            }
+            whole.set(property.getKey(), property.getValue());
+        }
+        return vacation(whole).encode();
     }
 
     private static Vacation vacation(ObjectNode json) {
