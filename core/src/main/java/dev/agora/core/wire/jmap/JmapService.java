@@ -163,8 +163,9 @@ public final class JmapService implements HttpService {
                 Replies.json(exchange, 200, Json.object());
             }
             case "jmap/upload" -> {
-                AccountId account = account(user(exchange, "POST"), path, true);
-                return new UploadRequest(exchange, account, mail, settings.mostOctets(), uploads);
+                User user = user(exchange, "POST");
+                return new UploadRequest(
+                        exchange, () -> uploadTarget(user, path), mail, settings.mostOctets(), uploads);
             }
             case "jmap/download" -> download(exchange, user(exchange, "GET"), path);
             case "jmap/eventsource" -> EventStream.begin(exchange, linked(exchange, Use.LINK), events);
@@ -222,6 +223,13 @@ public final class JmapService implements HttpService {
     private User linked(HttpExchange exchange, Use use) throws RequestError {
         RequestError.requireMethod(exchange.request(), "GET");
         return login.linked(exchange, use);
+    }
+
+    private AccountId uploadTarget(User user, String[] path) throws RequestError {
+        if (!login.authenticator().isCurrent(user.account(), user.credential())) {
+            throw Login.ended();
+        }
+        return account(user, path, true);
     }
 
     private AccountId account(User user, String[] path, boolean isChanged) throws RequestError {

@@ -63,6 +63,11 @@ public record Login(Authenticator authenticator, AccessTokens tokens) {
                 "this URL has no token, or an old one: fetch the session object anew");
     }
 
+    /** The answer to a user whose credential has ended since the head of the request, which may be a quarter of an hour ago. */
+    static RequestError ended() {
+        return RequestError.http(401, "the password or the account has ended: log in again");
+    }
+
     private static User known(HttpExchange exchange, LoginOutcome outcome, String denial) throws RequestError {
         User user = user(outcome, denial);
         exchange.loggedIn(user.account());

@@ -44,9 +44,8 @@ record Requests(
     }
 
     private Answer answerHere(Errand errand) {
-        // The user logged in with the head of the request, which may be a quarter of an hour ago.
         if (!authenticator.isCurrent(errand.user().account(), errand.user().credential())) {
-            return Answer.of(RequestError.http(401, "the password or the account has ended: log in again"));
+            return Answer.of(Login.ended());
         }
         boolean isOnce = errand.key().isPresent() && processor.writes(errand.request());
         return isOnce ? keyed.answer(errand, this::carryOut) : carryOut(errand);

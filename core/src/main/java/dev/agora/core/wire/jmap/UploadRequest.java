@@ -16,14 +16,24 @@ import java.nio.ByteBuffer;
 /** One upload (RFC 8620 §6.1), kept on disk while it comes in, and answered when a majority of the voters has it. Confined to its connection. */
 final class UploadRequest implements HttpBody {
     private final HttpExchange exchange;
+    private final Target target;
     private final AccountId account;
     private final MailObjects mail;
     private final long mostOctets;
     private final UnderWay uploads;
     private final Spool content;
 
-    UploadRequest(HttpExchange exchange, AccountId account, MailObjects mail, long mostOctets, UnderWay uploads)
+    /** Finds the account that gets the upload. It is asked before the first octet and after the last, because a right can end between them. */
+    @FunctionalInterface
+    interface Target {
+        /** The account. @throws RequestError when the user may not upload there */
+        AccountId account() throws RequestError;
+    }
+
+    UploadRequest(HttpExchange exchange, Target target, MailObjects mail, long mostOctets, UnderWay uploads)
             throws RequestError {
+        this.target = target;
+        this.account = target.account();
         if (exchange.request().contentLength().orElse(0) > mostOctets) {
             throw tooLarge(mostOctets);
         }
@@ -32,7 +42,6 @@ final class UploadRequest implements HttpBody {
                     "maxConcurrentUpload", "an account has at most " + JmapSettings.MOST_UPLOADS + " at once");
         }
         this.exchange = exchange;
-        this.account = account;
         this.mail = mail;
         this.mostOctets = mostOctets;
         this.uploads = uploads;
@@ -55,7 +64,7 @@ final class UploadRequest implements HttpBody {
     public void end() {
         try {
             long octets = content.octets();
-            BlobId blob = stored(mail.upload(account, content));
+            BlobId blob = stored(mail.upload(target.account(), content));
             Replies.json(
                     exchange,
                     201,

@@ -81,6 +81,17 @@ final class JmapServiceTest extends OnJmapNode {
     }
 
     @Test
+    void refusesAnUploadWhosePasswordWasChangedMeanwhile() throws IOException {
+        node.revokesAfterLogin = true;
+
+        HttpResponse<byte[]> upload = node.send(
+                node.request("/jmap/upload/a1/").POST(HttpRequest.BodyPublishers.ofString("late")),
+                BodyHandlers.ofByteArray());
+
+        assertThat(upload.statusCode()).isEqualTo(401);
+    }
+
+    @Test
     void forbidsOtherPagesToEmbedADownload() throws IOException {
         HttpResponse<byte[]> upload = node.send(
                 node.request("/jmap/upload/a1/").POST(HttpRequest.BodyPublishers.ofString("secret = 1")),
