@@ -50,6 +50,7 @@ public final class AdminSite implements HttpService {
                 RequestError.requireMethod(exchange.request(), "POST");
                 Administrator who = signIn.require(exchange);
                 return body(exchange, MOST_OCTETS, request -> {
+                    signIn.requireSession(exchange, who.user()); // The sender may have held the body back.
                     JmapRequest calls = JmapRequest.of(request);
                     if (who.role() != AdminRole.ADMIN && api.changes(calls)) {
                         throw RequestError.http(403, who.user().name() + " is a viewer, who changes nothing");
@@ -69,7 +70,7 @@ public final class AdminSite implements HttpService {
             case "/events" -> {
                 RequestError.requireMethod(exchange.request(), "GET");
                 Administrator who = signIn.require(exchange);
-                EventFeed.begin(exchange, events, () -> signIn.role(who.user()) != AdminRole.NONE);
+                EventFeed.begin(exchange, events, () -> signIn.mayStay(exchange, who.user()));
             }
             default -> {
                 RequestError.requireMethod(exchange.request(), "GET");

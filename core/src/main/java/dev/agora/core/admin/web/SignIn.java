@@ -1,6 +1,7 @@
 package dev.agora.core.admin.web;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.agora.core.model.AccountId;
@@ -11,6 +12,7 @@ import dev.agora.core.security.AdminRole;
 import dev.agora.core.security.AppSecret;
 import dev.agora.core.security.Authenticator;
 import dev.agora.core.security.Authenticator.LoginOutcome;
+import dev.agora.core.security.EndedSessions;
 import dev.agora.core.wire.http.HttpExchange;
 import dev.agora.core.wire.http.HttpRequest;
 import dev.agora.core.wire.jmap.Login;
@@ -32,11 +34,12 @@ public final class SignIn {
     /** How long a link of the command line is good. */
     static final Duration LINK_VALIDITY = Duration.ofMinutes(1);
 
-    private static final Duration VALIDITY = Duration.ofHours(12);
     private static final int MOST_LINKS = 1000;
+    private static final String OVER = "the session is over: sign in again";
 
     private final Authenticator authenticator;
     private final AccessTokens tokens;
+    private final EndedSessions ended;
     private final Function<AccountId, AdminRole> roles;
     private final Supplier<String> cluster;
     private final Login login;
@@ -50,10 +53,12 @@ public final class SignIn {
     public SignIn(
             Authenticator authenticator,
             AccessTokens tokens,
+            EndedSessions ended,
             Function<AccountId, AdminRole> roles,
             Supplier<String> cluster) {
         this.authenticator = authenticator;
         this.tokens = tokens;
+        this.ended = ended;
         this.roles = roles;
         this.cluster = cluster;
         this.login = new Login(authenticator, tokens);
@@ -68,15 +73,39 @@ public final class SignIn {
 
     /** Who asks. @throws RequestError when nobody is signed in, the account has no role, or another page made the browser ask */
     Administrator require(HttpExchange exchange) throws RequestError {
-        Optional<String> session = cookie(exchange);
-        if (session.isEmpty() || exchange.request().field("Authorization").isPresent()) {
+        Optional<String> session = session(exchange);
+        if (session.isEmpty()) {
             return administrator(login.user(exchange, Use.ADMINISTRATION));
         }
         if (!exchange.request().is("GET")) {
             requireOwnPage(exchange);
         }
-        return administrator(
-                Login.user(tokens.verify(session.get(), Use.SESSION), "the session is over: sign in again"));
+        User user = Login.user(tokens.verify(session.get(), Use.SESSION), OVER);
+        requireSession(exchange, user);
+        return administrator(user);
+    }
+
+    /** Checks a request that {@link #require} has accepted. @throws RequestError when its session was signed out, or this node cannot tell */
+    void requireSession(HttpExchange exchange, User user) throws RequestError {
+        try {
+            if (session(exchange)
+                    .filter(token -> ended.contains(user.account(), token))
+                    .isPresent()) {
+                throw RequestError.http(401, OVER);
+            }
+        } catch (UnavailableException unknown) {
+            throw RequestError.http(503, String.valueOf(unknown.getMessage()));
+        }
+    }
+
+    /** Whether a request that {@link #require} has accepted may go on reading. */
+    boolean mayStay(HttpExchange exchange, User user) {
+        try {
+            requireSession(exchange, user);
+            return role(user) != AdminRole.NONE;
+        } catch (RequestError over) {
+            return false;
+        }
     }
 
     /** The present role of somebody who signed in. It is none once the password is changed or the account disabled, and when this node cannot tell. */
@@ -95,8 +124,8 @@ public final class SignIn {
         requireOwnPage(exchange);
         String link = given.path("link").asText("");
         Administrator who = administrator(link.isEmpty() ? byPassword(exchange, given) : byLink(link));
-        String token = tokens.issue(who.user().account(), who.user().credential(), Use.SESSION, VALIDITY);
-        AdminReplies.json(exchange, who.json(), setCookie(token, VALIDITY));
+        String token = tokens.issue(who.user().account(), who.user().credential(), Use.SESSION, EndedSessions.VALIDITY);
+        AdminReplies.json(exchange, who.json(), setCookie(token, EndedSessions.VALIDITY));
     }
 
     private User byPassword(HttpExchange exchange, JsonNode given) throws RequestError {
@@ -114,10 +143,30 @@ public final class SignIn {
         return user;
     }
 
-    /** Forgets the session in this browser. */
+    /** Ends the session on all nodes. The browser forgets it also when the cluster cannot store that; {@code warning} then says so. */
     void end(HttpExchange exchange) throws RequestError {
         requireOwnPage(exchange);
-        AdminReplies.json(exchange, Json.object(), setCookie("", Duration.ZERO));
+        ObjectNode answer = Json.object();
+        cookie(exchange)
+                .flatMap(this::end)
+                .ifPresent(reason -> answer.put(
+                        "warning",
+                        "This browser is signed out, but a copy of its cookie may work until the session expires ("
+                                + reason + "). A new password ends all sessions."));
+        AdminReplies.json(exchange, answer, setCookie("", Duration.ZERO));
+    }
+
+    /** Returns why the session could not be ended. */
+    private Optional<String> end(String token) {
+        try {
+            return switch (tokens.verify(token, Use.SESSION)) {
+                case LoginOutcome.Accepted user -> ended.add(user.account(), token);
+                case LoginOutcome.Denied _ -> Optional.empty();
+                case LoginOutcome.Unavailable(String reason) -> Optional.of(reason);
+            };
+        } catch (UnavailableException away) {
+            return Optional.of(String.valueOf(away.getMessage()));
+        }
     }
 
     private Administrator administrator(User user) throws RequestError {
@@ -143,6 +192,11 @@ public final class SignIn {
                     "the page that asks is of '" + request.field("Origin").orElse("") + "', this site is '"
                             + request.field("Host").orElse("") + "': a proxy in front must pass the Host field on");
         }
+    }
+
+    /** The token in the cookie, unless the request has other credentials. */
+    private Optional<String> session(HttpExchange exchange) {
+        return exchange.request().field("Authorization").isPresent() ? Optional.empty() : cookie(exchange);
     }
 
     private Optional<String> cookie(HttpExchange exchange) {

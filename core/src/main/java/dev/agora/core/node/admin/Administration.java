@@ -38,6 +38,7 @@ import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.security.AccountService;
 import dev.agora.core.security.AppPasswords;
+import dev.agora.core.security.EndedSessions;
 import dev.agora.core.store.write.OperationWriter;
 import dev.agora.core.wire.http.HttpService;
 import java.io.IOException;
@@ -88,7 +89,11 @@ public final class Administration {
                 new AuditTrail(
                         parts.replication.served(), parts.writer, parts.replication.node(), parts.replication.clock()));
         SignIn signIn = new SignIn(
-                parts.security.authenticator(), parts.security.tokens(), parts.accounts::role, this::cluster);
+                parts.security.authenticator(),
+                parts.security.tokens(),
+                new EndedSessions(parts.replication.served(), parts.writer, sources.clock()),
+                parts.accounts::role,
+                this::cluster);
         AdminServer.Commands commands = commands(trail, signIn, sources);
         Health health = parts.status.vitals().health();
         HttpService open = new MetricsService(

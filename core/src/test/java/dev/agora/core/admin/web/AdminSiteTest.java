@@ -24,6 +24,7 @@ import dev.agora.core.security.AccessTokens;
 import dev.agora.core.security.AdminRole;
 import dev.agora.core.security.AppPasswords;
 import dev.agora.core.security.Authenticator.LoginOutcome;
+import dev.agora.core.security.EndedSessions;
 import dev.agora.core.security.ProtocolWatch;
 import dev.agora.core.wire.http.HttpServer;
 import dev.agora.core.wire.net.ListenerConfig;
@@ -66,6 +67,7 @@ final class AdminSiteTest {
     private final HttpClient client = HttpClient.newHttpClient();
     private SingleNodeMail node;
     private AccessTokens tokens;
+    private EndedSessions ended;
     private SignIn signIn;
     private HttpServer server;
     private String site;
@@ -92,7 +94,8 @@ final class AdminSiteTest {
             duringVerify.run();
             return JsonNodeFactory.instance.objectNode();
         });
-        signIn = new SignIn(node.accounts, tokens, node.accounts::role, () -> "test");
+        ended = new EndedSessions(node.store, node.writer, WallClock.system());
+        signIn = new SignIn(node.accounts, tokens, ended, node.accounts::role, () -> "test");
         AdminSite service = new AdminSite(
                 new HealthService(List::of),
                 signIn,
@@ -265,6 +268,20 @@ final class AdminSiteTest {
         assertThat(send("GET", "/session", "", "Cookie", viewer).statusCode()).isEqualTo(403);
     }
 
+    @Test
+    void endsEachCopyOfACookieAtTheSignOut() throws Exception {
+        String cookie = signIn(ADMIN);
+        String otherBrowser = signIn(ADMIN);
+
+        HttpResponse<String> answer = send("DELETE", "/session", "", "Cookie", cookie, "Origin", site);
+
+        assertThat(answer.body()).isEqualTo("{}");
+        assertThat(answer.headers().firstValue("Set-Cookie").orElseThrow()).contains("Max-Age=0");
+        assertThat(send("GET", "/session", "", "Cookie", cookie).statusCode()).isEqualTo(401);
+        assertThat(send("GET", "/session", "", "Cookie", otherBrowser).statusCode())
+                .isEqualTo(200);
+    }
+
     /** A sender can hold back the end of a request, or put slow calls first, for minutes. */
     @ParameterizedTest
     @ValueSource(strings = {"password", "account", "role"})
@@ -316,7 +333,7 @@ final class AdminSiteTest {
     @Test
     void refusesTheLinkOfAnotherNodeOrAnEarlierStart() throws Exception {
         LoginOutcome.Accepted ada = (LoginOutcome.Accepted) node.accounts.vouch(ADMIN);
-        SignIn other = new SignIn(node.accounts, tokens, node.accounts::role, () -> "test");
+        SignIn other = new SignIn(node.accounts, tokens, ended, node.accounts::role, () -> "test");
         String link = "{\"link\":\"" + other.link(ada.account(), ada.credential()) + "\"}";
 
         HttpResponse<String> answer = send("POST", "/session", link, "Origin", site);
@@ -359,15 +376,20 @@ final class AdminSiteTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"password", "account", "role"})
+    @ValueSource(strings = {"password", "account", "role", "session"})
     void endsTheEventsOfWhoLostTheRightToThem(String lost) throws Exception {
         isTailEndless = true;
+        String cookie = signIn(VIEWER);
         HttpRequest request = HttpRequest.newBuilder(URI.create(site + "/events"))
-                .header("Cookie", signIn(VIEWER))
+                .header("Cookie", cookie)
                 .build();
         try (Stream<String> lines =
                 client.send(request, HttpResponse.BodyHandlers.ofLines()).body()) {
-            takeAway(lost, VIEWER, AdminRole.NONE);
+            if (lost.equals("session")) {
+                send("DELETE", "/session", "", "Cookie", cookie, "Origin", site);
+            } else {
+                takeAway(lost, VIEWER, AdminRole.NONE);
+            }
 
             assertThat(CompletableFuture.supplyAsync(lines::toList)).succeedsWithin(Duration.ofSeconds(30));
         }

@@ -16,6 +16,7 @@ import dev.agora.core.security.AccessTokens;
 import dev.agora.core.security.AccessTokens.Use;
 import dev.agora.core.security.AdminRole;
 import dev.agora.core.security.Authenticator.LoginOutcome;
+import dev.agora.core.security.EndedSessions;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -59,7 +60,12 @@ final class TokenAdminTest {
     }
 
     private String issue(boolean isForAdministration) throws AdminException {
-        SignIn signIn = new SignIn(node.accounts, tokens, node.accounts::role, () -> "test");
+        SignIn signIn = new SignIn(
+                node.accounts,
+                tokens,
+                new EndedSessions(node.store, node.writer, WallClock.system()),
+                node.accounts::role,
+                () -> "test");
         return new TokenAdmin(node.accounts, tokens, signIn, Optional::empty)
                 .token(JsonNodeFactory.instance
                         .objectNode()

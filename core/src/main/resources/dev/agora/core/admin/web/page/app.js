@@ -111,10 +111,15 @@ async function enter(credentials) {
 }
 
 async function leave() {
-  await signOut();
-  who = undefined;
-  page.leave?.();
-  clearTimeout(timer);
+  try {
+    problem = (await signOut()).warning ?? '';
+    who = undefined;
+    round += 1; // An answer that is still on its way would say that the session is over.
+    page.leave?.();
+    clearTimeout(timer);
+  } catch (failed) {
+    fail(failed);
+  }
   draw();
 }
 
