@@ -1,6 +1,7 @@
 package dev.agora.core.rpc;
 
 import dev.agora.core.model.NodeId;
+import dev.agora.core.runtime.Closing;
 import dev.agora.core.runtime.Repeats;
 import dev.agora.core.runtime.Stages;
 import java.time.Duration;
@@ -12,7 +13,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -28,7 +28,7 @@ public final class RpcDispatcher implements AutoCloseable {
     static final int MAX_RUNNING = 4096;
 
     private static final Logger log = LoggerFactory.getLogger(RpcDispatcher.class);
-    private static final long CLOSE_SECONDS = 3;
+    private static final Duration CLOSE_LIMIT = Duration.ofSeconds(3);
     private static final Duration BETWEEN_FAILURES = Duration.ofSeconds(10);
 
     private final Map<String, Method> methods = new ConcurrentHashMap<>();
@@ -184,13 +184,6 @@ public final class RpcDispatcher implements AutoCloseable {
     /** Interrupts what runs and waits 3 seconds for it. Idempotent. */
     @Override
     public void close() {
-        threads.shutdownNow();
-        try {
-            if (!threads.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) {
-                log.warn("calls of other nodes did not end within {} s", CLOSE_SECONDS);
-            }
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-        }
+        Closing.stop("calls of other nodes", threads, CLOSE_LIMIT);
     }
 }

@@ -3,6 +3,8 @@ package dev.agora.core.runtime;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,6 +42,18 @@ public final class Closing implements AutoCloseable {
             if (took.compareTo(SLOW) > 0) {
                 log.warn("{} took {} ms to close", part.name, took.toMillis());
             }
+        }
+    }
+
+    /** Interrupts the tasks of an executor and waits for their end. Warns, naming them as {@code work}, when the limit passes first. */
+    public static void stop(String work, ExecutorService threads, Duration limit) {
+        threads.shutdownNow();
+        try {
+            if (!threads.awaitTermination(limit.toNanos(), TimeUnit.NANOSECONDS)) {
+                log.warn("{} did not end within {} s", work, limit.toSeconds());
+            }
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
         }
     }
 

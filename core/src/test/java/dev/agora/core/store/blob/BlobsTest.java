@@ -41,6 +41,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -162,6 +163,23 @@ class BlobsTest {
                 .containsExactly(BlobCondition.WHOLE, BlobCondition.FETCHED, BlobCondition.FETCHED);
         assertThat(nodes.get(0).blobs.check(nowhere, true)).isEqualTo(BlobCondition.MISSING);
         assertThat(nodes.get(1).blobs.check(nowhere, true)).as("not named").isEqualTo(BlobCondition.WHOLE);
+    }
+
+    @Test
+    void waitsAtTheCloseForWorkThatEndsLate() {
+        NodeId silent = new NodeId(4);
+        CompletableFuture<byte[]> answer = new CompletableFuture<>();
+        wire.of(silent).serve("blob-names", (_, _) -> answer.join());
+        Blobs blobs = nodes.get(0).blobs;
+        // The interrupt ends the prefetch, and this last step keeps its thread for a moment longer.
+        CompletionStage<byte[]> work = blobs.prefetch(silent)
+                .handle((_, _) -> answer.completeOnTimeout(new byte[0], 200, TimeUnit.MILLISECONDS)
+                        .join());
+
+        blobs.close();
+        boolean hasEnded = work.toCompletableFuture().isDone();
+
+        assertThat(hasEnded).as("the work has ended when the close returns").isTrue();
     }
 
     @Test
