@@ -306,7 +306,9 @@ public final class ReplicatedMail implements MailService {
                 && !(setMetadata(account, Optional.of(target.id()), copied) instanceof WriteResult.Done<Integer>)) {
             log.warn("metadata of INBOX was not copied to the mailbox that got its messages: set it again there");
         }
-        return map(move(account, source, inbox.get().uids(), target.id()).afterAnotherWrite(), _ -> target);
+        return move(account, source, inbox.get().uids(), target.id())
+                .afterAnotherWrite()
+                .map(_ -> target);
     }
 
     @Override
@@ -322,13 +324,13 @@ public final class ReplicatedMail implements MailService {
         List<Command.SetMetadata.Entry> all = entries.entrySet().stream()
                 .map(entry -> new Command.SetMetadata.Entry(entry.getKey(), entry.getValue()))
                 .toList();
-        return map(write(new Command.SetMetadata(account, mailbox, all)), _ -> all.size());
+        return write(new Command.SetMetadata(account, mailbox, all)).map(_ -> all.size());
     }
 
     @Override
     public WriteResult<String> subscribe(AccountId account, String name, boolean subscribed) {
         String canonical = canonical(name);
-        return map(write(new Command.Subscribe(account, canonical, subscribed)), done -> canonical);
+        return write(new Command.Subscribe(account, canonical, subscribed)).map(done -> canonical);
     }
 
     @Override
@@ -359,10 +361,11 @@ public final class ReplicatedMail implements MailService {
                             new Command.Append.Arrival(taken, List.copyOf(message.flags()), message.internalDate()));
             }
         }
-        return map(write(new Command.Append(account, List.of(mailbox), arrivals, replaced)), done -> {
-            OperationResult.Appended appended = (OperationResult.Appended) done;
-            return new AppendedUids(appended.uidValidity(), appended.uids());
-        });
+        return write(new Command.Append(account, List.of(mailbox), arrivals, replaced))
+                .map(done -> {
+                    OperationResult.Appended appended = (OperationResult.Appended) done;
+                    return new AppendedUids(appended.uidValidity(), appended.uids());
+                });
     }
 
     @Override
@@ -373,19 +376,18 @@ public final class ReplicatedMail implements MailService {
             case ADD -> Command.FlagMode.ADD;
             case REMOVE -> Command.FlagMode.REMOVE;
         };
-        return map(
-                change(account, mailbox, uids, new Change.SetFlags(mode, List.copyOf(change.flags()), unchangedSince)),
-                done -> new FlagsStored(done.modified(), done.ranges()));
+        return change(account, mailbox, uids, new Change.SetFlags(mode, List.copyOf(change.flags()), unchangedSince))
+                .map(done -> new FlagsStored(done.modified(), done.ranges()));
     }
 
     @Override
     public WriteResult<CopiedUids> copy(AccountId account, MailboxId source, UidSet uids, MailboxId target) {
-        return map(change(account, source, uids, new Change.CopyTo(target)), ReplicatedMail::copied);
+        return change(account, source, uids, new Change.CopyTo(target)).map(ReplicatedMail::copied);
     }
 
     @Override
     public WriteResult<CopiedUids> move(AccountId account, MailboxId source, UidSet uids, MailboxId target) {
-        return map(change(account, source, uids, new Change.MoveTo(target)), ReplicatedMail::copied);
+        return change(account, source, uids, new Change.MoveTo(target)).map(ReplicatedMail::copied);
     }
 
     @Override
@@ -396,7 +398,7 @@ public final class ReplicatedMail implements MailService {
         if (marked.isEmpty()) {
             return new WriteResult.Done<>(0L, Position.NONE);
         }
-        return map(change(account, mailbox, marked, new Change.Expunge()), MessagesChanged::count);
+        return change(account, mailbox, marked, new Change.Expunge()).map(MessagesChanged::count);
     }
 
     private WriteResult<MessagesChanged> change(AccountId account, MailboxId mailbox, UidSet uids, Change change) {
@@ -405,7 +407,7 @@ public final class ReplicatedMail implements MailService {
     }
 
     private WriteResult<MailboxInfo> changedMailbox(AccountId account, Command command) {
-        return map(write(command), done -> {
+        return write(command).map(done -> {
             OperationResult.MailboxChanged changed = (OperationResult.MailboxChanged) done;
             return store.read(reads -> reads.mailbox(account, changed.mailbox())
                     .map(mailbox -> info(mailbox, changed.name()))
@@ -420,15 +422,6 @@ public final class ReplicatedMail implements MailService {
 
     private WriteResult<OperationResult> write(Command command) {
         return Writes.answer(writer.write(command), Function.identity());
-    }
-
-    private static <A, B> WriteResult<B> map(WriteResult<A> result, Function<A, B> change) {
-        return switch (result) {
-            case WriteResult.Done<A>(A value, var position) -> new WriteResult.Done<>(change.apply(value), position);
-            case WriteResult.Refused<A>(var reason, String text) -> new WriteResult.Refused<>(reason, text);
-            case WriteResult.Unavailable<A>(String text) -> new WriteResult.Unavailable<>(text);
-            case WriteResult.Unknown<A>(String text) -> new WriteResult.Unknown<>(text);
-        };
     }
 
     private static CopiedUids copied(MessagesChanged done) {

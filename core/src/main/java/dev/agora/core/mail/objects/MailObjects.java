@@ -138,12 +138,13 @@ public final class MailObjects {
         WriteResult<Long> stored = Writes.answer(
                 writer.write(conditional(account, ChangeType.EMAIL, placing.ifInState, append)),
                 done -> ((OperationResult.Appended) done).uids().first());
-        if (!(stored instanceof WriteResult.Done<Long>(Long uid, Position position))) {
-            return retyped(stored);
-        }
-        MailboxId first = placing.mailboxes.getFirst();
-        Optional<EmailId> id = store.read(
-                reads -> reads.messages(account).email(first, new Uid(uid)).map(found -> found.id()));
+        return stored.then(
+                done -> shown(account, placing.mailboxes.getFirst(), new Uid(done.value()), done.position()));
+    }
+
+    private WriteResult<EmailObject> shown(AccountId account, MailboxId mailbox, Uid uid, Position position) {
+        Optional<EmailId> id =
+                store.read(reads -> reads.messages(account).email(mailbox, uid).map(found -> found.id()));
         return id.flatMap(email -> read(
                                 account,
                                 view -> view.emails(List.of(email)).stream().findFirst())
@@ -250,14 +251,5 @@ public final class MailObjects {
         return ifInState
                 .<Command>map(state -> new Command.IfInState(account, type, state, command))
                 .orElse(command);
-    }
-
-    private static <T> WriteResult<T> retyped(WriteResult<?> failed) {
-        return switch (failed) {
-            case WriteResult.Refused<?>(var reason, String text) -> new WriteResult.Refused<>(reason, text);
-            case WriteResult.Unavailable<?>(String text) -> new WriteResult.Unavailable<>(text);
-            case WriteResult.Unknown<?>(String text) -> new WriteResult.Unknown<>(text);
-            case WriteResult.Done<?> done -> throw new IllegalStateException("no failure: " + done);
-        };
     }
 }
