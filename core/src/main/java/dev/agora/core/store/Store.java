@@ -1,6 +1,9 @@
 package dev.agora.core.store;
 
+import dev.agora.core.model.AccountId;
+import dev.agora.core.model.Position;
 import dev.agora.core.notify.AppliedPositions;
+import dev.agora.core.store.row.StoredAccount;
 import java.time.Duration;
 import java.util.function.Function;
 
@@ -8,6 +11,11 @@ import java.util.function.Function;
 public interface Store extends AppliedPositions {
     /** Runs {@code read} on a snapshot, which ends with it: what it returns must not hold on to the reader. It may be run again from its begin, so its result is all it does. May block. @throws StoreClosedException when this node stops */
     <T> T read(Function<MailReads, T> read);
+
+    @Override
+    default Position applied(AccountId account) {
+        return read(reads -> reads.account(account).map(StoredAccount::position).orElse(Position.NONE));
+    }
 
     /** Index of the last entry applied here. */
     long appliedIndex();

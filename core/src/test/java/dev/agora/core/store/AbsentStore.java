@@ -44,11 +44,6 @@ public final class AbsentStore implements Store {
     }
 
     @Override
-    public Position applied(AccountId account) {
-        return read(_ -> rows.applied(account));
-    }
-
-    @Override
     public void whenApplied(AccountId account, Position position, Runnable action) {
         rows.whenApplied(account, position, action);
     }

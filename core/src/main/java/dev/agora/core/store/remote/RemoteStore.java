@@ -9,7 +9,6 @@ import dev.agora.core.runtime.Ticker;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.StoreClosedException;
-import dev.agora.core.store.row.StoredAccount;
 import dev.agora.core.wireformat.read.AwaitAnswer;
 import dev.agora.core.wireformat.read.AwaitRequest;
 import dev.agora.core.wireformat.read.ReadAnswer;
@@ -141,11 +140,6 @@ public final class RemoteStore implements Store, AutoCloseable {
     public boolean awaitApplied(long index, Duration most) {
         least.updateAndGet(now -> now.orLater(new Place(now.epoch(), index)));
         return true;
-    }
-
-    @Override
-    public Position applied(AccountId account) {
-        return read(reads -> reads.account(account).map(StoredAccount::position).orElse(Position.NONE));
     }
 
     /** Runs the action also when the cluster has confirmed that it lacks the position, as it may after a restore. */

@@ -26,7 +26,6 @@ import dev.agora.core.store.row.BlockCodec;
 import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.LargeBlob;
 import dev.agora.core.store.row.StoreFormatException;
-import dev.agora.core.store.row.StoredAccount;
 import dev.agora.core.store.row.Table;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -169,11 +168,6 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
     @Override
     public boolean awaitApplied(long index, Duration timeout) {
         return appliedIndex.await(index, timeout);
-    }
-
-    @Override
-    public Position applied(AccountId account) {
-        return read(reads -> reads.account(account).map(StoredAccount::position).orElse(Position.NONE));
     }
 
     @Override
