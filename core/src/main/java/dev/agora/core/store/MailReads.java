@@ -25,6 +25,7 @@ import dev.agora.core.store.row.BlockCodec;
 import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.LargeBlob;
 import dev.agora.core.store.row.MailboxName;
+import dev.agora.core.store.row.MailboxTree;
 import dev.agora.core.store.row.RowCodec;
 import dev.agora.core.store.row.StoredAccount;
 import dev.agora.core.store.row.StoredChange;
@@ -38,11 +39,9 @@ import dev.agora.core.store.row.Tombstone;
 import dev.agora.core.wireformat.store.OperationRow;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
-import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -166,13 +165,7 @@ public final class MailReads {
 
     /** The full name of a mailbox. */
     public String nameOf(AccountId account, StoredMailbox mailbox) {
-        Deque<String> levels = new ArrayDeque<>();
-        Optional<StoredMailbox> level = Optional.of(mailbox);
-        while (level.isPresent()) {
-            levels.addFirst(level.get().name());
-            level = level.get().parent().flatMap(above -> mailbox(account, above));
-        }
-        return String.join(String.valueOf(MailboxName.SEPARATOR), levels);
+        return MailboxTree.nameOf(mailbox, above -> mailbox(account, above));
     }
 
     /** All mailboxes of an account in ascending order of id, without their keywords: do not write them back. */

@@ -7,6 +7,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** The mailboxes of an account with their full names, as of one moment. */
 public final class MailboxTree {
@@ -24,11 +25,16 @@ public final class MailboxTree {
 
     /** The full name: the names of all levels, the highest first, parted by {@link MailboxName#SEPARATOR}. */
     public String nameOf(StoredMailbox mailbox) {
+        return nameOf(mailbox, this::find);
+    }
+
+    /** The same without a tree: {@code find} gives the mailboxes above. */
+    public static String nameOf(StoredMailbox mailbox, Function<MailboxId, Optional<StoredMailbox>> find) {
         Deque<String> levels = new ArrayDeque<>();
         Optional<StoredMailbox> level = Optional.of(mailbox);
         while (level.isPresent()) {
             levels.addFirst(level.get().name());
-            level = level.get().parent().map(byId::get);
+            level = level.get().parent().flatMap(find);
         }
         return String.join(String.valueOf(MailboxName.SEPARATOR), levels);
     }
