@@ -105,9 +105,14 @@ public record KeyedChain(
         return Optional.empty();
     }
 
+    /** The server's own certificate. */
+    public X509Certificate own() {
+        return certificates(chainPem).getFirst();
+    }
+
     /** Whether its issuer is another than its subject, so that it is not self-signed. */
     public boolean hasAuthority() {
-        X509Certificate own = certificates(chainPem).getFirst();
+        X509Certificate own = own();
         return !own.getIssuerX500Principal().equals(own.getSubjectX500Principal());
     }
 

@@ -245,9 +245,7 @@ public final class AcmeRenewal implements Task.Work {
                     .isPresent());
             if (replaced.isPresent() && server.suggestsRenewals()) {
                 try {
-                    return builder(login)
-                            .replaces(AcmeServer.certificate(replaced.get()))
-                            .create();
+                    return builder(login).replaces(replaced.get().own()).create();
                 } catch (AcmeServerException refused) {
                     log.info("the order is made without a word on the certificate before: {}", refused.getMessage());
                 }

@@ -3,23 +3,19 @@ package dev.agora.core.certificate.acme;
 import dev.agora.core.certificate.KeyedChain;
 import dev.agora.core.certificate.acme.Suggestion.Window;
 import dev.agora.core.config.AcmeConfig;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.URI;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.UnresolvedAddressException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
-import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -165,7 +161,7 @@ final class AcmeServer implements AutoCloseable {
                 return new Told(Optional.empty(), Optional.empty());
             }
             RenewalInfo info =
-                    session.login(settings.directory().toURL(), any.pair()).bindRenewalInfo(certificate(chain));
+                    session.login(settings.directory().toURL(), any.pair()).bindRenewalInfo(chain.own());
             Optional<Instant> ask = info.fetch();
             Window window = new Window(
                     info.getSuggestedWindowStart().truncatedTo(ChronoUnit.MILLIS),
@@ -173,16 +169,6 @@ final class AcmeServer implements AutoCloseable {
             return new Told(Optional.of(window), ask);
         } catch (AcmeException | IOException | RuntimeException failed) {
             throw failure(failed);
-        }
-    }
-
-    static X509Certificate certificate(KeyedChain chain) {
-        try {
-            return (X509Certificate) CertificateFactory.getInstance("X.509")
-                    .generateCertificate(
-                            new ByteArrayInputStream(chain.chainPem().getBytes(StandardCharsets.US_ASCII)));
-        } catch (CertificateException impossible) {
-            throw new IllegalStateException("a certificate that was read cannot be read again", impossible);
         }
     }
 

@@ -181,8 +181,7 @@ class AcmeRenewalIT {
 
         run(Challenge.TLS_ALPN_01, UnaryOperator.identity(), "mail.example.org");
 
-        assertThat(AcmeServer.certificate(certificate()).getPublicKey())
-                .isEqualTo(key.pair().getPublic());
+        assertThat(certificate().own().getPublicKey()).isEqualTo(key.pair().getPublic());
         assertThat(pebble.output().split("Issued certificate")).hasSize(2);
     }
 
