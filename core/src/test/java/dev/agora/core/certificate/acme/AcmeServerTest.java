@@ -5,26 +5,19 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpServer;
 import dev.agora.core.certificate.KeyedChain;
-import dev.agora.core.certificate.StoredCertificates;
 import dev.agora.core.certificate.acme.AcmeServer.Told;
 import dev.agora.core.certificate.acme.Suggestion.Window;
 import dev.agora.core.config.AcmeConfig;
-import dev.agora.core.config.PortSetting;
-import dev.agora.core.crypto.KeyRing;
-import dev.agora.core.crypto.SecretSealer;
 import dev.agora.core.crypto.SelfSigned;
-import dev.agora.core.crypto.TestKeys;
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.role.Task;
 import dev.agora.core.role.Tenure;
 import dev.agora.core.runtime.RandomSource;
-import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.spi.TlsMaterial;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,16 +56,7 @@ class AcmeServerTest {
             exchange.close();
         });
         http.start();
-        settings = new AcmeConfig(
-                List.of("mail.example.org"),
-                URI.create(url("/directory")),
-                Optional.empty(),
-                AcmeConfig.Challenge.HTTP_01,
-                new PortSetting(0, false),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty());
+        settings = TestAcme.settings(url("/directory"), "mail.example.org");
         server = new AcmeServer(settings);
     }
 
@@ -144,17 +128,14 @@ class AcmeServerTest {
             exchange.getResponseBody().flush();
             exchange.close();
         });
-        SecretSealer sealer =
-                new SecretSealer(KeyRing.of(TestKeys.named("a key of these tests")), RandomSource.secure()::bytes);
 
         try (SingleNodeMail node = new SingleNodeMail(folder)) {
-            AcmeMemory memory = new AcmeMemory(node.store, sealer);
-            var stored = new StoredCertificates(node.store, node.writer, sealer, WallClock.system());
-            Task task = AcmeRenewal.task(settings, new AcmeRenewal.Parts(stored, memory, _ -> {}, Sources.system()));
+            AcmeRenewal.Parts parts = TestAcme.parts(node);
+            Task task = AcmeRenewal.task(settings, parts);
 
             assertThatThrownBy(() -> task.work().run(new Tenure(node.writer, command -> command)))
                     .hasMessageContaining("the next order is made after");
-            assertThat(memory.outlook().problem()).isPresent();
+            assertThat(parts.memory().outlook().problem()).isPresent();
         }
     }
 
