@@ -17,18 +17,10 @@ final class StreamReply implements AdminSink {
     private static final int MAX_WAITING = 4096;
     private static final long POLL_MILLIS = 100;
 
-    private final BlockingQueue<JsonNode> waiting;
+    private final BlockingQueue<JsonNode> waiting = new ArrayBlockingQueue<>(MAX_WAITING);
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile boolean overflowed;
     private volatile boolean ended;
-
-    StreamReply() {
-        this(MAX_WAITING);
-    }
-
-    StreamReply(int maxWaiting) {
-        this.waiting = new ArrayBlockingQueue<>(maxWaiting);
-    }
 
     @Override
     public boolean send(JsonNode item) {
