@@ -8,8 +8,7 @@ import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.bootstrap.terminal.PasswordInput;
 import dev.agora.core.bootstrap.terminal.TextTable;
 import dev.agora.core.config.keys.Quantities;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -175,9 +174,7 @@ final class AccountCommand extends CommandGroup {
     }
 
     private static String aliases(JsonNode account) {
-        List<String> aliases = new ArrayList<>();
-        account.path("aliases").forEach(alias -> aliases.add(alias.asText()));
-        return String.join(" ", aliases);
+        return account.path("aliases").valueStream().map(JsonNode::asText).collect(Collectors.joining(" "));
     }
 
     /** How a new password is given. */
