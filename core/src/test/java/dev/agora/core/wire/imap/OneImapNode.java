@@ -9,6 +9,7 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Sources;
+import dev.agora.core.security.Authenticator;
 import dev.agora.core.security.Authenticator.LoginOutcome;
 import dev.agora.core.session.Sessions;
 import dev.agora.core.store.command.Command;
@@ -16,6 +17,7 @@ import dev.agora.core.store.command.CommandCodec;
 import dev.agora.core.store.command.Entry;
 import dev.agora.core.store.command.Operation;
 import dev.agora.core.store.command.OperationResult;
+import dev.agora.core.wire.imap.execute.ImapServices;
 import dev.agora.core.wire.net.TlsContextSource;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -38,6 +40,7 @@ abstract class OneImapNode {
 
     SingleNodeMail node;
     AccountId account;
+    Sessions sessions;
     private ImapServer server;
 
     @BeforeEach
@@ -50,18 +53,18 @@ abstract class OneImapNode {
         node.useLatestFormat();
         account = ((OperationResult.AccountChanged) node.write(new Command.CreateAccount("anna", "hash"))).account();
         node.write(new Command.SetQuota("anna", 10_240));
+        sessions = new Sessions(node.notifier);
+        Authenticator anna = (name, password) -> password.equals("secret")
+                ? new LoginOutcome.Accepted(account, name, "first")
+                : new LoginOutcome.Denied();
         server = new ImapServer(
-                new ImapSettings(Loopback.IMAP, "test", 1_000_000),
-                Loopback.services(
-                        node.mail,
-                        node.search,
-                        (name, password) -> password.equals("secret")
-                                ? new LoginOutcome.Accepted(account, name, "first")
-                                : new LoginOutcome.Denied(),
-                        new Sessions(node.notifier),
-                        Sources.system()),
-                TlsContextSource.none());
+                new ImapSettings(Loopback.IMAP, "test", 1_000_000), services(anna), TlsContextSource.none());
         server.start();
+    }
+
+    /** What the server works with; a test may put its own in. */
+    ImapServices services(Authenticator anna) {
+        return Loopback.services(node.mail, node.search, anna, sessions, Sources.system());
     }
 
     @AfterEach
@@ -112,6 +115,12 @@ abstract class OneImapNode {
     static void send(OutputStream out, String text) throws IOException {
         out.write(text.getBytes(StandardCharsets.UTF_8));
         out.flush();
+    }
+
+    /** Sends a line, and returns the reply up to and with {@code end}. */
+    static String ask(Socket socket, String line, String end) throws IOException {
+        send(socket, line + "\r\n");
+        return readUntil(socket, end);
     }
 
     static String readUntil(Socket socket, String end) throws IOException {

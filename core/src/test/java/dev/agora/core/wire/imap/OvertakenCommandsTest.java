@@ -3,27 +3,17 @@ package dev.agora.core.wire.imap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.mail.MailService;
-import dev.agora.core.mail.SingleNodeMail;
-import dev.agora.core.model.AccountId;
 import dev.agora.core.model.EmailChange;
 import dev.agora.core.model.EmailId;
 import dev.agora.core.model.OperationId;
 import dev.agora.core.model.UidSet;
-import dev.agora.core.runtime.Sources;
-import dev.agora.core.security.Authenticator.LoginOutcome;
-import dev.agora.core.session.Sessions;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.CommandCodec;
 import dev.agora.core.store.command.Entry;
 import dev.agora.core.store.command.Operation;
-import dev.agora.core.store.command.OperationResult;
-import dev.agora.core.wire.net.TlsContextSource;
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.Socket;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -33,45 +23,24 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Commands that another writer overtakes, or that lose their leader between two writes. INBOX has two messages, and is selected. */
-final class OvertakenCommandsTest {
+final class OvertakenCommandsTest extends OneImapNode {
     private static final String UNKNOWN = "* BYE [UNAVAILABLE] Outcome unknown";
 
-    private SingleNodeMail node;
-    private AccountId account;
-    private ImapServer server;
     private Socket socket;
 
     @BeforeEach
-    void selectTheInbox(@TempDir Path folder) throws IOException {
-        node = new SingleNodeMail(folder);
-        node.useLatestFormat();
-        account = ((OperationResult.AccountChanged) node.write(new Command.CreateAccount("anna", "hash"))).account();
+    void selectTheInbox() throws IOException {
         var message = new MailService.NewMail(node.spool(new byte[] {'x'}), Set.of(), Instant.EPOCH);
         node.mail.append(account, node.inbox(account).id(), List.of(message, message));
-        server = new ImapServer(
-                new ImapSettings(Loopback.IMAP, "test", 1000),
-                Loopback.services(
-                        node.mail,
-                        node.search,
-                        (name, _) -> new LoginOutcome.Accepted(account, name, "first"),
-                        new Sessions(node.notifier),
-                        Sources.system()),
-                TlsContextSource.none());
-        server.start();
-        socket = new Socket(
-                InetAddress.getLoopbackAddress(), server.boundPort("imap").orElseThrow());
-        socket.setSoTimeout(30_000);
-        ask("a LOGIN anna secret\r\nb SELECT INBOX", "Selected\r\n");
+        socket = connect();
+        ask(socket, "a LOGIN anna secret\r\nb SELECT INBOX", "Selected\r\n");
     }
 
     @AfterEach
-    void stop() throws IOException {
+    void hangUp() throws IOException {
         socket.close();
-        server.close();
-        node.close();
     }
 
     /** RFC 2180 §4.4.2. */
@@ -79,7 +48,7 @@ final class OvertakenCommandsTest {
     void copiesAMessageThatIsExpungedBetweenCheckAndWrite() throws IOException {
         node.log.before(Command.ChangeMessages.class, () -> node.writeMany(1, _ -> destroyTheFirst()));
 
-        assertThat(ask("c COPY 1:2 Trash", "completed\r\n")).contains(" 1:2 1:2] COPY");
+        assertThat(ask(socket, "c COPY 1:2 Trash", "completed\r\n")).contains(" 1:2 1:2] COPY");
     }
 
     /** RFC 9051 §6.4.9. The node learns of the expunge only when it asks the cluster for the target. */
@@ -88,14 +57,14 @@ final class OvertakenCommandsTest {
         Operation earlier = new Operation(new OperationId(1, 1), Instant.EPOCH, destroyTheFirst());
         node.log.others.add(CommandCodec.encode(new Entry(Instant.EPOCH, List.of(earlier))));
 
-        assertThat(ask("c UID COPY 1:2 Trash", "completed\r\n")).contains(" 2 1] COPY");
+        assertThat(ask(socket, "c UID COPY 1:2 Trash", "completed\r\n")).contains(" 2 1] COPY");
     }
 
     @Test
     void doesNotDenyADeletionWhoseFirstStepFindsNoLeader() throws IOException {
         node.log.before(Command.Continue.class, this::loseTheLeader);
 
-        assertThat(ask("c DELETE Trash", "\r\n")).startsWith(UNKNOWN);
+        assertThat(ask(socket, "c DELETE Trash", "\r\n")).startsWith(UNKNOWN);
         assertThat(node.mail.mailbox(account, "Trash")).isEmpty();
     }
 
@@ -103,7 +72,7 @@ final class OvertakenCommandsTest {
     void doesNotDenyARenamingOfTheInboxThatMadeItsTarget() throws IOException {
         node.log.before(Command.ChangeMessages.class, this::loseTheLeader);
 
-        assertThat(ask("c RENAME INBOX Old", "\r\n")).startsWith(UNKNOWN);
+        assertThat(ask(socket, "c RENAME INBOX Old", "\r\n")).startsWith(UNKNOWN);
         assertThat(node.mail.mailbox(account, "Old")).isPresent();
     }
 
@@ -120,7 +89,7 @@ final class OvertakenCommandsTest {
             node.log.before(Command.ChangeMessages.class, this::loseTheLeader);
         });
 
-        assertThat(ask("c STORE 1:2 +FLAGS.SILENT (\\Seen)", "\r\n")).startsWith(UNKNOWN);
+        assertThat(ask(socket, "c STORE 1:2 +FLAGS.SILENT (\\Seen)", "\r\n")).startsWith(UNKNOWN);
         assertThat(node.inbox(account).unseen()).isEqualTo(1);
     }
 
@@ -128,7 +97,7 @@ final class OvertakenCommandsTest {
     void admitsThatTheResultOfAVeryLongJobIsForgotten() throws IOException {
         var message = new MailService.NewMail(node.spool(new byte[] {'x'}), Set.of(), Instant.EPOCH);
         node.mail.append(account, node.inbox(account).id(), Collections.nCopies(500, message));
-        ask("c NOOP", "completed\r\n");
+        ask(socket, "c NOOP", "completed\r\n");
         node.log.before(Command.Continue.class, () -> {
             Instant later = node.store.read(MailReads::time).plus(Duration.ofHours(1));
             List<Operation> steps = node.store.read(MailReads::jobs).stream()
@@ -137,7 +106,7 @@ final class OvertakenCommandsTest {
             node.log.others.add(CommandCodec.encode(new Entry(later, steps)));
         });
 
-        assertThat(ask("d COPY 1:* Trash", "\r\n")).startsWith(UNKNOWN);
+        assertThat(ask(socket, "d COPY 1:* Trash", "\r\n")).startsWith(UNKNOWN);
     }
 
     private Command destroyTheFirst() {
@@ -147,10 +116,5 @@ final class OvertakenCommandsTest {
     private void loseTheLeader() {
         node.log.hasMajority = false;
         node.log.isolation = Optional.of("no majority is in sight");
-    }
-
-    private String ask(String line, String end) throws IOException {
-        socket.getOutputStream().write((line + "\r\n").getBytes(StandardCharsets.US_ASCII));
-        return Loopback.readUntil(socket.getInputStream(), end);
     }
 }
