@@ -27,7 +27,7 @@ final class AppendRead {
 
     /** RFC 8508 §5: one message by its number or UID, then what APPEND takes. */
     static ImapCommand replace(String tag, boolean uid, Tokens tokens) throws BadSyntax {
-        long number = tokens.skip('*') ? SequenceSet.LARGEST : tokens.number();
+        long number = SequenceRead.end(tokens);
         tokens.space();
         String mailbox = tokens.mailbox();
         tokens.space();

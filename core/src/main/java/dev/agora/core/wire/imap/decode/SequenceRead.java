@@ -26,7 +26,8 @@ final class SequenceRead {
         return new SequenceSet(ranges);
     }
 
-    private static long end(Tokens tokens) throws BadSyntax {
+    /** One number, or {@link SequenceSet#LARGEST} for {@code *}. */
+    static long end(Tokens tokens) throws BadSyntax {
         if (tokens.skip('*')) {
             return SequenceSet.LARGEST;
         }
