@@ -32,7 +32,10 @@ final class AppendCommand {
             return;
         }
         WriteResult<AppendedUids> result = append(mailbox.get(), append.messages());
-        if (result instanceof WriteResult.Done<AppendedUids>(AppendedUids made, var _)) {
+        // News of another mailbox wait: if it was deleted, they would end the session before the message is
+        // acknowledged.
+        if (client.hasSelected(mailbox.get().id())
+                && result instanceof WriteResult.Done<AppendedUids>(AppendedUids made, var _)) {
             client.news.made(mailbox.get().id(), made.uids());
             client.news.tellAll(false);
         }

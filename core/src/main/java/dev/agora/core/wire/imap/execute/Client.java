@@ -5,6 +5,7 @@ import dev.agora.core.mail.MailboxInfo;
 import dev.agora.core.mail.WriteResult;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Freshness;
+import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
 import dev.agora.core.runtime.Workspace;
 import dev.agora.core.session.Sessions;
@@ -124,6 +125,10 @@ public final class Client {
 
     boolean hasSelected() {
         return selected != null;
+    }
+
+    boolean hasSelected(MailboxId mailbox) {
+        return selected != null && selected.id().equals(mailbox);
     }
 
     SelectedMailbox selected() {

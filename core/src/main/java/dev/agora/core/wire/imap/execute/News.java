@@ -234,7 +234,7 @@ final class News {
 
     /** The client put these messages into a mailbox itself. */
     void made(MailboxId mailbox, UidSet uids) {
-        if (client.hasSelected() && client.selected().id().equals(mailbox)) {
+        if (client.hasSelected(mailbox)) {
             client.selected().updates().made(uids);
         }
     }

@@ -104,7 +104,7 @@ final class Notifications {
     /** Tells how each mailbox stands of whose messages the client wants to hear (RFC 5465 §3.1). */
     void status() {
         for (MailboxInfo info : known.values()) {
-            if (!isSelected(info) && wants(info, MailEvent.MESSAGE_NEW)) {
+            if (!client.hasSelected(info.id()) && wants(info, MailEvent.MESSAGE_NEW)) {
                 List<StatusItem> items =
                         new ArrayList<>(List.of(StatusItem.MESSAGES, StatusItem.UIDNEXT, StatusItem.UIDVALIDITY));
                 if (client.enabled.isCondstore || wants(info, MailEvent.FLAG_CHANGE)) {
@@ -188,7 +188,7 @@ final class Notifications {
     }
 
     private void tellMessages(MailboxInfo old, MailboxInfo info) {
-        if (isSelected(info)) {
+        if (client.hasSelected(info.id())) {
             return;
         }
         List<StatusItem> items = new ArrayList<>();
@@ -226,10 +226,6 @@ final class Notifications {
             }
         }
         changed.forEach(new MetadataWriter(client.out)::changed);
-    }
-
-    private boolean isSelected(MailboxInfo info) {
-        return client.hasSelected() && client.selected().id().equals(info.id());
     }
 
     private boolean wants(MailboxInfo info, MailEvent event) {

@@ -32,7 +32,7 @@ final class StatusCommand {
     }
 
     private long recent(MailboxInfo info) {
-        if (client.hasSelected() && client.selected().id().equals(info.id())) {
+        if (client.hasSelected(info.id())) {
             return client.selected().recent().size();
         }
         long first = client.mail.firstRecent(client.account(), info.id());
