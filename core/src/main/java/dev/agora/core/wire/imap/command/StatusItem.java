@@ -1,6 +1,6 @@
 package dev.agora.core.wire.imap.command;
 
-/** The items that STATUS can return (RFC 9051 §6.3.11, RFC 3501 §6.3.10, RFC 7162 §3.1.7, RFC 8474 §4.1, RFC 7889). */
+/** The items that STATUS can return (RFC 9051 §6.3.11, RFC 3501 §6.3.10, RFC 7162 §3.1.7, RFC 8474 §4.1, RFC 7889, RFC 9208 §4.1.4). */
 public enum StatusItem {
     /** Number of messages. */
     MESSAGES("MESSAGES"),
@@ -14,6 +14,8 @@ public enum StatusItem {
     UNSEEN("UNSEEN"),
     /** Number of messages with {@code \Deleted}. */
     DELETED("DELETED"),
+    /** Octets of the messages with {@code \Deleted}. */
+    DELETED_STORAGE("DELETED-STORAGE"),
     /** Octets of all messages. */
     SIZE("SIZE"),
     /** Highest MODSEQ. */

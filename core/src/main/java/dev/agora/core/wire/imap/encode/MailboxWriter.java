@@ -67,19 +67,21 @@ public final class MailboxWriter {
      * A STATUS line.
      *
      * @param recent messages with {@code \Recent}
+     * @param deletedOctets size of the messages with {@code \Deleted}
      * @param appendLimit largest message in octets
      */
-    public void status(MailboxInfo mailbox, List<StatusItem> items, long recent, long appendLimit) {
+    public void status(MailboxInfo mailbox, List<StatusItem> items, long recent, long deletedOctets, long appendLimit) {
         out.raw("* STATUS ").mailbox(mailbox.name()).raw(" (");
         String blank = "";
         for (StatusItem item : items) {
-            out.raw(blank + item.word() + " " + value(item, mailbox, recent, appendLimit));
+            out.raw(blank + item.word() + " " + value(item, mailbox, recent, deletedOctets, appendLimit));
             blank = " ";
         }
         out.raw(")").end();
     }
 
-    private static String value(StatusItem item, MailboxInfo mailbox, long recent, long appendLimit) {
+    private static String value(
+            StatusItem item, MailboxInfo mailbox, long recent, long deletedOctets, long appendLimit) {
         return switch (item) {
             case MESSAGES -> Long.toString(mailbox.messages());
             case RECENT -> Long.toString(recent);
@@ -87,6 +89,7 @@ public final class MailboxWriter {
             case UIDVALIDITY -> Long.toString(mailbox.uidValidity());
             case UNSEEN -> Long.toString(mailbox.unseen());
             case DELETED -> Long.toString(mailbox.deleted());
+            case DELETED_STORAGE -> Long.toString(deletedOctets);
             case SIZE -> Long.toString(mailbox.octets());
             // RFC 7162 §7: a mod-sequence is at least 1.
             case HIGHESTMODSEQ ->

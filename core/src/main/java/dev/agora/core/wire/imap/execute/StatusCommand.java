@@ -2,6 +2,7 @@ package dev.agora.core.wire.imap.execute;
 
 import dev.agora.core.mail.MailboxInfo;
 import dev.agora.core.model.Uid;
+import dev.agora.core.model.UidSet;
 import dev.agora.core.wire.imap.command.ImapCommand;
 import dev.agora.core.wire.imap.command.StatusItem;
 import dev.agora.core.wire.imap.encode.MailboxWriter;
@@ -28,7 +29,18 @@ final class StatusCommand {
     /** Writes a STATUS line. */
     void write(MailboxInfo info, List<StatusItem> items) {
         long recent = items.contains(StatusItem.RECENT) ? recent(info) : 0;
-        new MailboxWriter(client.out).status(info, items, recent, client.appendLimit);
+        long deletedOctets = items.contains(StatusItem.DELETED_STORAGE) ? deletedOctets(info) : 0;
+        new MailboxWriter(client.out).status(info, items, recent, deletedOctets, client.appendLimit);
+    }
+
+    private long deletedOctets(MailboxInfo info) {
+        long[] octets = {0};
+        UidSet deleted = client.mail.withFlag(client.account(), info.id(), "\\Deleted");
+        client.mail.messages(client.account(), info.id(), deleted, row -> {
+            octets[0] += row.octets();
+            return !client.connection.isClosing();
+        });
+        return octets[0];
     }
 
     private long recent(MailboxInfo info) {

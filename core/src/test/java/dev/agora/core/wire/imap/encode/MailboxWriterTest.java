@@ -62,10 +62,10 @@ class MailboxWriterTest {
     void writesStatus() {
         MailboxInfo info = new MailboxInfo(
                 new MailboxId(4), "a b", 11, 12, new Position(13), Optional.empty(), true, 14, 15, 2, 16);
-        writer.status(info, List.of(StatusItem.values()), 1, 3);
+        writer.status(info, List.of(StatusItem.values()), 1, 5, 3);
         assertThat(written.drain())
                 .isEqualTo(
-                        "* STATUS \"a b\" (MESSAGES 14 RECENT 1 UIDNEXT 12 UIDVALIDITY 11 UNSEEN 15 DELETED 2 SIZE 16 "
+                        "* STATUS \"a b\" (MESSAGES 14 RECENT 1 UIDNEXT 12 UIDVALIDITY 11 UNSEEN 15 DELETED 2 DELETED-STORAGE 5 SIZE 16 "
                                 + "HIGHESTMODSEQ 13 MAILBOXID (m4) APPENDLIMIT 3)\r\n");
     }
 
