@@ -40,6 +40,9 @@ public interface MailService {
     /** One mailbox by name. */
     Optional<MailboxInfo> mailbox(AccountId account, String name);
 
+    /** Whether a mailbox has others below it. */
+    boolean hasChildren(AccountId account, MailboxId mailbox);
+
     /** Subscribed names, of mailboxes that exist or not (RFC 9051 §6.3.7), ascending. */
     List<String> subscriptions(AccountId account);
 

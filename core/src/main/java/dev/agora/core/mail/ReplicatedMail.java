@@ -102,6 +102,11 @@ public final class ReplicatedMail implements MailService {
     }
 
     @Override
+    public boolean hasChildren(AccountId account, MailboxId mailbox) {
+        return store.read(reads -> reads.hasChildren(account, mailbox));
+    }
+
+    @Override
     public List<String> subscriptions(AccountId account) {
         return store.read(reads -> {
             List<StoredMailbox> all = reads.mailboxes(account);

@@ -78,7 +78,8 @@ final class SelectCommand {
         client.out.untagged("OK [HIGHESTMODSEQ " + mailbox.updates().modSeq() + "] Highest position");
         client.out.untagged("OK [MAILBOXID (" + Ids.of(info.id()) + ")] Id of the mailbox");
         if (client.enabled.isRev2) {
-            new MailboxWriter(client.out).list(List.of(), info.name());
+            boolean hasChildren = client.mail.hasChildren(client.account(), info.id());
+            new MailboxWriter(client.out).list(ListCommand.attributes(info, hasChildren), info.name());
         }
     }
 
