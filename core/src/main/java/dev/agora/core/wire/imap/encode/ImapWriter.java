@@ -28,6 +28,10 @@ public final class ImapWriter {
     private static final int PIECE_BYTES = 64 * 1024;
     private static final int MOST_HELD_BYTES = 256 * 1024;
     private static final byte IN_PLACE_OF_NUL = (byte) 0x80;
+    private static final long FIRST_SECOND =
+            Instant.parse("0000-01-01T00:00:00Z").getEpochSecond();
+    private static final long LAST_SECOND =
+            Instant.parse("9999-12-31T23:59:59Z").getEpochSecond();
     private static final List<String> MONTHS =
             List.of("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec");
 
@@ -256,9 +260,10 @@ public final class ImapWriter {
         return raw("(" + String.join(" ", flags) + ")");
     }
 
-    /** A date with time in UTC, {@code " 1-Feb-2026 12:00:00 +0000"}. */
+    /** A date with time in UTC, {@code " 1-Feb-2026 12:00:00 +0000"}; the nearest one whose year has four digits. */
     public ImapWriter internalDate(Instant date) {
-        LocalDateTime utc = LocalDateTime.ofInstant(date, ZoneOffset.UTC);
+        LocalDateTime utc = LocalDateTime.ofEpochSecond(
+                Math.clamp(date.getEpochSecond(), FIRST_SECOND, LAST_SECOND), 0, ZoneOffset.UTC);
         return raw(String.format(
                 Locale.ROOT,
                 "\"%2d-%s-%04d %02d:%02d:%02d +0000\"",

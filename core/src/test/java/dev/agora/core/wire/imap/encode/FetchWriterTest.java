@@ -10,6 +10,7 @@ import dev.agora.core.wire.imap.decode.ImapParser;
 import dev.agora.core.wire.imap.decode.ParseResult;
 import dev.agora.core.wire.imap.decode.RawCommand;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -47,6 +48,17 @@ class FetchWriterTest {
         assertThat(fetch("x", "(UID FLAGS INTERNALDATE RFC822.SIZE MODSEQ EMAILID THREADID)"))
                 .isEqualTo("UID 7 FLAGS (\\Seen \\Recent) INTERNALDATE \" 1-Feb-2026 11:00:00 +0000\" RFC822.SIZE 1 "
                         + "MODSEQ (4096) EMAILID (e9) THREADID (t8)");
+    }
+
+    /** RFC 9051 §9 date-year. A zone can move the first and the last day of the calendar out of it. */
+    @Test
+    void writesEveryYearWithFourDigits() {
+        Written dates = new Written();
+
+        dates.writer.internalDate(Instant.parse("9999-12-31T23:59:59-01:00"));
+        dates.writer.internalDate(Instant.parse("0000-01-01T00:00:00+01:00"));
+
+        assertThat(dates.drain()).isEqualTo("\"31-Dec-9999 23:59:59 +0000\"\" 1-Jan-0000 00:00:00 +0000\"");
     }
 
     @Test
