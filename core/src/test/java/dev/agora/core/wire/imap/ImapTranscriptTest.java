@@ -96,6 +96,20 @@ final class ImapTranscriptTest extends OneImapNode {
         }
     }
 
+    /** The index must not rule out what the header has and the envelope lacks. */
+    @Test
+    void findsAnAddressAsTheHeaderSpellsIt() throws IOException {
+        String message =
+                "From: \"Doe, John\" <john@example.org>\r\nTo: <bob@example.org>\r\nCc: eve@example.org (Eve)\r\n\r\n";
+
+        String transcript = talk("a LOGIN anna secret\r\nb APPEND INBOX {" + message.length() + "+}\r\n" + message
+                + "\r\nc EXAMINE INBOX\r\nd SEARCH FROM \"\\\"Doe, John\\\" <john@\"\r\ne SEARCH TO <bob@example.org>\r\n"
+                + "f SEARCH HEADER Cc \"(eve)\"\r\ng SEARCH TO <john@example.org>\r\nh LOGOUT\r\n");
+
+        assertThat(transcript.lines().filter(line -> line.startsWith("* SEARCH")))
+                .containsExactly("* SEARCH 1", "* SEARCH 1", "* SEARCH 1", "* SEARCH");
+    }
+
     /** RFC 4978; after IDLE, when the server gave its memory back, the client reads on. */
     @Test
     void packsWhatIsSentInBothDirections() throws IOException {

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /** The text of a message as a reader sees it and as the search index has it, in small letters. Confined to one search. */
 final class SearchText {
     private static final int MOST_FIELDS = 64;
+    private static final Pattern MARKS = Pattern.compile("[\"<>()]");
     private static final Pattern BLANKS = Pattern.compile("[ \\t]{2,}+|\\t");
 
     private final MessageContent content;
@@ -45,13 +46,16 @@ final class SearchText {
         return line(DecodedText.ofHeader(value)).contains(wanted);
     }
 
-    /** RFC 9051 §6.4.4: who is in the envelope; comments and blanks inside of addresses do not count. An empty text finds an empty field too. */
+    /**
+     * RFC 9051 §6.4.4: who is in the envelope; comments and blanks inside of addresses do not count. The envelope lacks quotes, brackets and empty fields,
+     * so those are looked for in the field as it is written.
+     */
     private boolean names(String field, List<Address> addresses, String wanted) {
-        if (addresses.isEmpty()) {
-            return wanted.isEmpty() && isWritten(field, wanted);
+        String shown = addresses.stream().map(SearchText::shown).collect(Collectors.joining(", "));
+        if (!addresses.isEmpty() && line(shown).contains(wanted)) {
+            return true;
         }
-        return line(addresses.stream().map(SearchText::shown).collect(Collectors.joining(", ")))
-                .contains(wanted);
+        return (wanted.isEmpty() || MARKS.matcher(wanted).find()) && isWritten(field, wanted);
     }
 
     private static String shown(Address address) {
