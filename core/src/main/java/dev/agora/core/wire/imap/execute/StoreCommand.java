@@ -59,7 +59,10 @@ final class StoreCommand {
             // What others had expunged by then was not changed.
             UidSet present = uids.and(mailbox.presentAt(position));
             UidSet changed = present.without(stored.modified());
-            UidSet silent = store.silent() ? changed.without(raced) : UidSet.EMPTY;
+            // Flags that this reply has shown from before the change must not be the last that the client sees.
+            UidSet silent = store.silent()
+                    ? changed.without(raced).without(mailbox.updates().toldFlags())
+                    : UidSet.EMPTY;
             tell(changed.without(silent), mailbox.updates().flagItems(store.uid(), false));
             if (client.enabled.isCondstore) {
                 tell(silent, mailbox.updates().flagItems(store.uid(), true));

@@ -34,6 +34,9 @@ final class Updates {
     /** New messages whose items the client wants and has not got yet (RFC 5465 §5.2). */
     private UidSet unfetched = UidSet.EMPTY;
 
+    /** Messages whose flags the client was told without asking, since its present command began. */
+    private UidSet toldFlags = UidSet.EMPTY;
+
     /** The highest MODSEQ of a message that the client was shown since its last HIGHESTMODSEQ. */
     private long shownModSeq;
 
@@ -119,10 +122,22 @@ final class Updates {
         } else if (hasFewerRecent) {
             recent(); // A client cannot count it down: it need not know which messages are recent.
         }
+        UidSet.Builder told = new UidSet.Builder();
         for (MessageRow row : manner.withFlags ? update.changed() : List.<MessageRow>of()) {
             flags(row, flagItems(manner.withUid, false));
+            told.add(row.uid().value());
             client.drainWhenLarge();
         }
+        toldFlags = toldFlags.or(told.build());
+    }
+
+    /** To be called before a command tells of changes. */
+    void beginCommand() {
+        toldFlags = UidSet.EMPTY;
+    }
+
+    UidSet toldFlags() {
+        return toldFlags;
     }
 
     private void tellArrived() {
