@@ -313,7 +313,6 @@ public final class Client {
     <T> boolean answerBy(String tag, WriteResult<T> result, String absent, Consumer<T> done) {
         switch (result) {
             case WriteResult.Done<T> success -> {
-                news.own(success.position());
                 written = success.position();
                 done.accept(success.value());
                 return true;

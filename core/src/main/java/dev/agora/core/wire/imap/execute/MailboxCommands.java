@@ -27,7 +27,7 @@ final class MailboxCommands {
         }
         Optional<String> role =
                 create.uses().stream().findFirst().map(use -> use.substring(1).toLowerCase(Locale.ROOT));
-        WriteResult<MailboxInfo> result = client.mail.create(client.account(), create.mailbox(), role);
+        WriteResult<MailboxInfo> result = client.news.own(client.mail.create(client.account(), create.mailbox(), role));
         if (result instanceof WriteResult.Refused<MailboxInfo>(WriteResult.Reason reason, String text)
                 && reason == WriteResult.Reason.EXISTS
                 && role.isPresent()
@@ -53,7 +53,7 @@ final class MailboxCommands {
     void rename(ImapCommand.Rename rename) {
         client.answer(
                 rename.tag(),
-                client.mail.rename(client.account(), rename.from(), rename.to()),
+                client.news.own(client.mail.rename(client.account(), rename.from(), rename.to())),
                 "NONEXISTENT",
                 _ -> "RENAME completed");
     }
@@ -61,7 +61,7 @@ final class MailboxCommands {
     void subscribe(ImapCommand.Subscribe subscribe) {
         client.answer(
                 subscribe.tag(),
-                client.mail.subscribe(client.account(), subscribe.mailbox(), true),
+                client.news.own(client.mail.subscribe(client.account(), subscribe.mailbox(), true)),
                 "NONEXISTENT",
                 _ -> "SUBSCRIBE completed");
     }
@@ -69,7 +69,7 @@ final class MailboxCommands {
     void unsubscribe(ImapCommand.Unsubscribe unsubscribe) {
         client.answer(
                 unsubscribe.tag(),
-                client.mail.subscribe(client.account(), unsubscribe.mailbox(), false),
+                client.news.own(client.mail.subscribe(client.account(), unsubscribe.mailbox(), false)),
                 "NONEXISTENT",
                 _ -> "UNSUBSCRIBE completed");
     }

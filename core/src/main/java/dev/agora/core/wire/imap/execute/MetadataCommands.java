@@ -88,7 +88,8 @@ final class MetadataCommands {
             client.out.tagged(set.tag(), "NO [NOPERM] What all users share is not theirs to change");
             return;
         }
-        WriteResult<Integer> result = client.mail.setMetadata(client.account(), mailbox, set.entries());
+        WriteResult<Integer> result =
+                client.news.own(client.mail.setMetadata(client.account(), mailbox, set.entries()));
         if (result instanceof WriteResult.Refused<Integer>(WriteResult.Reason reason, String text)
                 && List.of(WriteResult.Reason.TOO_LARGE, WriteResult.Reason.OVER_QUOTA)
                         .contains(reason)) {

@@ -1,5 +1,6 @@
 package dev.agora.core.wire.imap.execute;
 
+import dev.agora.core.mail.WriteResult;
 import dev.agora.core.model.Freshness;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
@@ -189,8 +190,8 @@ final class News {
         if (notify.status() && !client.catchUp(notify.tag())) {
             return;
         }
-        tellAll(false);
         listen();
+        tellAll(false);
         Notifications wanted = new Notifications(client, notify.groups());
         if (!wanted.takeRoom()) {
             client.out.tagged(notify.tag(), "NO " + OVERFLOW);
@@ -239,10 +240,11 @@ final class News {
         }
     }
 
-    /** The client made the change at this position itself. */
-    void own(Position position) {
-        if (notifications != null) {
-            notifications.own(position);
+    /** Takes note of the client's own change of a mailbox or of metadata, and returns it. A change of messages would hide an earlier renaming. */
+    <T> WriteResult<T> own(WriteResult<T> result) {
+        if (notifications != null && result instanceof WriteResult.Done<T> done) {
+            notifications.own(done.position());
         }
+        return result;
     }
 }

@@ -103,15 +103,17 @@ final class Notifications {
 
     /** Tells how each mailbox stands of whose messages the client wants to hear (RFC 5465 §3.1). */
     void status() {
-        for (MailboxInfo info : known.values()) {
-            if (!client.hasSelected(info.id()) && wants(info, MailEvent.MESSAGE_NEW)) {
-                List<StatusItem> items =
-                        new ArrayList<>(List.of(StatusItem.MESSAGES, StatusItem.UIDNEXT, StatusItem.UIDVALIDITY));
-                if (client.enabled.isCondstore || wants(info, MailEvent.FLAG_CHANGE)) {
-                    items.add(StatusItem.HIGHESTMODSEQ);
-                }
-                new StatusCommand(client).write(info, items);
+        known.values().forEach(this::status);
+    }
+
+    private void status(MailboxInfo info) {
+        if (!client.hasSelected(info.id()) && wants(info, MailEvent.MESSAGE_NEW)) {
+            List<StatusItem> items =
+                    new ArrayList<>(List.of(StatusItem.MESSAGES, StatusItem.UIDNEXT, StatusItem.UIDVALIDITY));
+            if (client.enabled.isCondstore || wants(info, MailEvent.FLAG_CHANGE)) {
+                items.add(StatusItem.HIGHESTMODSEQ);
             }
+            new StatusCommand(client).write(info, items);
         }
     }
 
@@ -140,6 +142,9 @@ final class Notifications {
                     tellName(old, info, before);
                 }
                 tellMessages(old, info);
+            }
+            if (old == null && info.messages() > 0) {
+                status(info);
             }
         }
         // RFC 5465 §5.4: a mailbox above is concerned too, it has children now or has none any more.
