@@ -125,7 +125,7 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
     @Override
     public WriteResult<AccountId> share(String address, String with, Sharing sharing) {
         if (!writer.catchUp()) {
-            return new WriteResult.Unavailable<>("this node cannot confirm with the others which accounts there are");
+            return accountsUnconfirmed();
         }
         Optional<StoredAccount> owner = store.read(reads -> reads.account(lower(address)));
         Optional<StoredAccount> user = store.read(reads -> reads.account(lower(with)));
@@ -363,6 +363,10 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
                 : hash;
     }
 
+    private static WriteResult<AccountId> accountsUnconfirmed() {
+        return new WriteResult.Unavailable<>("this node cannot confirm with the others which accounts there are");
+    }
+
     private static WriteResult<AccountId> answer(CommitOutcome<Applied> outcome) {
         return Writes.answer(outcome, result -> ((OperationResult.AccountChanged) result).account());
     }
@@ -451,8 +455,7 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
         @Override
         public WriteResult<AccountId> setRole(AdminRole role) {
             if (!writer.catchUp()) {
-                return new WriteResult.Unavailable<>(
-                        "this node cannot confirm with the others which accounts there are");
+                return accountsUnconfirmed();
             }
             Optional<StoredAccount> account = store.read(reads -> reads.account(address));
             if (account.isEmpty()) {
@@ -467,6 +470,19 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
 
         @Override
         public WriteResult<AccountId> delete() {
+            if (!writer.catchUp()) {
+                return accountsUnconfirmed();
+            }
+            String own = store.read(reads -> reads.account(address))
+                    .map(StoredAccount::address)
+                    .orElse(address);
+            if (!own.equals(address)) {
+                return new WriteResult.Refused<>(
+                        WriteResult.Reason.INVALID,
+                        address + " is an alias of " + own + ", so nothing was deleted: name the account itself,"
+                                + " or take the alias away with 'agora account alias " + own + " " + address
+                                + " --remove'");
+            }
             return answer(write(new Command.DeleteAccount(address)));
         }
 

@@ -79,6 +79,16 @@ class AccountAdminTest {
     }
 
     @Test
+    void refusesToDeleteAnAccountByItsAlias() throws AdminException {
+        call("setAlias", read());
+
+        assertThatThrownBy(() -> call("delete", read().put("address", "Info@example.org")))
+                .hasMessageContainingAll("is an alias of " + ADA, "--remove");
+
+        assertThat(ada().aliases()).containsExactly("info@example.org");
+    }
+
+    @Test
     void endsSessionsAfterAChangeWithAState() throws AdminException {
         call("disable", read());
 
