@@ -30,6 +30,12 @@ final class MboxHeader {
             "x-imapbase",
             "x-uid",
             "content-length");
+
+    /** The letters that mail programs write into these fields, KMail's and dtmail's too. Any other value is the sender's: "Delivered" does not mean deleted. */
+    private static final Map<String, Pattern> LETTERS = Map.of(
+            "status", Pattern.compile("\\s*+[RONUr]*[ADFT]*\\s*"),
+            "x-status", Pattern.compile("[RONUADFTCGHIKPQSW$\\s]*"));
+
     private static final Set<String> OF_GMAIL = Set.of("x-gm-thrid", "x-gmail-labels");
     private static final Set<String> OF_MAIL =
             Set.of("return-path", "received", "message-id", "from", "date", "x-mozilla-status");
@@ -50,13 +56,19 @@ final class MboxHeader {
             int end = endOfField(text, at);
             String field = text.substring(at, end);
             String name = name(field);
-            if (ofFile.contains(name) && !own.containsKey(name)) {
-                own.put(name, field.substring(field.indexOf(':') + 1));
+            String value = field.substring(field.indexOf(':') + 1);
+            if (ofFile.contains(name) && !own.containsKey(name) && !isSendersStatus(name, value)) {
+                own.put(name, value);
             } else {
                 kept.append(field);
             }
             at = end;
         }
+    }
+
+    private static boolean isSendersStatus(String name, String value) {
+        Pattern letters = LETTERS.get(name);
+        return letters != null && !letters.matcher(value).matches();
     }
 
     /** Whether a line can begin a header. */

@@ -100,6 +100,14 @@ class MailSourceTest {
     }
 
     @Test
+    void takesNoFlagsFromAStatusThatTheSenderWrote() throws IOException {
+        assertThat(mbox(FROM + "X-Mozilla-Status: 0000\nStatus: Delivered\nX-Status: REFUSED\n"))
+                .containsExactly("[INBOX]" + DATED + "Status: Delivered\r\nX-Status: REFUSED\r\n");
+        assertThat(mbox(FROM + "Status: DRAFT\nStatus: RO\r\nX-Status: F   \n"))
+                .containsExactly("[INBOX] [\\Seen, \\Flagged] 2026-01-01T10:00:00Z Status: DRAFT\r\n");
+    }
+
+    @Test
     void readsLinesLongerThanAnyBufferAndBothLineEnds() throws IOException {
         String line = "x".repeat(200_000);
         String from = "From a@b Thu Jan  1 10:00:00 2026";
