@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** Writes a new backup beside the former one; {@link #commit} puts it in its place. Confined to the command that makes it. */
 public final class BackupWriter implements AutoCloseable {
@@ -53,15 +54,17 @@ public final class BackupWriter implements AutoCloseable {
             if (!DurableFiles.tryLock(lock)) {
                 throw new IOException("another backup is being written to " + root + ": give each node a directory");
             }
+            if (Files.exists(root.resolve(BackupDirectory.SUMS))) {
+                directory.each(this::remember);
+            }
+            // Interrupted runs must not fill the disk, each with a copy of the store.
+            removeStatesBut(folder -> formerDigests.keySet().stream().anyMatch(name -> name.startsWith(folder)));
             int number = 1;
             while (Files.exists(root.resolve(BackupDirectory.STATE + number))) {
                 number++;
             }
             state = BackupDirectory.STATE + number + "/";
             DurableFiles.createPrivateDirectory(root.resolve(state));
-            if (Files.exists(root.resolve(BackupDirectory.SUMS))) {
-                directory.each(this::remember);
-            }
             sums = Files.newBufferedWriter(root.resolve(NEW_SUMS));
         } catch (IOException failed) {
             lock.close();
@@ -209,15 +212,20 @@ public final class BackupWriter implements AutoCloseable {
         }
     }
 
-    private void removeOthers() throws IOException {
+    /** {@code isKept} gets each name as {@code state-N/}. */
+    private void removeStatesBut(Predicate<String> isKept) throws IOException {
         try (DirectoryStream<Path> states = Files.newDirectoryStream(root, BackupDirectory.STATE + "*")) {
             for (Path other : states) {
-                if (!other.equals(root.resolve(state))) {
-                    keepOnly(other, Set.of());
-                    Files.delete(other);
+                String name = other.getFileName() + "/";
+                if (name.matches(BackupDirectory.STATE + "\\d+/") && !isKept.test(name)) {
+                    DurableFiles.deleteTree(other);
                 }
             }
         }
+    }
+
+    private void removeOthers() throws IOException {
+        removeStatesBut(state::equals);
         // Blobs are named in order, so those of one folder stand together.
         Set<String> folders = new HashSet<>();
         Set<String> kept = new HashSet<>();

@@ -12,6 +12,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,25 @@ final class BackupWriterTest {
         assertThat(second).hasContent("the second one");
         new BackupDirectory(home)
                 .each((name, digest) -> assertThat(home.resolve(name)).exists());
+    }
+
+    @Test
+    void freesTheRoomOfInterruptedRunsAndKeepsTheFormerBackup() throws IOException {
+        for (String table : List.of("former", "interrupted", "interrupted-again")) {
+            try (BackupWriter writer = begin()) {
+                writer.write(new BackupWriter.Offer("store/" + table, 1, 0), output -> output.write(0));
+                if (table.equals("former")) {
+                    writer.commit();
+                }
+            }
+        }
+
+        try (BackupWriter _ = begin();
+                Stream<Path> files = Files.walk(home)) {
+            assertThat(files.filter(Files::isRegularFile)
+                            .map(file -> home.relativize(file).toString()))
+                    .containsExactlyInAnyOrder("SHA256SUMS", "SHA256SUMS.new", "backup.lock", "state-1/former");
+        }
     }
 
     @Test
