@@ -11,6 +11,7 @@ import dev.agora.core.store.row.MailboxName;
 import dev.agora.core.store.row.StoredMailbox;
 import dev.agora.core.store.write.OperationWriter;
 import java.io.IOException;
+import java.text.Normalizer;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,9 +26,9 @@ final class MailboxMaker {
         this.writer = writer;
     }
 
-    /** A name that is allowed, or almost: what it must not have becomes {@code _}. */
+    /** A name that is allowed, or almost: what it must not have becomes {@code _}. Accents are composed, as in every name that a client asks for. */
     static String allowed(String name) {
-        return Stream.of(MailboxName.levels(name))
+        return Stream.of(MailboxName.levels(Normalizer.normalize(name, Normalizer.Form.NFC)))
                 .filter(level -> !level.isBlank())
                 .map(level -> level.replaceAll("[\\x00-\\x1F*%\\x7F-\\x9F\\uFFFD\\u2028\\u2029]", "_"))
                 .collect(Collectors.joining(String.valueOf(MailboxName.SEPARATOR)));

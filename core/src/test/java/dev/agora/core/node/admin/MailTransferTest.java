@@ -277,6 +277,18 @@ class MailTransferTest {
     }
 
     @Test
+    void composesAccentsInNamesAsClientsAskForThem() throws IOException {
+        Path folder = Files.createDirectories(home.resolve("M/.Cafe&AwE-/cur"));
+        Files.createDirectories(home.resolve("M/cur"));
+        Files.writeString(folder.resolve("1"), "A: b\n");
+
+        assertThat(run("import", ANN, "--maildir", "M")).isZero();
+
+        assertThat(node.mail.mailbox(account(ANN), "Café").map(MailboxInfo::messages))
+                .hasValueSatisfying(count -> assertThat(count).isOne());
+    }
+
+    @Test
     void namesWhereAFileIsDamagedAndGoesOnBehindIt() throws IOException {
         String from = "From a@b Thu Jan  1 10:00:00 2026\n";
         Files.writeString(
