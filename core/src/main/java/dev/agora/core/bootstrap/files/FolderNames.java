@@ -22,6 +22,9 @@ final class FolderNames {
     /** A dot in a level of a Maildir's folder, as Dovecot's plug-in listescape writes it. Dovecot cannot open a folder with {@link #DOT}. */
     private static final String DOVECOT_DOT = "\\2e";
 
+    /** Bytes that the name of a file may have on nearly all file systems. */
+    private static final int LONGEST = 255;
+
     private FolderNames() {}
 
     /** The directory of a mailbox in a Maildir. */
@@ -32,6 +35,11 @@ final class FolderNames {
     /** The path of a mailbox's mbox file. */
     static String ofMbox(String mailbox) {
         return ModifiedUtf7.encode(mailbox).replaceAll("(?<=^|/)\\.|\\.(?=(mbox|sbd|gz)(/|$))", DOT) + ".mbox";
+    }
+
+    /** Whether a file system takes each level of a path that this class has made. */
+    static boolean fits(String path) {
+        return Stream.of(path.split("/", -1)).allMatch(level -> level.length() <= LONGEST);
     }
 
     /**

@@ -49,8 +49,13 @@ public interface MailTarget extends AutoCloseable {
         /** Messages may be added; those with these UIDs are there already. */
         record Open(UidSet present) implements Place {}
 
-        /** Something else is there, and stays as it is. */
+        /** The mailbox cannot be written there; what is there stays as it is. */
         record Taken(String reason) implements Place {
+            /** For a mailbox whose name no file can have. */
+            static Taken tooLong() {
+                return new Taken("its name is too long for a file; rename the mailbox, and run the export again");
+            }
+
             /** For files that an earlier mailbox of the same name was written to. Its UIDs say nothing of the present one. */
             static Taken byEarlierMailbox(Path path) {
                 return new Taken(path + " holds an earlier mailbox of this name, or one from before a restore;"

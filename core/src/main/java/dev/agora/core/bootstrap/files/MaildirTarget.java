@@ -47,6 +47,9 @@ final class MaildirTarget implements MailTarget {
     @Override
     public Place mailbox(String name, long validity) throws IOException {
         finish();
+        if (!FolderNames.fits(FolderNames.ofMaildir(name))) {
+            return Place.Taken.tooLong();
+        }
         uidValidity = validity;
         folder = name.equals("INBOX") ? root : root.resolve(FolderNames.ofMaildir(name));
         create();

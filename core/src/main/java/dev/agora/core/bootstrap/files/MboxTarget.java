@@ -21,6 +21,7 @@ import java.util.Optional;
  * grows it is named {@code NAME.mbox.part}, and a later export cuts such a file back to the length that the journal knows. No other file is ever cut.
  */
 final class MboxTarget implements MailTarget {
+    private static final String PART = ".part";
     private static final byte[] FROM = MboxSeparator.FROM.getBytes(StandardCharsets.US_ASCII);
 
     private final Path root;
@@ -41,6 +42,9 @@ final class MboxTarget implements MailTarget {
     @Override
     public Place mailbox(String name, long validity) throws IOException {
         finish();
+        if (!FolderNames.fits(FolderNames.ofMbox(name) + PART)) {
+            return Place.Taken.tooLong();
+        }
         mailbox = name;
         uidValidity = validity;
         boolean isWhole = Files.exists(whole());
@@ -70,7 +74,7 @@ final class MboxTarget implements MailTarget {
     }
 
     private Path part() {
-        return root.resolve(FolderNames.ofMbox(mailbox) + ".part");
+        return root.resolve(FolderNames.ofMbox(mailbox) + PART);
     }
 
     private boolean fits(Saved saved, boolean isWhole) throws IOException {

@@ -188,6 +188,19 @@ class MailTransferTest {
     }
 
     @Test
+    void exportsTheOtherMailboxesWhenANameIsTooLongForAFile() {
+        append(ANN, "A" + "я".repeat(100), "Subject: a\r\n", Set.of(), Instant.EPOCH);
+        append(ANN, "b", "Subject: b\r\n", Set.of(), Instant.EPOCH);
+
+        for (String form : List.of("--maildir", "--mbox")) {
+            assertThat(run("export", ANN, form, "out" + form)).isEqualTo(ExitCode.FAILURE);
+
+            assertThat(command.err()).contains("left out: mailbox A", "rename");
+            assertThat(command.out()).contains(": 1 messages written");
+        }
+    }
+
+    @Test
     void numbersMessagesInTheOrderOfTheFile() throws IOException {
         // The first messages take longest to make ready, so those behind them could overtake.
         StringBuilder mbox = new StringBuilder();
