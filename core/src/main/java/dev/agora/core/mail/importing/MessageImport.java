@@ -12,6 +12,7 @@ import dev.agora.core.store.Store;
 import dev.agora.core.store.command.Command.Append.Arrival;
 import dev.agora.core.store.command.NewMessage;
 import dev.agora.core.store.row.Flags;
+import dev.agora.core.store.row.MailboxName;
 import dev.agora.core.store.write.OperationWriter;
 import java.io.IOException;
 import java.time.Instant;
@@ -30,7 +31,7 @@ public final class MessageImport implements AutoCloseable {
     private final Progress progress;
     private final MailboxMaker mailboxes;
     private final Appends appends;
-    private final Map<String, MailboxId> known = new HashMap<>();
+    private final Map<String, Optional<MailboxId>> known = new HashMap<>();
 
     /** Into {@code account}. */
     public MessageImport(Target target, AccountId account, Progress progress) {
@@ -63,14 +64,19 @@ public final class MessageImport implements AutoCloseable {
         return target.bodies.spool();
     }
 
-    /** The mailbox of that name, made and subscribed when it is absent; characters that a name must not have become {@code _}. */
-    public MailboxId mailbox(String name) throws IOException {
-        MailboxId present = known.get(name);
-        if (present == null) {
-            present = mailboxes.shown(account, MailboxMaker.allowed(name));
-            known.put(name, present);
+    /**
+     * The mailbox of that name, made and subscribed when it is absent; characters that a name must not have become {@code _}. Empty when the name is too long or
+     * too deep, which is told once.
+     */
+    public Optional<MailboxId> mailbox(String name) throws IOException {
+        if (!known.containsKey(name)) {
+            String allowed = MailboxMaker.allowed(name);
+            Optional<String> problem = MailboxName.problem(allowed);
+            problem.ifPresent(
+                    text -> progress.leftOut("mailbox " + name, text + "; rename it, and run the import again"));
+            known.put(name, problem.isPresent() ? Optional.empty() : Optional.of(mailboxes.shown(account, allowed)));
         }
-        return present;
+        return known.get(name);
     }
 
     /** Adds a message to mailboxes. @throws IOException when the cluster takes no changes: run the import again */

@@ -53,12 +53,11 @@ final class MailTransfer {
             for (JsonNode head = parts.require(); !head.has("end"); head = parts.require()) {
                 List<MailboxId> mailboxes = new ArrayList<>();
                 for (JsonNode name : head.path("mailboxes")) {
-                    MailboxId mailbox = running.mailbox(name.asText());
-                    if (!mailboxes.contains(mailbox)) {
-                        mailboxes.add(mailbox);
-                    }
+                    running.mailbox(name.asText())
+                            .filter(mailbox -> !mailboxes.contains(mailbox))
+                            .ifPresent(mailboxes::add);
                 }
-                if (head.has("flags")) {
+                if (head.has("flags") && !mailboxes.isEmpty()) {
                     running.add(mailboxes, message(head, running.spool(), parts, chunk));
                 }
             }

@@ -289,6 +289,15 @@ class MailTransferTest {
         assertThat(emails).hasSize(1);
     }
 
+    /** Writes a file with one message for each list of labels. */
+    private void takeout(String... labels) throws IOException {
+        StringBuilder text = new StringBuilder();
+        for (String some : labels) {
+            text.append("From 1@xxx Thu Jan  1 10:00:00 2026\nX-Gmail-Labels: " + some + "\nA: b\n\n");
+        }
+        Files.writeString(home.resolve("takeout"), text);
+    }
+
     @Test
     void composesAccentsInNamesAsClientsAskForThem() throws IOException {
         Path folder = Files.createDirectories(home.resolve("M/.Cafe&AwE-/cur"));
@@ -299,6 +308,17 @@ class MailTransferTest {
 
         assertThat(node.mail.mailbox(account(ANN), "Café").map(MailboxInfo::messages))
                 .hasValueSatisfying(count -> assertThat(count).isOne());
+    }
+
+    @Test
+    void goesOnBehindAMailboxThatIsTooDeep() throws IOException {
+        String deep = "Trash/".repeat(32) + "old";
+        takeout(deep, deep + ",Work", "Inbox");
+
+        assertThat(run("import", ANN, "--mbox", "takeout")).isEqualTo(ExitCode.FAILURE);
+
+        assertThat(command.err()).contains("left out: mailbox " + deep, "32 levels", "1 left out");
+        assertThat(content(ANN).get("INBOX")).hasSize(1).isEqualTo(content(ANN).get("Work"));
     }
 
     @Test
