@@ -81,7 +81,10 @@ public final class MessageImport implements AutoCloseable {
 
     /** Adds a message to mailboxes. @throws IOException when the cluster takes no changes: run the import again */
     public void add(List<MailboxId> into, Incoming message) throws IOException {
-        appends.add(new Appends.Place(account, into), new Waiting(into, message));
+        Waiting waiting = new Waiting(into, message);
+        // Some of several mailboxes may have it from an earlier import. A single one is looked at later, beside others.
+        List<MailboxId> lacking = into.size() > 1 ? waiting.lacking() : into;
+        appends.add(new Appends.Place(account, lacking.isEmpty() ? into : lacking), waiting);
     }
 
     /** Stores what waits; returns when all is stored. @throws IOException when that could not be done */
@@ -111,12 +114,11 @@ public final class MessageImport implements AutoCloseable {
 
         @Override
         public Optional<Arrival> arrival() throws IOException {
-            BlobId blob = message.spool.digest();
-            // A copy that waits to be expunged must not stand in for one that is to stay.
-            boolean isDeleted = message.flags.contains(Flags.DELETED);
             byte[] fingerprint = DeliveryFingerprint.of(
-                    List.of(isDeleted ? "import deleted" : "import", account.toString(), into.toString()), blob);
-            if (isPresent(blob, fingerprint, isDeleted)) {
+                    List.of(isDeleted() ? "import deleted" : "import", account.toString(), into.toString()),
+                    message.spool.digest());
+            if (target.store.read(reads -> reads.isRemembered(fingerprint))
+                    || lacking().isEmpty()) {
                 progress.done(0, 1);
                 return Optional.empty();
             }
@@ -140,14 +142,18 @@ public final class MessageImport implements AutoCloseable {
             return allowed;
         }
 
-        private boolean isPresent(BlobId blob, byte[] fingerprint, boolean isDeleted) {
-            return target.store.read(reads -> reads.isRemembered(fingerprint)
-                    || reads.messages(account)
-                            .firstOf(
-                                    blob,
-                                    email -> email.mailboxes().keySet().containsAll(into)
-                                            && (isDeleted || email.isVisible()))
-                            .isPresent());
+        private boolean isDeleted() {
+            return message.flags.contains(Flags.DELETED);
+        }
+
+        /** Its mailboxes that have no copy. A copy that waits to be expunged must not stand in for one that is to stay. */
+        List<MailboxId> lacking() {
+            BlobId blob = message.spool.digest();
+            return target.store.read(reads -> into.stream()
+                    .filter(mailbox -> reads.messages(account)
+                            .firstOf(blob, email -> email.in(mailbox).isPresent() && (isDeleted() || email.isVisible()))
+                            .isEmpty())
+                    .toList());
         }
 
         @Override

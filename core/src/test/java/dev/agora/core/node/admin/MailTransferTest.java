@@ -289,6 +289,17 @@ class MailTransferTest {
         assertThat(emails).hasSize(1);
     }
 
+    @Test
+    void storesAMessageWithANewLabelOnlyWhereItIsMissing() throws IOException {
+        for (String labels : List.of("Inbox", "Inbox,Work", "Work,Inbox")) {
+            takeout(labels);
+
+            assertThat(run("import", ANN, "--mbox", "takeout")).isZero();
+        }
+
+        assertThat(content(ANN).get("INBOX")).hasSize(1).isEqualTo(content(ANN).get("Work"));
+    }
+
     /** Writes a file with one message for each list of labels. */
     private void takeout(String... labels) throws IOException {
         StringBuilder text = new StringBuilder();
