@@ -13,6 +13,7 @@ import dev.agora.core.store.command.Command.Append.Arrival;
 import dev.agora.core.store.command.NewMessage;
 import dev.agora.core.store.row.Flags;
 import dev.agora.core.store.row.MailboxName;
+import dev.agora.core.store.row.StoredEmail;
 import dev.agora.core.store.write.OperationWriter;
 import java.io.IOException;
 import java.time.Instant;
@@ -20,6 +21,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Stores messages from elsewhere in one account, see {@link Appends}. A message that its mailboxes have already is passed over, and so is one that was
@@ -117,8 +119,7 @@ public final class MessageImport implements AutoCloseable {
             byte[] fingerprint = DeliveryFingerprint.of(
                     List.of(isDeleted() ? "import deleted" : "import", account.toString(), into.toString()),
                     message.spool.digest());
-            if (target.store.read(reads -> reads.isRemembered(fingerprint))
-                    || lacking().isEmpty()) {
+            if (target.store.read(reads -> reads.isRemembered(fingerprint)) || isPresent()) {
                 progress.done(0, 1);
                 return Optional.empty();
             }
@@ -146,12 +147,26 @@ public final class MessageImport implements AutoCloseable {
             return message.flags.contains(Flags.DELETED);
         }
 
-        /** Its mailboxes that have no copy. A copy that waits to be expunged must not stand in for one that is to stay. */
+        private boolean isPresent() throws IOException {
+            List<MailboxId> lacking = lacking();
+            return lacking.isEmpty()
+                    || DeliveredCopy.of(message.spool)
+                            .filter(copy ->
+                                    lacking(lacking, copy.blob(), copy::is).isEmpty())
+                            .isPresent();
+        }
+
+        /** Its mailboxes that have no copy. */
         List<MailboxId> lacking() {
-            BlobId blob = message.spool.digest();
-            return target.store.read(reads -> into.stream()
+            return lacking(into, message.spool.digest(), _ -> true);
+        }
+
+        /** A copy that waits to be expunged must not stand in for one that is to stay. */
+        private List<MailboxId> lacking(List<MailboxId> among, BlobId blob, Predicate<StoredEmail> isSame) {
+            Predicate<StoredEmail> isCopy = isSame.and(email -> isDeleted() || email.isVisible());
+            return target.store.read(reads -> among.stream()
                     .filter(mailbox -> reads.messages(account)
-                            .firstOf(blob, email -> email.in(mailbox).isPresent() && (isDeleted() || email.isVisible()))
+                            .firstOf(blob, isCopy.and(email -> email.in(mailbox).isPresent()))
                             .isEmpty())
                     .toList());
         }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.agora.core.admin.AdminServer;
 import dev.agora.core.admin.AdminServers;
 import dev.agora.core.bootstrap.terminal.ExitCode;
+import dev.agora.core.mail.DeliveryService.Resolution;
 import dev.agora.core.mail.MailService.NewMail;
 import dev.agora.core.mail.MailboxInfo;
 import dev.agora.core.mail.MessageRead;
@@ -239,6 +240,22 @@ class MailTransferTest {
 
         assertThat(command.out()).contains("0 messages stored, 150 were there already");
         assertThat(content(BOB)).isEqualTo(first);
+    }
+
+    @Test
+    void findsDeliveredMailOfAnExportInItsOwnAccount() {
+        var ann = ((Resolution.Found) node.delivery.resolve(ANN)).recipient();
+        for (String text : List.of("small", "x".repeat(100_000))) {
+            try (Spool spool = node.spool(("A: b\r\n\r\n" + text + "\r\n").getBytes(StandardCharsets.US_ASCII))) {
+                spool.trace("Received: from mta\r\n");
+                assertThat(node.delivery.deliver(BOB, List.of(ann), spool)).hasSize(1);
+            }
+        }
+        assertThat(run("export", ANN, "--maildir", "out")).isZero();
+
+        assertThat(run("import", ANN, "--maildir", "out")).isZero();
+
+        assertThat(content(ANN).get("INBOX")).hasSize(2);
     }
 
     @Test
