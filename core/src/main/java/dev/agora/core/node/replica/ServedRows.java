@@ -94,7 +94,7 @@ public record ServedRows(
             return new RemoteSearch(remote.get(), timeout);
         }
         MailSearch search =
-                closing.add("search", new MailSearch(config.dataPath().resolve("search"), store, source));
+                closing.add("search", new MailSearch(config.dataPath().resolve(DataDirectory.SEARCH), store, source));
         relay.tellOfMail(search);
         erasure.ifPresent(ofReplica -> ofReplica.start(search::erase));
         RemoteSearch.serve(raft.rpc(), search, store);

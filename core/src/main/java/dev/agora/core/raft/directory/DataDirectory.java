@@ -30,6 +30,9 @@ public final class DataDirectory implements AutoCloseable {
     /** Subdirectory of the log. */
     public static final String RAFT = "raft";
 
+    /** Subdirectory of the search index, which fits only the store that it was made from. */
+    public static final String SEARCH = "search";
+
     private static final Logger log = LoggerFactory.getLogger(DataDirectory.class);
     private static final String REMEDY =
             "restore it from a backup, or move the data directory away: the node then rejoins its cluster empty";

@@ -31,7 +31,8 @@ public final class SetAside {
     private static final String ORDER = "set-aside";
 
     private static final String BLOBS = "blobs";
-    private static final List<String> MOVED = List.of(DataDirectory.STORE, DataDirectory.RAFT, LogMark.FILE);
+    private static final List<String> MOVED =
+            List.of(DataDirectory.STORE, DataDirectory.RAFT, DataDirectory.SEARCH, LogMark.FILE);
     private static final DateTimeFormatter STAMP =
             DateTimeFormatter.ofPattern("yyyyMMdd-HHmmss-SSS").withZone(ZoneOffset.UTC);
 

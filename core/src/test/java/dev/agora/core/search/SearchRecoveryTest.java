@@ -1,0 +1,86 @@
+package dev.agora.core.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.agora.core.mail.MailService;
+import dev.agora.core.mail.MessageRow;
+import dev.agora.core.mail.SingleNodeMail;
+import dev.agora.core.model.AccountId;
+import dev.agora.core.model.NodeId;
+import dev.agora.core.raft.directory.DataDirectory;
+import dev.agora.core.raft.directory.SetAside;
+import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.runtime.WallClock;
+import dev.agora.core.store.command.Command;
+import dev.agora.core.store.command.OperationResult;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The index agrees with the store again after the node was in trouble. */
+final class SearchRecoveryTest {
+    private static final Duration LONG = Duration.ofSeconds(60);
+
+    @TempDir
+    private Path data = Path.of("");
+
+    /** The second store gives the same ids to other mail, as a cluster does that went on without this node's last entries. */
+    @Test
+    void forgetsTheWordsOfAReplicaThatWasSetAside() throws IOException {
+        openDirectory();
+        try (SingleNodeMail node = new SingleNodeMail(data);
+                MailSearch search = search(node, source(node))) {
+            assertThat(finds(search, accountWith(node, "former"), "former")).isTrue();
+        }
+        SetAside.order(data, RandomSource.secure().clusterId(), "a test", WallClock.system());
+        openDirectory();
+
+        try (SingleNodeMail node = new SingleNodeMail(data);
+                MailSearch search = search(node, source(node))) {
+            AccountId account = accountWith(node, "present");
+
+            assertThat(finds(search, account, "present")).isTrue();
+            assertThat(finds(search, account, "former")).isFalse();
+        }
+    }
+
+    private void openDirectory() throws IOException {
+        DataDirectory.open(data, Optional.empty(), new NodeId(1), RandomSource.secure())
+                .close();
+    }
+
+    private MailSearch search(SingleNodeMail node, MessageSource source) {
+        return new MailSearch(data.resolve("search"), node.store, source, Duration.ZERO);
+    }
+
+    private static MessageSource source(SingleNodeMail node) {
+        return email -> node.bodies
+                .read(new MessageRow.Source(
+                        email.content().blob(), email.content().header()))
+                .found();
+    }
+
+    private static AccountId accountWith(SingleNodeMail node, String word) {
+        AccountId account =
+                ((OperationResult.AccountChanged) node.write(new Command.CreateAccount("anna", "hash"))).account();
+        byte[] message = ("Subject: x\r\n\r\n" + word).getBytes(StandardCharsets.UTF_8);
+        var _ = node.mail.append(
+                account,
+                node.inbox(account).id(),
+                List.of(new MailService.NewMail(node.spool(message), Set.of(), Instant.EPOCH)));
+        return account;
+    }
+
+    private static boolean finds(MailSearch search, AccountId account, String word) {
+        return !search.find(account, new Words(Words.Field.TEXT, word), LONG)
+                .orElseThrow()
+                .isEmpty();
+    }
+}
