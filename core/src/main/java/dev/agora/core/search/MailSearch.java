@@ -84,6 +84,8 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
     /** Up to where the index has all messages, as far as this process has seen; on its way there it lacks those that changed meanwhile. */
     private final Map<AccountId, Position> complete = new HashMap<>();
 
+    private final UnreadMail unread;
+
     /** Published to searching threads; null until it was needed. */
     private volatile @Nullable WordIndex index;
 
@@ -97,6 +99,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
         this.folder = folder;
         this.store = store;
         this.source = source;
+        this.unread = new UnreadMail(store, source, lane, searched::remove);
         var _ = lane.after(start, this::follow);
         var _ = lane.every(BETWEEN_SAVES, this::save);
     }
@@ -231,7 +234,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
             Optional<MessageBytes> bytes = source.read(email);
             open.put(account, email.id(), email.content().received(), bytes.map(MessageText::of));
             if (bytes.isEmpty()) {
-                log.warn("message {} of account {} is not searched: its bytes are not to be had", email.id(), account);
+                log.warn("message {} of account {} is not searched until its bytes are here", email.id(), account);
             }
         }
         if (portion.upTo.isAfter(from)) {
@@ -279,6 +282,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
                 WordIndex open = index;
                 if (open != null && open.isOpen()) {
                     open.prepare();
+                    unread.look(open);
                 }
                 return false;
             }
@@ -411,6 +415,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
     /** Saves the index. Idempotent. */
     @Override
     public void close() {
+        unread.close();
         lane.close();
         WordIndex open = index;
         index = null;

@@ -223,7 +223,7 @@ final class WordIndex implements AutoCloseable {
         }
     }
 
-    /** The accounts that have messages in it, as of the last {@link #show}. */
+    /** The accounts that have messages in it, as of the last {@link #show}. For all threads. */
     List<AccountId> accounts() throws IOException {
         List<AccountId> accounts = new ArrayList<>();
         IndexSearcher searcher = searchers.acquire();
@@ -242,6 +242,23 @@ final class WordIndex implements AutoCloseable {
     /** The messages of an account that are in it, as of the last {@link #show}. */
     Stream<EmailId> emails(AccountId account) {
         return find(account, List.of()).ids.stream().mapToObj(EmailId::new);
+    }
+
+    /** Whether a message is in without its text, as of the last {@link #show}. */
+    boolean hasUnread() throws IOException {
+        IndexSearcher searcher = searchers.acquire();
+        try {
+            return searcher.count(new TermQuery(EmailDocument.UNKNOWN)) > 0;
+        } finally {
+            searchers.release(searcher);
+        }
+    }
+
+    /** The messages of an account that are in without their text, as of the last {@link #show}. For all threads. */
+    List<EmailId> unread(AccountId account) {
+        return find(account, List.of(new TermQuery(EmailDocument.UNKNOWN))).ids.stream()
+                .mapToObj(EmailId::new)
+                .toList();
     }
 
     /** Takes an account out, with all its messages. */

@@ -1,6 +1,7 @@
 package dev.agora.core.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.mail.MailService;
 import dev.agora.core.mail.MessageRow;
@@ -48,6 +49,20 @@ final class SearchRecoveryTest {
 
             assertThat(finds(search, account, "present")).isTrue();
             assertThat(finds(search, account, "former")).isFalse();
+        }
+    }
+
+    @Test
+    void readsAMessageWhoseBytesCameLate() {
+        try (SingleNodeMail node = new SingleNodeMail(data)) {
+            AccountId account = accountWith(node, "harbour");
+            try (MailSearch blind = search(node, _ -> Optional.empty())) {
+                assertThat(finds(blind, account, "harbour")).isFalse();
+            }
+
+            try (MailSearch search = search(node, source(node))) {
+                await().atMost(LONG).until(() -> finds(search, account, "harbour"));
+            }
         }
     }
 

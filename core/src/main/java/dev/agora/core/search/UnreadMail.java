@@ -1,0 +1,99 @@
+package dev.agora.core.search;
+
+import dev.agora.core.model.AccountId;
+import dev.agora.core.model.EmailId;
+import dev.agora.core.runtime.Lane;
+import dev.agora.core.store.Store;
+import dev.agora.core.store.StoreClosedException;
+import dev.agora.core.store.row.StoredEmail;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.apache.lucene.store.AlreadyClosedException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Reads the messages again whose bytes were missing when they were indexed: a replica may get a large message long after its row. It waits for the bytes on a
+ * lane of its own, so that searches go on. Safe for all threads.
+ */
+final class UnreadMail implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(UnreadMail.class);
+    private static final Duration BETWEEN_TRIES = Duration.ofMinutes(1);
+
+    private final Store store;
+    private final MessageSource source;
+    private final Lane indexLane;
+    private final Consumer<AccountId> indexed;
+    private final Lane lane = new Lane("search-retries");
+    private final AtomicBoolean mayTry = new AtomicBoolean(true);
+
+    /** Writes the index on {@code indexLane}, and tells {@code indexed} there of the account of each message. */
+    UnreadMail(Store store, MessageSource source, Lane indexLane, Consumer<AccountId> indexed) {
+        this.store = store;
+        this.source = source;
+        this.indexLane = indexLane;
+        this.indexed = indexed;
+    }
+
+    /** Begins a try if the index has messages without a text, and the last try is long enough ago. Returns at once. */
+    void look(WordIndex index) throws IOException {
+        if (index.hasUnread() && mayTry.getAndSet(false)) {
+            lane.execute(() -> readAll(index));
+        }
+    }
+
+    private void readAll(WordIndex index) {
+        try {
+            for (AccountId account : index.accounts()) {
+                for (EmailId email : index.unread(account)) {
+                    Optional<MessageText> text =
+                            held(account, email).flatMap(source::read).map(MessageText::of);
+                    if (text.isPresent()) {
+                        CompletableFuture.runAsync(() -> put(index, account, email, text), indexLane::execute)
+                                .get();
+                    }
+                }
+            }
+        } catch (IOException
+                | UncheckedIOException
+                | ExecutionException
+                | AlreadyClosedException
+                | StoreClosedException failed) {
+            log.debug("messages without a text are read again later: {}", failed.toString());
+        } catch (InterruptedException closing) {
+            Thread.currentThread().interrupt();
+        } finally {
+            var _ = lane.after(BETWEEN_TRIES, () -> mayTry.set(true));
+        }
+    }
+
+    /** Asks the store again, because the message may have been deleted while its bytes were fetched. */
+    private void put(WordIndex index, AccountId account, EmailId id, Optional<MessageText> text) {
+        Optional<StoredEmail> email = held(account, id);
+        if (email.isEmpty()) {
+            return;
+        }
+        try {
+            index.put(account, id, email.get().content().received(), text);
+            indexed.accept(account);
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    private Optional<StoredEmail> held(AccountId account, EmailId id) {
+        return store.read(reads -> reads.messages(account).email(id))
+                .filter(email -> !email.mailboxes().isEmpty());
+    }
+
+    @Override
+    public void close() {
+        lane.close();
+    }
+}
