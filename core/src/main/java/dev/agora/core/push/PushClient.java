@@ -32,11 +32,14 @@ import org.apache.hc.client5.http.classic.methods.HttpPost;
 import org.apache.hc.client5.http.config.ConnectionConfig;
 import org.apache.hc.client5.http.config.RequestConfig;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
+import org.apache.hc.client5.http.impl.classic.CloseableHttpResponse;
 import org.apache.hc.client5.http.impl.classic.HttpClients;
+import org.apache.hc.client5.http.impl.io.ManagedHttpClientConnectionFactory;
 import org.apache.hc.client5.http.impl.io.PoolingHttpClientConnectionManagerBuilder;
 import org.apache.hc.client5.http.ssl.DefaultClientTlsStrategy;
 import org.apache.hc.core5.http.ContentType;
 import org.apache.hc.core5.http.HttpHeaders;
+import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.io.CloseMode;
 import org.apache.hc.core5.util.Timeout;
@@ -49,6 +52,12 @@ public final class PushClient implements AutoCloseable {
     private static final Duration SIGNED_FOR = Duration.ofHours(12);
     private static final int MOST_CONNECTIONS = 256;
     private static final int MOST_FOR_ONE = 32;
+    /** A user chooses who answers, and the library's default keeps a header of any size in memory. */
+    private static final Http1Config ANSWER_BOUNDS = Http1Config.custom()
+            .setMaxLineLength(8 * 1024)
+            .setMaxHeaderCount(64)
+            .build();
+
     private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
 
     private final CloseableHttpClient client;
@@ -69,6 +78,9 @@ public final class PushClient implements AutoCloseable {
         this.key = key;
         this.sources = sources;
         PoolingHttpClientConnectionManagerBuilder connections = PoolingHttpClientConnectionManagerBuilder.create()
+                .setConnectionFactory(ManagedHttpClientConnectionFactory.builder()
+                        .http1Config(ANSWER_BOUNDS)
+                        .build())
                 .setDnsResolver(new PushTargets(reach.allowed, reach.members))
                 .setMaxConnTotal(MOST_CONNECTIONS)
                 .setMaxConnPerRoute(MOST_FOR_ONE)
@@ -141,7 +153,10 @@ public final class PushClient implements AutoCloseable {
         post.setHeader("Urgency", "normal");
         post.setHeader(
                 HttpHeaders.AUTHORIZATION, "vapid t=" + token(subscription.url(), address) + ", k=" + key.publicKey());
-        return client.execute(post, answer -> answer.getCode());
+        CloseableHttpResponse answer = CloseableHttpResponse.adapt(client.executeOpen(null, post, null));
+        // A graceful close would read the body, which may never end. Without a body the connection is kept.
+        answer.close(CloseMode.IMMEDIATE);
+        return answer.getCode();
     }
 
     /** Says to one push service who posts (RFC 8292 §2). */

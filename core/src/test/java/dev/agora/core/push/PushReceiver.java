@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import dev.agora.core.crypto.SelfSigned;
@@ -42,6 +43,7 @@ public final class PushReceiver implements AutoCloseable {
 
     private final List<Post> posts = new CopyOnWriteArrayList<>();
     private final Queue<Integer> answers = new ConcurrentLinkedQueue<>();
+    private final Queue<HttpHandler> handlers = new ConcurrentLinkedQueue<>();
     private final HttpsServer server;
     private final Path authority;
 
@@ -95,6 +97,11 @@ public final class PushReceiver implements AutoCloseable {
                 exchange.getRequestURI().getPath(),
                 exchange.getRequestHeaders(),
                 exchange.getRequestBody().readAllBytes()));
+        HttpHandler own = handlers.poll();
+        if (own != null) {
+            own.handle(exchange);
+            return;
+        }
         Integer next = answers.poll();
         exchange.sendResponseHeaders(next == null ? CREATED : next, -1);
         exchange.close();
@@ -103,6 +110,11 @@ public final class PushReceiver implements AutoCloseable {
     /** Answers the next post with another status than 201. */
     public void answerWith(int status) {
         answers.add(status);
+    }
+
+    /** Leaves the answer to the next post to a handler. */
+    void answerBy(HttpHandler handler) {
+        handlers.add(handler);
     }
 
     /** Where it takes posts. */

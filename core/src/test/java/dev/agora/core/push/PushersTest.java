@@ -1,6 +1,7 @@
 package dev.agora.core.push;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
@@ -32,6 +33,7 @@ import java.security.KeyStore;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +46,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.slf4j.LoggerFactory;
 
 /** Who is posted to, how often, and what becomes of posts that fail. */
@@ -72,15 +76,18 @@ class PushersTest {
         pushers.open();
     }
 
-    private Pushers pushers(TestMembers around) throws IOException {
-        PushClient client = new PushClient(
+    private PushClient client() throws IOException {
+        return new PushClient(
                 new PushClient.Reach(
                         AddressRanges.parse(List.of("127.0.0.0/8", "::1")), Set::of, Optional.of(receiver.authority())),
                 new WebPushKey(() -> CLUSTER_KEY),
                 Sources.system());
+    }
+
+    private Pushers pushers(TestMembers around) throws IOException {
         return new Pushers(
                 node.objects,
-                client,
+                client(),
                 new Pushers.Parts(
                         around,
                         new Authenticator() {
@@ -168,6 +175,41 @@ class PushersTest {
 
         assertThat(receiver.await(1).json().path("changed").asText()).isEqualTo("{EMAIL=7}");
         assertThat(receiver.count()).isEqualTo(2);
+    }
+
+    @Test
+    void goesOnAfterAnAnswerThatNeverEnds() {
+        subscribe(EnumSet.allOf(ChangeType.class), Optional.empty());
+        receiver.answerBy(exchange -> {
+            exchange.sendResponseHeaders(201, 0);
+            while (true) {
+                exchange.getResponseBody().write(new byte[1024]);
+            }
+        });
+        change(ChangeType.EMAIL, 6);
+        receiver.await(0);
+
+        change(ChangeType.EMAIL, 7);
+
+        assertThat(receiver.await(1).json().path("changed").asText()).isEqualTo("{EMAIL=7}");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 100000", "1000, 1"})
+    void refusesAnAnswerWithAHugeHeader(int fields, int length) throws IOException {
+        receiver.answerBy(exchange -> {
+            exchange.getResponseHeaders().put("Filler", Collections.nCopies(fields, "x".repeat(length)));
+            exchange.sendResponseHeaders(201, -1);
+            exchange.close();
+        });
+        Subscription subscription = new Subscription(
+                "device", receiver.url(), Optional.empty(), "code", true, Instant.now(), Set.of(), "first");
+
+        try (PushClient client = client()) {
+            assertThatThrownBy(() -> client.post("", subscription, words(Map.of())))
+                    .isInstanceOf(IOException.class)
+                    .hasMessageContaining("exceeded");
+        }
     }
 
     @Test
