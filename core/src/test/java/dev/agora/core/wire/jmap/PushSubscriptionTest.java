@@ -3,12 +3,18 @@ package dev.agora.core.wire.jmap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.agora.core.model.ObjectChange;
+import dev.agora.core.model.ObjectKind;
 import dev.agora.core.push.PushReceiver;
+import dev.agora.core.push.Subscription;
 import dev.agora.core.wire.jmap.call.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -65,6 +71,19 @@ final class PushSubscriptionTest {
         assertThat(change.path("@type").asText()).isEqualTo("StateChange");
         assertThat(change.path("changed").path("a1").path("Mailbox").asText())
                 .isEqualTo(state.path("newState").asText());
+    }
+
+    @Test
+    void hidesWhatWasMadeWithAnotherPassword() throws IOException {
+        Subscription other = new Subscription(
+                "tablet", receiver.url(), Optional.empty(), "code", true, Instant.now(), Set.of(), "second");
+        var _ = node.node.objects.setObjects(
+                node.account,
+                ObjectKind.PUSH_SUBSCRIPTION,
+                List.of(new ObjectChange(0, Optional.of(other.encode()))),
+                Optional.empty());
+
+        assertThat(call("PushSubscription/get", "{\"ids\":null}").get("list")).isEmpty();
     }
 
     @Test

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.crypto.WebPushCipher;
 import dev.agora.core.mail.objects.AccountView;
 import dev.agora.core.mail.objects.MailObjects;
+import dev.agora.core.mail.objects.SmallObject;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.Ids;
@@ -30,6 +31,7 @@ import dev.agora.core.wire.jmap.call.SmallObjects;
 import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
@@ -122,17 +124,18 @@ public final class PushMethods {
         }
     }
 
+    /** Only those that were made with the credential of this request (RFC 8620 §7.2.1). */
     private static GetMethod.Objects read(AccountId account, Optional<Set<String>> ids, CallContext context) {
-        return context.read(
-                account,
-                view -> new GetMethod.Objects(
-                        "",
-                        view.objects(ObjectKind.PUSH_SUBSCRIPTION).stream()
-                                .filter(stored -> ids.filter(wanted -> !wanted.contains(Ids.PUSH.of(stored.id())))
-                                        .isEmpty())
-                                .map(stored -> json(Subscription.decode(stored.value()))
-                                        .put("id", Ids.PUSH.of(stored.id())))
-                                .toList()));
+        List<ObjectNode> found = new ArrayList<>();
+        for (SmallObject stored : context.read(account, view -> view.objects(ObjectKind.PUSH_SUBSCRIPTION))) {
+            String id = Ids.PUSH.of(stored.id());
+            Subscription subscription = Subscription.decode(stored.value());
+            if (ids.map(wanted -> wanted.contains(id)).orElse(true)
+                    && subscription.credential().equals(context.user().credential())) {
+                found.add(json(subscription).put("id", id));
+            }
+        }
+        return new GetMethod.Objects("", found);
     }
 
     /** All but the address and the keys, which are nobody's to read (RFC 8620 §7.2.1). */
