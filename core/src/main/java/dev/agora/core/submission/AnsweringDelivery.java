@@ -81,15 +81,18 @@ public final class AnsweringDelivery implements DeliveryService {
         }
         Optional<HeaderBlock> header = away.isEmpty() ? Optional.empty() : Optional.of(header(message));
         List<WriteResult<Delivered>> results = delivery.deliver(sender, recipients, message);
-        for (int index : away) {
-            boolean isNew = results.get(index) instanceof WriteResult.Done<Delivered>(Delivered done, var _)
-                    && !done.isRepeat();
-            if (isNew && free.tryAcquire()) {
-                AccountId account = recipients.get(index).account();
-                Thread.ofVirtual().name("vacation").start(() -> answer(account, sender, header.orElseThrow()));
-            }
+        List<AccountId> reached = away.stream()
+                .filter(index -> isNew(results.get(index)))
+                .map(index -> recipients.get(index).account())
+                .toList();
+        if (!reached.isEmpty() && free.tryAcquire()) {
+            Thread.ofVirtual().name("vacation").start(() -> answer(reached, sender, header.orElseThrow()));
         }
         return results;
+    }
+
+    private static boolean isNew(WriteResult<Delivered> result) {
+        return result instanceof WriteResult.Done<Delivered>(Delivered done, var _) && !done.isRepeat();
     }
 
     private HeaderBlock header(Spool message) {
@@ -110,6 +113,14 @@ public final class AnsweringDelivery implements DeliveryService {
                 .map(SmallObject::value);
     }
 
+    private void answer(List<AccountId> accounts, String sender, HeaderBlock header) {
+        try {
+            accounts.forEach(account -> answer(account, sender, header));
+        } finally {
+            free.release();
+        }
+    }
+
     private void answer(AccountId account, String sender, HeaderBlock header) {
         try {
             List<String> own = mail.read(account, AccountView::addresses).orElse(List.of());
@@ -128,13 +139,11 @@ public final class AnsweringDelivery implements DeliveryService {
             }
         } catch (RuntimeException failed) {
             log.warn("an answer for account {}, who is away, was not sent", account, failed);
-        } finally {
-            free.release();
         }
     }
 
-    /** Notes that a sender is answered now; false when that was done lately, or cannot be noted. */
-    private boolean remember(AccountId account, String sender) {
+    /** Notes that a sender is answered now; false when that was done lately, or cannot be noted. One at a time, so that each call sees the note before it. */
+    private synchronized boolean remember(AccountId account, String sender) {
         Instant now = sources.clock().instant();
         ObjectNode answered = read(one(account, ObjectKind.VACATION_ANSWERED));
         String name = AccountView.plain(sender);

@@ -3,6 +3,7 @@ package dev.agora.core.submission;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.agora.core.mail.DeliveryService.Recipient;
 import dev.agora.core.mail.DeliveryService.Resolution;
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.mail.Spool;
@@ -20,10 +21,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,12 +47,21 @@ class AnsweringDeliveryTest {
 
     private SingleNodeMail node;
     private AccountId anna;
+    private AnsweringDelivery delivery;
 
     @BeforeEach
     void start() {
         node = new SingleNodeMail(folder);
         anna = ((OperationResult.AccountChanged) node.write(new Command.CreateAccount("anna@example.org", "hash")))
                 .account();
+        delivery = new AnsweringDelivery(
+                node.delivery,
+                node.objects,
+                letter -> {
+                    sent.add(letter);
+                    return new Sent.Accepted(Map.of(), false);
+                },
+                Sources.system());
     }
 
     @AfterEach
@@ -56,20 +70,16 @@ class AnsweringDeliveryTest {
     }
 
     private void away(Vacation vacation) {
+        away(anna, vacation);
+    }
+
+    private void away(AccountId account, Vacation vacation) {
         var set = List.of(new ObjectChange(ObjectChange.ONLY, Optional.of(vacation.encode())));
-        assertThat(node.objects.setObjects(anna, ObjectKind.VACATION_RESPONSE, set, Optional.empty()))
+        assertThat(node.objects.setObjects(account, ObjectKind.VACATION_RESPONSE, set, Optional.empty()))
                 .isInstanceOf(WriteResult.Done.class);
     }
 
     private void deliver(String sender, String message) {
-        AnsweringDelivery delivery = new AnsweringDelivery(
-                node.delivery,
-                node.objects,
-                letter -> {
-                    sent.add(letter);
-                    return new Sent.Accepted(Map.of(), false);
-                },
-                Sources.system());
         var anna = ((Resolution.Found) delivery.resolve("anna@example.org")).recipient();
         try (Spool spool = delivery.spool()) {
             byte[] bytes = message.replace("\n", "\r\n").getBytes(StandardCharsets.UTF_8);
@@ -116,6 +126,36 @@ class AnsweringDeliveryTest {
                         "In-Reply-To: <1@x>",
                         "Auto-Submitted: auto-replied",
                         "QmFjayBpbiBTw6lwdGVtYmVy");
+    }
+
+    @Test
+    void tellsASenderOnceWhoseMailsComeTogether() {
+        away(always("away"));
+
+        try (ExecutorService connections = Executors.newVirtualThreadPerTaskExecutor()) {
+            for (int mail = 0; mail < 16; mail++) {
+                connections.execute(() -> deliver("bob@example.com", "To: anna@example.org\n\nhello"));
+            }
+        }
+
+        awaitAnswers(1);
+    }
+
+    @Test
+    void answersForEachOfManyRecipients() {
+        List<Recipient> staff = new ArrayList<>();
+        for (int number = 0; number < 40; number++) {
+            var _ = node.write(new Command.CreateAccount(number + "@example.org", "hash"));
+            staff.add(((Resolution.Found) delivery.resolve(number + "@example.org")).recipient());
+            away(staff.getLast().account(), always("away"));
+        }
+        String to = staff.stream().map(Recipient::address).collect(Collectors.joining(", "));
+
+        try (Spool spool = node.spool(("To: " + to + "\r\n\r\nhello").getBytes(StandardCharsets.UTF_8))) {
+            var _ = delivery.deliver("bob@example.com", staff, spool);
+        }
+
+        await().atMost(LONG).until(() -> sent.size() == staff.size());
     }
 
     @Test
