@@ -80,9 +80,14 @@ public final class Jmap implements AutoCloseable {
     }
 
     private JsonNode response(String calls) throws IOException, InterruptedException {
+        return post(USING + "[" + calls + "]}");
+    }
+
+    /** Sends a whole request, and returns the response. */
+    JsonNode post(String json) throws IOException, InterruptedException {
         String answer = text(request(session.path("apiUrl").asText())
                 .header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofString(USING + "[" + calls + "]}", StandardCharsets.UTF_8))
+                .POST(HttpRequest.BodyPublishers.ofString(json, StandardCharsets.UTF_8))
                 .build());
         return JSON.readTree(answer);
     }

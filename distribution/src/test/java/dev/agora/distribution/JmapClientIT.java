@@ -1,7 +1,9 @@
 package dev.agora.distribution;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.util.concurrent.ListenableFuture;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -62,6 +64,33 @@ class JmapClientIT {
                     use(program, cache, listener, "by socket " + isSocket);
                 }
             }
+            answersMailOfAColleagueWhileAway(cluster, node);
+        }
+    }
+
+    /** Without a smarthost, neither the mail nor its answer comes by LMTP. */
+    private static void answersMailOfAColleagueWhileAway(ProcessCluster cluster, NodeProcess node) throws Exception {
+        String away = "away@example.org";
+        cluster.addAccount(away);
+        try (Jmap colleague = new Jmap(node, away);
+                Jmap jmap = new Jmap(node)) {
+            colleague.post("""
+                    {"using":["urn:ietf:params:jmap:core","urn:ietf:params:jmap:vacationresponse"],"methodCalls":[
+                    ["VacationResponse/set",{"accountId":"%s","update":{"singleton":{"isEnabled":true}}},"c"]]}
+                    """.formatted(colleague.account()));
+            String mailbox = jmap.call("Mailbox/get", "").at("/list/0/id").asText();
+            String email = jmap.call("Email/set", """
+                            "create":{"e":{"mailboxIds":{"%s":true},"from":[{"email":"%s"}],"to":[{"email":"%s"}]}}
+                            """.formatted(mailbox, ProcessCluster.ADDRESS, away))
+                    .at("/created/e/id")
+                    .asText();
+
+            JsonNode sent = jmap.call(
+                    "EmailSubmission/set", "\"create\":{\"s\":{\"identityId\":\"i1\",\"emailId\":\"" + email + "\"}}");
+
+            assertThat(sent.path("created")).as(sent.toString()).hasSize(1);
+            await().atMost(SECONDS, TimeUnit.SECONDS)
+                    .until(() -> jmap.call("Email/query", "").path("ids").size() == 2);
         }
     }
 

@@ -30,6 +30,7 @@ import dev.agora.core.submission.Smarthost;
 import dev.agora.core.wire.jmap.push.PushMethods;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** The mail services of one node: mailboxes, objects, search, delivery, submission and push. */
@@ -57,17 +58,17 @@ public record MailServices(
                 .found();
         WordSearch search = replication.rows().search(config, closing, source, parts.relay);
         DeliveryService delivery = new ReplicatedDelivery(store, parts.writer, parts.bodies, replication::noSpace);
-        Outgoing outgoing = config.smarthost()
-                .<Outgoing>map(host -> new Smarthost(host, config.cluster().advertiseAddr()))
-                .orElseGet(() -> new OwnUsers(delivery));
+        Optional<Outgoing> smarthost = config.smarthost()
+                .map(host -> new Smarthost(host, config.cluster().advertiseAddr()));
+        DeliveryService answering = new AnsweringDelivery(
+                delivery, objects, smarthost.orElseGet(() -> new OwnUsers(delivery)), parts.sources);
         return new MailServices(
                 new ReplicatedMail(store, parts.writer, parts.bodies, replication::noSpace),
                 objects,
                 search,
                 new EmailQuery(objects, search, SEARCH_WAIT),
-                new Deliveries(
-                        new AnsweringDelivery(delivery, objects, outgoing, parts.sources), parts.sources.ticker()),
-                outgoing,
+                new Deliveries(answering, parts.sources.ticker()),
+                smarthost.orElseGet(() -> new OwnUsers(answering)),
                 pushers(config, closing, objects, pushKey, parts),
                 pushKey);
     }
