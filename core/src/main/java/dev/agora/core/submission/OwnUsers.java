@@ -72,6 +72,10 @@ public final class OwnUsers implements Outgoing {
                     isTaken = true;
                     replies.put(address, "250 2.0.0 Delivered");
                 }
+                case WriteResult.Refused<Delivered>(var reason, String text)
+                when reason == WriteResult.Reason.NO_SPACE -> {
+                    return new Sent.Unavailable(text);
+                }
                 case WriteResult.Refused<Delivered>(var _, String text) -> replies.put(address, "550 5.2.0 " + text);
                 // All recipients share the log's answer.
                 case WriteResult.Unavailable<Delivered>(String text) -> {

@@ -116,6 +116,14 @@ final class SubmissionTest extends OnJmapNode {
         assertThat(node.node.inbox(node.account).messages()).isEqualTo(1);
     }
 
+    @Test
+    void blamesNoRecipientWhileTheDisksAreFull() throws IOException {
+        var _ = send(FROM, ANNA);
+        node.node.noSpace = Optional.of("the disk of node 1 is short of space");
+
+        assertThat(send(FROM, ANNA).path("type").asText()).isEqualTo("serverUnavailable");
+    }
+
     private static List<String> subAddresses(int count, String padding) {
         return IntStream.range(0, count)
                 .mapToObj(number -> "anna+" + padding + number + "@example.org")
