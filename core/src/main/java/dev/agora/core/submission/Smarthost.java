@@ -1,6 +1,7 @@
 package dev.agora.core.submission;
 
 import dev.agora.core.mime.Slice;
+import dev.agora.core.model.AddressLiteral;
 import dev.agora.core.model.HostPort;
 import java.io.IOException;
 import java.io.Writer;
@@ -29,10 +30,10 @@ public final class Smarthost implements Outgoing {
     private final HostPort host;
     private final String ownName;
 
-    /** The MTA at {@code host}, to which this node presents itself as {@code ownName}. */
+    /** The MTA at {@code host}, to which this node presents itself as {@code ownName}, a host name or an IP address. */
     public Smarthost(HostPort host, String ownName) {
         this.host = host;
-        this.ownName = ownName;
+        this.ownName = AddressLiteral.of(ownName);
     }
 
     @Override

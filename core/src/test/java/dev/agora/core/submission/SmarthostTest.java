@@ -22,11 +22,15 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is said to an MTA, and what its replies mean. The MTA is a few lines here, so that it can refuse at each step. */
 class SmarthostTest {
     private final List<String> heard = new CopyOnWriteArrayList<>();
     private final ServerSocket server = open();
+
+    private String ownName = "node.example.org";
 
     private static ServerSocket open() {
         try {
@@ -71,7 +75,7 @@ class SmarthostTest {
                 heard.add("gone: " + gone);
             }
         });
-        return new Smarthost(new HostPort("127.0.0.1", server.getLocalPort()), "node.example.org").send(letter);
+        return new Smarthost(new HostPort("127.0.0.1", server.getLocalPort()), ownName).send(letter);
     }
 
     private static Letter letter(String... recipients) {
@@ -132,6 +136,21 @@ class SmarthostTest {
                         refused -> assertThat(refused.recipients())
                                 .isEqualTo(Map.of("eve@example.com", "550 5.1.1 unknown")));
         assertThat(heard).doesNotContain("DATA");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "192.168.0.101, [192.168.0.101]",
+        "fd00::1, [IPv6:fd00::1]",
+        "fe80::1%eth0, [IPv6:fe80::1]",
+        "node1, node1"
+    })
+    void greetsWithADomainOrAnAddressLiteral(String own, String said) {
+        ownName = own;
+
+        var _ = send(letter("bob@example.com"), Map.of());
+
+        assertThat(heard).startsWith("EHLO " + said);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.agora.core.wire.lmtp;
 
+import dev.agora.core.model.AddressLiteral;
 import dev.agora.core.runtime.WallClock;
 import java.net.InetAddress;
 import java.time.Instant;
@@ -14,8 +15,6 @@ final class ReceivedLines {
             DateTimeFormatter.ofPattern("EEE, d MMM yyyy HH:mm:ss Z", Locale.US).withZone(ZoneOffset.UTC);
     /** A domain or an address literal, within the length of RFC 5321 §4.5.3.1.2. */
     private static final Pattern NAME = Pattern.compile("[\\w.-]{1,255}|\\[[\\w.:]{1,253}]");
-    /** An address literal has no place for the zone of an IPv6 address (RFC 5321 §4.1.3). */
-    private static final Pattern ZONE_AND_BRACKETS = Pattern.compile("%.*|[\\[\\]]");
 
     private final String host;
     private final WallClock clock;
@@ -25,14 +24,14 @@ final class ReceivedLines {
     private record Ending(long second, String text) {}
 
     ReceivedLines(String hostName, WallClock clock) {
-        this.host = hostName.contains(":") ? literal(hostName) : hostName;
+        this.host = hostName.contains(":") ? AddressLiteral.of(hostName) : hostName;
         this.clock = clock;
     }
 
     /** The line for a message that comes now, with its CRLF. A name that is no domain becomes {@code unknown}, so no client can shape the header. */
     String line(String clientName, InetAddress client) {
         String name = NAME.matcher(clientName).matches() ? clientName : "unknown";
-        return "Received: from " + name + " (" + literal(client.getHostAddress()) + ")" + ending();
+        return "Received: from " + name + " (" + AddressLiteral.of(client.getHostAddress()) + ")" + ending();
     }
 
     private String ending() {
@@ -43,11 +42,5 @@ final class ReceivedLines {
             latest = ending;
         }
         return ending.text;
-    }
-
-    private static String literal(String address) {
-        return address.contains(":")
-                ? "[IPv6:" + ZONE_AND_BRACKETS.matcher(address).replaceAll("") + "]"
-                : "[" + address + "]";
     }
 }
