@@ -85,28 +85,30 @@ public final class Smarthost implements Outgoing {
 
         Sent give(Letter letter) throws IOException {
             if (!SMTPReply.isPositiveCompletion(client.getReplyCode()) || !greet()) {
-                return refusal(Map.of());
+                return refusal();
             }
             if (offers("STARTTLS") && (!client.execTLS() || !greet())) {
-                return refusal(Map.of());
+                return refusal();
             }
             boolean isAscii = letter.sender().chars().allMatch(Talk::isAscii)
                     && letter.recipients().stream()
                             .allMatch(address -> address.chars().allMatch(Talk::isAscii));
             String extensions = (offers("8BITMIME") ? " BODY=8BITMIME" : "") + (isAscii ? "" : " SMTPUTF8");
             if (!isFine(client.sendCommand("MAIL", "FROM:<" + octets(letter.sender()) + ">" + extensions))) {
-                return refusal(Map.of());
+                return refusal();
             }
             Map<String, String> replies = new LinkedHashMap<>();
             Map<String, String> refused = new LinkedHashMap<>();
             for (String recipient : letter.recipients()) {
                 int code = client.sendCommand("RCPT", "TO:<" + octets(recipient) + ">");
                 if (SMTPReply.isNegativeTransient(code)) {
-                    return refusal(Map.of());
+                    return refusal();
                 }
                 (isFine(code) ? replies : refused).put(recipient, reply());
             }
-            return refused.isEmpty() ? message(letter, replies) : refusal(refused);
+            return refused.isEmpty()
+                    ? message(letter, replies)
+                    : new Sent.Refused(refused, said(refused.values().iterator().next()));
         }
 
         private static boolean isAscii(int character) {
@@ -142,13 +144,13 @@ public final class Smarthost implements Outgoing {
         private Sent message(Letter letter, Map<String, String> replies) throws IOException {
             Writer data = client.sendMessageData();
             if (data == null) {
-                return refusal(Map.of());
+                return refusal();
             }
             write(letter.message(), data);
             isGiven[0] = true;
             data.close(); // Ends the message, not the connection.
             if (!client.completePendingCommand()) {
-                return refusal(Map.of());
+                return refusal();
             }
             String last = reply();
             replies.replaceAll((_, _) -> last);
@@ -175,11 +177,14 @@ public final class Smarthost implements Outgoing {
             }
         }
 
-        private Sent refusal(Map<String, String> recipients) {
-            String text = "the smarthost " + host + " said: " + reply();
-            return recipients.isEmpty() && SMTPReply.isNegativeTransient(client.getReplyCode())
-                    ? new Sent.Unavailable(text)
-                    : new Sent.Refused(recipients, text);
+        private Sent refusal() {
+            return SMTPReply.isNegativeTransient(client.getReplyCode())
+                    ? new Sent.Unavailable(said(reply()))
+                    : new Sent.Refused(Map.of(), said(reply()));
+        }
+
+        private String said(String reply) {
+            return "the smarthost " + host + " said: " + reply;
         }
 
         private String reply() {

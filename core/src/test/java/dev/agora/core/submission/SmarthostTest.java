@@ -138,6 +138,16 @@ class SmarthostTest {
         assertThat(heard).doesNotContain("DATA");
     }
 
+    @Test
+    void quotesTheRefusalThoughALaterRecipientWasAccepted() {
+        Sent sent = send(letter("eve@example.com", "bob@example.com"), Map.of("RCPT TO:<eve", "550 5.1.1 unknown"));
+
+        assertThat(sent)
+                .isInstanceOfSatisfying(
+                        Sent.Refused.class,
+                        refused -> assertThat(refused.text()).endsWith("said: 550 5.1.1 unknown"));
+    }
+
     @ParameterizedTest
     @CsvSource({
         "192.168.0.101, [192.168.0.101]",
