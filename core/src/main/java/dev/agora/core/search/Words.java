@@ -5,6 +5,9 @@ import java.util.List;
 
 /** Text to look for in a field of messages: words that must all be there, and phrases in quotes (RFC 8621 §4.4.1). */
 public record Words(Field field, String text) {
+    /** Words and phrases of one search. Each is looked for in up to six fields, and Lucene takes 1,024 clauses. */
+    public static final int MOST = 170;
+
     /** The field to search. */
     public enum Field {
         /** In addresses, subject and body. */
@@ -23,6 +26,11 @@ public record Words(Field field, String text) {
         BODY,
         /** In any header field, together with its name. */
         HEADERS
+    }
+
+    /** Whether the text has more than {@value #MOST} words and phrases. */
+    public boolean areTooMany() {
+        return phrases().size() > MOST;
     }
 
     /** The words and phrases apart, each as the terms that must follow one another; none for a text without letters and digits. */

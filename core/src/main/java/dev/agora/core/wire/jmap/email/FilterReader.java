@@ -125,7 +125,12 @@ final class FilterReader {
     }
 
     private static EmailFilter words(Words.Field field, JsonNode value) {
-        return new EmailFilter.HasWords(new Words(field, text(value)));
+        Words words = new Words(field, text(value));
+        if (words.areTooMany()) {
+            throw unsupported(
+                    "a search has at most " + Words.MOST + " words: leave some out, or quote them as a phrase");
+        }
+        return new EmailFilter.HasWords(words);
     }
 
     private static EmailFilter header(JsonNode value) {

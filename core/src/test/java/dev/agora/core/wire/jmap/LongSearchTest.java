@@ -1,0 +1,31 @@
+package dev.agora.core.wire.jmap;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.agora.core.wire.jmap.call.Json;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** A user pastes a whole page into the search field. */
+final class LongSearchTest extends OnJmapNode {
+    @Test
+    void saysHowManyWordsASearchMayHave() throws IOException {
+        assertThat(search(170).has("ids")).isTrue();
+
+        JsonNode refusal = search(171);
+
+        assertThat(refusal.path("type").asText()).isEqualTo("unsupportedFilter");
+        assertThat(refusal.path("description").asText()).contains("at most 170 words");
+    }
+
+    private JsonNode search(int words) throws IOException {
+        String text =
+                IntStream.range(0, words).mapToObj(number -> "word" + number).collect(Collectors.joining(" "));
+        String calls = "[[\"Email/query\",{\"filter\":{\"text\":\"" + text + "\"}},\"0\"]]";
+        return node.call(Json.read(calls.getBytes(StandardCharsets.UTF_8))).at("/0/1");
+    }
+}
