@@ -8,6 +8,7 @@ import dev.agora.core.admin.PartChannel;
 import dev.agora.core.bootstrap.backup.BackupDirectory;
 import dev.agora.core.bootstrap.terminal.CommandFailure;
 import dev.agora.core.bootstrap.terminal.Meter;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -50,6 +51,9 @@ final class RestoreCommand extends NodeCommand implements Runnable {
                                 ? done + "\n"
                                 : path + ": " + done.path("summary").asText() + "\n");
             }
+        } catch (EOFException ended) {
+            throw new CommandFailure(
+                    "the node ended before the restore was whole: start it, and run this command again");
         } catch (IOException | AdminException failed) {
             throw new CommandFailure(NodeOptions.reason(failed));
         }
