@@ -96,9 +96,16 @@ public sealed interface ImapCommand {
      *
      * @param readOnly whether it is EXAMINE
      * @param condstore whether the parameter CONDSTORE was given (RFC 7162 §3.1.8)
+     * @param denormalized the name as it was sent, if that is not in Normalization Form C
      * @param resync the parameter QRESYNC
      */
-    record Select(String tag, String mailbox, boolean readOnly, boolean condstore, Optional<QuickResync> resync)
+    record Select(
+            String tag,
+            String mailbox,
+            Optional<String> denormalized,
+            boolean readOnly,
+            boolean condstore,
+            Optional<QuickResync> resync)
             implements ImapCommand {}
 
     /** CREATE; the special uses asked for, {@code \Sent} (RFC 6154 §3), empty for none. */

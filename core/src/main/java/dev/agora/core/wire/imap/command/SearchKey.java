@@ -9,7 +9,7 @@ public sealed interface SearchKey {
     default boolean has(Class<? extends SearchKey> kind) {
         return switch (this) {
             case And and -> and.keys().stream().anyMatch(key -> key.has(kind));
-            case Or or -> or.one().has(kind) || or.other().has(kind);
+            case Or or -> or.keys().stream().anyMatch(key -> key.has(kind));
             case Not not -> not.key().has(kind);
             default -> kind.isInstance(this);
         };
@@ -26,8 +26,13 @@ public sealed interface SearchKey {
         }
     }
 
-    /** One of two. */
-    record Or(SearchKey one, SearchKey other) implements SearchKey {}
+    /** At least one of the keys. */
+    record Or(List<SearchKey> keys) implements SearchKey {
+        /** Copies the list. */
+        public Or {
+            keys = List.copyOf(keys);
+        }
+    }
 
     /** Not the key. */
     record Not(SearchKey key) implements SearchKey {}

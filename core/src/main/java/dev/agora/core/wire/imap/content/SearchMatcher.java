@@ -47,7 +47,7 @@ public final class SearchMatcher {
         return switch (tested) {
             case SearchKey.All all -> true;
             case SearchKey.And and -> and.keys().stream().allMatch(each -> test(each, candidate));
-            case SearchKey.Or or -> test(or.one(), candidate) || test(or.other(), candidate);
+            case SearchKey.Or or -> or.keys().stream().anyMatch(each -> test(each, candidate));
             case SearchKey.Not not -> !test(not.key(), candidate);
             case SearchKey.Flag flag -> row.flags().stream().anyMatch(flag.name()::equalsIgnoreCase);
             case SearchKey.Recent recent -> context.isRecent().test(row.uid());

@@ -6,6 +6,7 @@ import dev.agora.core.wire.imap.command.ListSelection;
 import dev.agora.core.wire.imap.command.QuickResync;
 import dev.agora.core.wire.imap.command.SequenceSet;
 import dev.agora.core.wire.imap.command.StatusItem;
+import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -38,7 +39,10 @@ final class MailboxRead {
 
     static ImapCommand select(String tag, boolean readOnly, Tokens tokens) throws BadSyntax {
         tokens.putAtStake(Stake.SELECTION);
-        String mailbox = tokens.mailbox();
+        String sent = tokens.mailboxAsSent();
+        String mailbox = Tokens.checkedName(sent);
+        Optional<String> denormalized =
+                Optional.of(sent).filter(name -> !Normalizer.isNormalized(name, Normalizer.Form.NFC));
         boolean[] condstore = {false};
         List<QuickResync> resync = new ArrayList<>();
         if (tokens.skip(' ') && tokens.peek() == '(') {
@@ -56,7 +60,12 @@ final class MailboxRead {
             });
         }
         return new ImapCommand.Select(
-                tag, mailbox, readOnly, condstore[0], resync.stream().findFirst());
+                tag,
+                mailbox,
+                denormalized,
+                readOnly,
+                condstore[0],
+                resync.stream().findFirst());
     }
 
     /** RFC 7162 §5: {@code (uidvalidity mod-sequence [known-uids] [(numbers uids)])}. */

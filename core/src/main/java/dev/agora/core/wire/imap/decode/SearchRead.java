@@ -13,7 +13,9 @@ import dev.agora.core.wire.imap.command.ThreadAlgorithm;
 import java.nio.charset.Charset;
 import java.nio.charset.IllegalCharsetNameException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
@@ -22,7 +24,10 @@ import java.util.Set;
 
 /** Reads the arguments of SEARCH (RFC 9051 §9 search, search-key; RFC 3501 §9). */
 final class SearchRead {
+    /** Levels of NOT, OR and parentheses. It bounds the stack, and a search keeps a set of messages for each level. */
     private static final int DEEPEST = 32;
+
+    private static final int SECOND_OPERAND = -1;
     private static final int MOST_KEYS = 1024;
     private static final String BAD_CHARSET = "[BADCHARSET (US-ASCII UTF-8)] Charset not supported";
 
@@ -73,7 +78,20 @@ final class SearchRead {
         while (tokens.skip(' ') && (tokens.peek() >= 0 || tokens.isLiteral())) {
             all.add(key(0));
         }
+        if (exceed(all, DEEPEST)) {
+            throw tooLarge();
+        }
         return all.size() == 1 ? all.getFirst() : new SearchKey.And(all);
+    }
+
+    private static boolean exceed(List<SearchKey> keys, int levels) {
+        return levels < 0
+                || keys.stream().anyMatch(key -> switch (key) {
+                    case SearchKey.And and -> exceed(and.keys(), levels - 1);
+                    case SearchKey.Or or -> exceed(or.keys(), levels - 1);
+                    case SearchKey.Not not -> exceed(List.of(not.key()), levels - 1);
+                    default -> false;
+                });
     }
 
     /** RFC 5256 §5: the order, the charset, and what SEARCH takes. */
@@ -148,10 +166,18 @@ final class SearchRead {
         }
     }
 
-    private SearchKey key(int depth) throws BadSyntax {
+    private static BadSyntax tooLarge() {
+        return new BadSyntax("SEARCH takes at most " + MOST_KEYS + " keys, " + DEEPEST + " deep");
+    }
+
+    private void count(int depth) throws BadSyntax {
         if (depth > DEEPEST || ++keys > MOST_KEYS) {
-            throw new BadSyntax("SEARCH takes at most " + MOST_KEYS + " keys, " + DEEPEST + " deep");
+            throw tooLarge();
         }
+    }
+
+    private SearchKey key(int depth) throws BadSyntax {
+        count(depth);
         int next = tokens.peek();
         if (next == '(') {
             List<SearchKey> all = tokens.list(() -> key(depth + 1));
@@ -219,10 +245,48 @@ final class SearchRead {
         throw new BadSyntax("Unknown search key " + (word.length() <= 40 ? word : word.substring(0, 40)));
     }
 
+    /** Reads a whole chain as one level, without recursion: OR has two operands, so clients write a list as {@code OR a (OR b (OR c d))}. */
     private SearchKey or(int depth) throws BadSyntax {
-        SearchKey one = key(depth + 1);
-        tokens.space();
-        return new SearchKey.Or(one, key(depth + 1));
+        List<SearchKey> any = new ArrayList<>();
+        // What is still to come: a second operand, or the end of a parenthesis that began at this index of the list.
+        Deque<Integer> open = new ArrayDeque<>(List.of(SECOND_OPERAND));
+        while (true) {
+            while (tokens.skip('(')) {
+                count(depth);
+                open.push(any.size());
+            }
+            String word = startsWithLetter() ? tokens.word() : "";
+            if (!word.isEmpty()) {
+                count(depth + 1);
+            }
+            if (word.equals("OR")) {
+                open.push(SECOND_OPERAND);
+            } else {
+                any.add(word.isEmpty() ? key(depth + 1) : named(word, depth + 1));
+                while (!open.isEmpty() && open.peek() != SECOND_OPERAND) {
+                    endParenthesis(any.subList(open.pop(), any.size()), depth);
+                }
+                if (open.poll() == null) {
+                    return new SearchKey.Or(any);
+                }
+            }
+            tokens.space();
+        }
+    }
+
+    /** Further keys in a parenthesis make it an AND, which takes the place of the operands that were read in it. */
+    private void endParenthesis(List<SearchKey> operands, int depth) throws BadSyntax {
+        if (tokens.skip(')')) {
+            return;
+        }
+        List<SearchKey> all = new ArrayList<>();
+        all.add(operands.size() == 1 ? operands.getFirst() : new SearchKey.Or(operands));
+        while (tokens.skip(' ')) {
+            all.add(key(depth + 1));
+        }
+        tokens.expect(')');
+        operands.clear();
+        operands.add(new SearchKey.And(all));
     }
 
     /** The grammar wants an atom, but some clients quote every argument. */

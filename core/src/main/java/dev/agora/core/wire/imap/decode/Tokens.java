@@ -285,8 +285,13 @@ final class Tokens {
     }
 
     String mailbox() throws BadSyntax {
-        return checkedName(decodedName(shortText(astring()))
-                .orElseThrow(() -> BadSyntax.refusal("[CANNOT] The name is not modified UTF-7")));
+        return checkedName(mailboxAsSent());
+    }
+
+    /** A mailbox's name before {@link #checkedName}. */
+    String mailboxAsSent() throws BadSyntax {
+        return decodedName(shortText(astring()))
+                .orElseThrow(() -> BadSyntax.refusal("[CANNOT] The name is not modified UTF-7"));
     }
 
     /** A pattern of LIST. */
@@ -318,7 +323,7 @@ final class Tokens {
                 : Optional.of(sent.replace("&-", "&"));
     }
 
-    private static String checkedName(String name) throws BadSyntax {
+    static String checkedName(String name) throws BadSyntax {
         if (name.chars().anyMatch(Character::isISOControl)) {
             throw new BadSyntax("Mailbox name with a control character");
         }

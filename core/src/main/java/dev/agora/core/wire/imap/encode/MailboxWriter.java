@@ -37,7 +37,7 @@ public final class MailboxWriter {
         named("LIST", attributes, name).raw(" (\"CHILDINFO\" (\"SUBSCRIBED\"))").end();
     }
 
-    /** A LIST line of a mailbox that had another name (RFC 5465 §5.4). */
+    /** A LIST line of a mailbox that had another name (RFC 5465 §5.4), or that the client spelled otherwise (RFC 9051 §6.3.9.7). */
     public void renamed(Collection<String> attributes, String name, String before) {
         named("LIST", attributes, name)
                 .raw(" (\"OLDNAME\" (")

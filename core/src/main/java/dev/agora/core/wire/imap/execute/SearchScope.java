@@ -25,9 +25,12 @@ record SearchScope(UidSet uids, boolean isExact) {
                 yield scope;
             }
             case SearchKey.Or or -> {
-                SearchScope one = of(or.one(), mailbox, hints);
-                SearchScope other = of(or.other(), mailbox, hints);
-                yield new SearchScope(one.uids.or(other.uids), one.isExact && other.isExact);
+                SearchScope scope = new SearchScope(UidSet.EMPTY, true);
+                for (SearchKey part : or.keys()) {
+                    SearchScope other = of(part, mailbox, hints);
+                    scope = new SearchScope(scope.uids.or(other.uids), scope.isExact && other.isExact);
+                }
+                yield scope;
             }
             case SearchKey.Not not -> {
                 SearchScope scope = of(not.key(), mailbox, hints);

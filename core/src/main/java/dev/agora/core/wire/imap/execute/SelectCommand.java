@@ -50,6 +50,9 @@ final class SelectCommand {
         SelectedMailbox mailbox = new SelectedMailbox(client, new MailboxView(content.get(), select.readOnly()));
         client.select(mailbox);
         describe(mailbox, content.get());
+        if (client.enabled.isRev2) {
+            list(content.get().info(), select.denormalized());
+        }
         select.resync()
                 .filter(resync -> resync.uidValidity() == mailbox.info().uidValidity())
                 .ifPresent(resync -> tellSince(mailbox, resync));
@@ -77,10 +80,13 @@ final class SelectCommand {
         client.out.untagged("OK [UIDNEXT " + info.uidNext() + "] Next UID");
         client.out.untagged("OK [HIGHESTMODSEQ " + mailbox.updates().modSeq() + "] Highest position");
         client.out.untagged("OK [MAILBOXID (" + Ids.of(info.id()) + ")] Id of the mailbox");
-        if (client.enabled.isRev2) {
-            boolean hasChildren = client.mail.hasChildren(client.account(), info.id());
-            new MailboxWriter(client.out).list(ListCommand.attributes(info, hasChildren), info.name());
-        }
+    }
+
+    private void list(MailboxInfo info, Optional<String> denormalized) {
+        List<String> attributes = ListCommand.attributes(info, client.mail.hasChildren(client.account(), info.id()));
+        MailboxWriter writer = new MailboxWriter(client.out);
+        denormalized.ifPresentOrElse(
+                sent -> writer.renamed(attributes, info.name(), sent), () -> writer.list(attributes, info.name()));
     }
 
     private void tellSince(SelectedMailbox mailbox, QuickResync resync) {

@@ -22,6 +22,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -105,11 +106,11 @@ class ImapParserTest {
     @Test
     void readsMailboxCommands() {
         assertThat(command("SELECT inbox"))
-                .isEqualTo(new ImapCommand.Select("a", "INBOX", false, false, Optional.empty()));
+                .isEqualTo(new ImapCommand.Select("a", "INBOX", Optional.empty(), false, false, Optional.empty()));
         assertThat(command("SELECT inBox/x (CONDSTORE)"))
-                .isEqualTo(new ImapCommand.Select("a", "INBOX/x", false, true, Optional.empty()));
+                .isEqualTo(new ImapCommand.Select("a", "INBOX/x", Optional.empty(), false, true, Optional.empty()));
         assertThat(command("EXAMINE \"Entw&APw-rfe\""))
-                .isEqualTo(new ImapCommand.Select("a", "Entwürfe", true, false, Optional.empty()));
+                .isEqualTo(new ImapCommand.Select("a", "Entwürfe", Optional.empty(), true, false, Optional.empty()));
         assertThat(command("CREATE x (USE (\\SENT))")).isEqualTo(new ImapCommand.Create("a", "x", List.of("\\Sent")));
         assertThat(command("CREATE a]b")).isEqualTo(new ImapCommand.Create("a", "a]b", List.of()));
         assertThat(command("DELETE x")).isEqualTo(new ImapCommand.Delete("a", "x"));
@@ -194,10 +195,10 @@ class ImapParserTest {
                 .isEqualTo(new SearchKey.And(List.of(
                         new SearchKey.Not(new SearchKey.Flag("\\Seen")), new SearchKey.Numbers(SequenceSet.of(2, 0)))));
         assertThat(key("OR FROM bob (NOT KEYWORD $x UID 7)"))
-                .isEqualTo(new SearchKey.Or(
+                .isEqualTo(new SearchKey.Or(List.of(
                         new SearchKey.Header("FROM", "bob"),
                         new SearchKey.And(List.of(
-                                new SearchKey.Not(new SearchKey.Flag("$x")), new SearchKey.Uids(SequenceSet.of(7))))));
+                                new SearchKey.Not(new SearchKey.Flag("$x")), new SearchKey.Uids(SequenceSet.of(7)))))));
         assertThat(key("SENTSINCE 1-Feb-2026"))
                 .isEqualTo(new SearchKey.Date(SearchKey.Date.Of.SENT, SearchKey.Date.Relation.SINCE, day));
         assertThat(key("BEFORE \"1-feb-2026\""))
@@ -358,7 +359,35 @@ class ImapParserTest {
     }
 
     @Test
+    void readsALongChainOfOrsAsOneList() {
+        SearchKey list = new SearchKey.Or(Collections.nCopies(201, new SearchKey.Header("FROM", "bob")));
+
+        assertThat(key("OR ".repeat(200) + "FROM bob" + " FROM bob".repeat(200)))
+                .isEqualTo(list);
+        assertThat(key("OR FROM bob ".repeat(200) + "FROM bob")).isEqualTo(list);
+        assertThat(key("OR (FROM bob) (".repeat(200) + "FROM bob" + ")".repeat(200)))
+                .isEqualTo(list);
+    }
+
+    @Test
+    void readsAnAndInsideAChainOfOrs() {
+        SearchKey seen = key("SEEN");
+        SearchKey inner = new SearchKey.Or(List.of(key("1"), key("$")));
+
+        assertThat(key("OR SEEN OR ((OR 1 ($)) SEEN) SEEN DRAFT"))
+                .isEqualTo(new SearchKey.And(List.of(
+                        new SearchKey.Or(List.of(seen, new SearchKey.And(List.of(inner, seen)), seen)), key("DRAFT"))));
+        assertThat(List.of("OR SEEN", "OR (SEEN) (SEEN", "OR () SEEN", "OR (OR SEEN) SEEN SEEN"))
+                .allSatisfy(keys ->
+                        assertThat(result("a SEARCH " + keys + "\r\n")).isInstanceOf(ParseResult.ParseFailure.class));
+    }
+
+    @Test
     void refusesSearchesTooDeepOrTooLarge() {
+        assertThat(result("a SEARCH OR " + "(".repeat(300) + "ALL" + " ALL)".repeat(300) + " ALL\r\n"))
+                .isInstanceOf(ParseResult.ParseFailure.class);
+        assertThat(result("a SEARCH " + "OR ALL NOT ".repeat(17) + "ALL\r\n"))
+                .isInstanceOf(ParseResult.ParseFailure.class);
         assertThat(result("a SEARCH " + "(".repeat(5000) + "ALL" + ")".repeat(5000) + "\r\n"))
                 .isInstanceOf(ParseResult.ParseFailure.class);
         assertThat(result("a SEARCH " + "NOT ".repeat(5000) + "ALL\r\n")).isInstanceOf(ParseResult.ParseFailure.class);
