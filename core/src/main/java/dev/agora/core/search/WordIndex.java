@@ -39,6 +39,7 @@ import org.apache.lucene.search.TermQuery;
 import org.apache.lucene.search.TopDocs;
 import org.apache.lucene.store.Directory;
 import org.apache.lucene.store.FSDirectory;
+import org.apache.lucene.store.NoLockFactory;
 import org.apache.lucene.util.BytesRef;
 import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
@@ -93,7 +94,9 @@ final class WordIndex implements AutoCloseable {
 
     /** Opens the index in a folder, or begins one. @throws IOException when it is damaged, of another format, or the disk fails */
     static WordIndex open(Path folder) throws IOException {
-        Directory directory = FSDirectory.open(folder);
+        // The node's lock on its data guards the folder. An interrupted search would close Lucene's own, and the
+        // writer.
+        Directory directory = FSDirectory.open(folder, NoLockFactory.INSTANCE);
         try {
             IndexWriter writer = new IndexWriter(directory, config());
             try {

@@ -12,6 +12,10 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.apache.lucene.document.Document;
@@ -70,9 +74,35 @@ final class WordIndexTest {
 
     private static void copy(Path from, Path to) throws IOException {
         try (Stream<Path> files = Files.list(from)) {
-            for (Path file : files.filter(one -> !one.endsWith("write.lock")).toList()) {
+            for (Path file : files.toList()) {
                 Files.copy(file, to.resolve(file.getFileName()));
             }
+        }
+    }
+
+    /** The last search of an old view deletes its files, and a search for another node is interrupted when that node gives up. */
+    @Test
+    void staysOpenWhenSearchesAreInterrupted() throws Exception {
+        AtomicBoolean isOver = new AtomicBoolean();
+        try (WordIndex index = WordIndex.open(folder);
+                ExecutorService threads = Executors.newSingleThreadExecutor()) {
+            Future<?> searching = threads.submit(() -> {
+                while (!isOver.get()) {
+                    Thread.currentThread().interrupt();
+                    var _ = index.find(ANNA, new Words(Words.Field.BODY, "harbour"));
+                }
+            });
+            try {
+                for (int round = 0; round < 50; round++) {
+                    put(index, 1, "harbour");
+                    index.show();
+                }
+            } finally {
+                isOver.set(true);
+            }
+
+            searching.get();
+            assertThat(find(index, Words.Field.BODY, "harbour")).containsExactly(1L);
         }
     }
 
