@@ -87,7 +87,7 @@ public final class Lane implements AutoCloseable {
         return plan(new LaneTimer(task, System.nanoTime() + delay.toNanos(), 0));
     }
 
-    /** Runs {@code task} every {@code period}, first after one period. */
+    /** Runs {@code task} every {@code period}, first after one period. Periods that were missed, as in a frozen process, are not made up for. */
     public LaneTimer every(Duration period, Runnable task) {
         return plan(new LaneTimer(task, System.nanoTime() + period.toNanos(), Math.max(1, period.toNanos())));
     }
@@ -167,7 +167,7 @@ public final class Lane implements AutoCloseable {
             timers.remove();
             if (!first.isCancelled()) {
                 runOnThread(first.task());
-                if (first.repeats()) {
+                if (first.repeats(nowNanos)) {
                     timers.add(first);
                 }
             }

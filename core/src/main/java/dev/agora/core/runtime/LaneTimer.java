@@ -32,8 +32,8 @@ public final class LaneTimer implements Comparable<LaneTimer> {
     }
 
     /** Whether it runs again; its time is the next one then. The timer must be in no queue. */
-    boolean repeats() {
-        dueNanos += periodNanos;
+    boolean repeats(long nowNanos) {
+        dueNanos = (nowNanos - dueNanos < periodNanos ? dueNanos : nowNanos) + periodNanos;
         return periodNanos > 0 && !cancelled;
     }
 

@@ -96,6 +96,16 @@ class LaneTest {
     }
 
     @Test
+    void skipsThePeriodsThatPassedWhileItStoodStill() {
+        LaneTimer timer = new LaneTimer(() -> {}, 100, 10);
+
+        assertThat(timer.repeats(103)).isTrue();
+        assertThat(timer.dueNanos()).isEqualTo(110);
+        assertThat(timer.repeats(5_004)).isTrue();
+        assertThat(timer.dueNanos()).isEqualTo(5_014);
+    }
+
+    @Test
     void runsTimersAlsoWhileTasksNeverEnd() {
         AtomicBoolean ended = new AtomicBoolean();
         lane.after(Duration.ofMillis(20), () -> ended.set(true));
