@@ -43,7 +43,6 @@ public final class SmallObjects {
      * @throws MethodError when that is refused
      */
     public static void patch(SetCall call, ObjectKind kind, long id, Function<AccountView, byte[]> patched) {
-        record Draft(Position state, byte[] value) {}
         ChangeType type = kind.changeType().orElseThrow();
         for (int tries = 0; tries < MOST_TRIES; tries++) {
             Draft draft = call.context().read(call.account(), view -> new Draft(view.state(type), patched.apply(view)));
@@ -72,4 +71,7 @@ public final class SmallObjects {
         }
         return outcome.id();
     }
+
+    /** The new value of an object, and the state from which it was made. */
+    private record Draft(Position state, byte[] value) {}
 }
