@@ -131,6 +131,20 @@ final class SharedAccountTest extends OnJmapNode {
     }
 
     @Test
+    void aBlobIsCopiedByItsCreationId() throws IOException {
+        share(Sharing.WRITE);
+
+        JsonNode responses = call("[['Blob/upload', {'accountId': 'a1', 'create': {'b': {'data': []}}}, '0'],"
+                + "['Blob/copy', {'fromAccountId': 'a1', 'accountId': 'a2', 'blobIds': ['#b']}, '1']]");
+
+        assertThat(responses
+                        .at("/1/1/copied")
+                        .has(responses.at("/0/1/created/b/id").asText()))
+                .as("%s", responses)
+                .isTrue();
+    }
+
+    @Test
     void blobsAreCopiedFromIt() throws IOException {
         share(Sharing.WRITE);
         String blob = Json.read(node.send(

@@ -44,7 +44,7 @@ record BlobCopy(BlobAccess blobs) implements JmapMethod {
         SetMethod.requireFew(ids.size());
         ObjectNode copied = Json.object();
         ObjectNode notCopied = Json.object();
-        for (String id : ids) {
+        for (String id : ids.stream().map(context::id).toList()) {
             context.takeTurn();
             try {
                 copied.put(id, copy(from, id, account, context));

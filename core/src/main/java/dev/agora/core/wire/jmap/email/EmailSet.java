@@ -102,7 +102,8 @@ record EmailSet(BlobAccess blobs, Sources sources, long mostOctets) implements S
     private ObjectNode write(SetCall call, ObjectNode email) {
         var placing = Placement.of(email, call, sources.clock().instant());
         ObjectNode content = email.deepCopy().remove(PLACING);
-        Draft draft = Draft.of(content, id -> blobs.open(call.account(), id), mostOctets);
+        Draft draft = Draft.of(
+                content, id -> blobs.open(call.account(), call.context().id(id)), mostOctets);
         String name = call.context().user().name();
         try (Spool message = call.context().mail().spool()) {
             draft.write(

@@ -1,0 +1,36 @@
+package dev.agora.core.wire.jmap;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.agora.core.wire.jmap.call.Json;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Test;
+
+/** Messages that clients write (RFC 8621 §4.6). Backticks stand for the quotes of JSON. */
+final class NewMessageTest extends OnJmapNode {
+    private static final String UPLOAD =
+            "[`Blob/upload`, {`create`: {`b`: {`data`: [{`data:asText`: `Subject: a`}]}}}, `0`]";
+
+    /** RFC 9404 §4.1. */
+    @Test
+    void takesABlobByItsCreationId() throws IOException {
+        JsonNode imported =
+                last(UPLOAD, "[`Email/import`, {`emails`: {`e`: {`mailboxIds`: {`m1`: true}, `blobId`: `#b`}}}, `1`]");
+        JsonNode attached = last(UPLOAD, create("`attachments`: [{`blobId`: `#b`}]"));
+
+        assertThat(imported.path("created")).as("%s", imported).hasSize(1);
+        assertThat(attached.path("created")).as("%s", attached).hasSize(1);
+    }
+
+    /** The response to the last of these calls. */
+    private JsonNode last(String... calls) throws IOException {
+        String json = "[" + String.join(",", calls).replace('`', '"') + "]";
+        return node.call(Json.read(json.getBytes(StandardCharsets.UTF_8))).path(calls.length - 1).path(1);
+    }
+
+    private static String create(String properties) {
+        return "[`Email/set`, {`create`: {`e`: {`mailboxIds`: {`m1`: true}, " + properties + "}}}, `1`]";
+    }
+}
