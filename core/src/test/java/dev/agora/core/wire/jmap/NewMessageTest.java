@@ -24,10 +24,23 @@ final class NewMessageTest extends OnJmapNode {
         assertThat(attached.path("created")).as("%s", attached).hasSize(1);
     }
 
+    @Test
+    void getsADateAndAnIdWhereTheClientGaveNull() throws IOException {
+        JsonNode email = written("`sentAt`: null, `messageId`: null", "`sentAt`, `messageId`");
+
+        assertThat(email.path("sentAt").isTextual()).isTrue();
+        assertThat(email.path("messageId")).hasSize(1);
+    }
+
     /** The response to the last of these calls. */
     private JsonNode last(String... calls) throws IOException {
         String json = "[" + String.join(",", calls).replace('`', '"') + "]";
         return node.call(Json.read(json.getBytes(StandardCharsets.UTF_8))).path(calls.length - 1).path(1);
+    }
+
+    private JsonNode written(String given, String wanted) throws IOException {
+        return last(UPLOAD, create(given), "[`Email/get`, {`ids`: [`#e`], `properties`: [" + wanted + "]}, `2`]")
+                .at("/list/0");
     }
 
     private static String create(String properties) {

@@ -69,14 +69,15 @@ public final class Draft {
                     .orElseThrow(() ->
                             MethodError.invalidProperties("'" + name + "' is no property that a client sets", name));
             String field = header.name().toLowerCase(Locale.ROOT);
-            if (field.startsWith("content-") || !names.add(field)) {
+            String lines = header.lines(property.getValue());
+            if (field.startsWith("content-") || (!lines.isEmpty() && !names.add(field))) {
                 throw MethodError.invalidProperties(
                         field.startsWith("content-")
                                 ? "fields of the content belong to its parts"
                                 : "the field " + header.name() + " is given twice",
                         name);
             }
-            fields.append(header.lines(property.getValue()));
+            fields.append(lines);
         }
         DraftPart body = new DraftBody(email, blobs, mostOctets).read();
         // The fields of the outermost part are those of the message too.
