@@ -32,6 +32,12 @@ final class NewMessageTest extends OnJmapNode {
         assertThat(email.path("messageId")).hasSize(1);
     }
 
+    /** RFC 5322 §4: the names of zones are read, and not written. */
+    @Test
+    void getsADateWithANumericZone() throws IOException {
+        assertThat(written("`subject`: `a`", "`header:Date`").path("header:Date").asText()).endsWith(" +0000");
+    }
+
     /** The response to the last of these calls. */
     private JsonNode last(String... calls) throws IOException {
         String json = "[" + String.join(",", calls).replace('`', '"') + "]";

@@ -2,15 +2,15 @@ package dev.agora.core.wire.jmap.draft;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.agora.core.mail.Spool;
 import dev.agora.core.mime.Slice;
 import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.MethodError;
 import dev.agora.core.wire.jmap.header.HeaderForm;
 import dev.agora.core.wire.jmap.header.HeaderProperty;
 import java.time.Instant;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.Locale;
@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
 public final class Draft {
     private static final Set<String> BODY =
             Set.of("bodyStructure", "textBody", "htmlBody", "attachments", "bodyValues");
+    private static final HeaderProperty DATE = new HeaderProperty("sentAt", "Date", HeaderForm.DATE, false);
     private static final Map<String, HeaderProperty> CONVENIENT = Map.ofEntries(
             header("messageId", "Message-ID", HeaderForm.MESSAGE_IDS),
             header("inReplyTo", "In-Reply-To", HeaderForm.MESSAGE_IDS),
@@ -35,7 +36,7 @@ public final class Draft {
             header("bcc", "Bcc", HeaderForm.ADDRESSES),
             header("replyTo", "Reply-To", HeaderForm.ADDRESSES),
             header("subject", "Subject", HeaderForm.TEXT),
-            header("sentAt", "Date", HeaderForm.DATE));
+            Map.entry(DATE.property(), DATE));
 
     private final String fields;
     private final Set<String> names;
@@ -99,9 +100,7 @@ public final class Draft {
     public void write(Spool target, Instant now, String domain, RandomSource random) {
         StringBuilder head = new StringBuilder(fields);
         if (!names.contains("date")) {
-            head.append("Date: ")
-                    .append(DateTimeFormatter.RFC_1123_DATE_TIME.format(now.atOffset(ZoneOffset.UTC)))
-                    .append("\r\n");
+            head.append(DATE.lines(new TextNode(Json.date(now))));
         }
         if (!names.contains("message-id")) {
             head.append("Message-ID: <")
