@@ -38,6 +38,16 @@ final class NewMessageTest extends OnJmapNode {
         assertThat(written("`subject`: `a`", "`header:Date`").path("header:Date").asText()).endsWith(" +0000");
     }
 
+    @Test
+    void writesParametersThatEveryReaderTakesWhole() throws IOException {
+        JsonNode email = written(
+                "`attachments`: [{`blobId`: `#b`, `name`: `O'Brien.txt`, `charset`: `a\\r\\n\\r\\nb`}]",
+                "`header:Content-Disposition`, `attachments`");
+
+        assertThat(email.path("header:Content-Disposition").asText()).endsWith("filename=\"O'Brien.txt\"");
+        assertThat(email.at("/attachments/0/size").asInt()).isEqualTo("Subject: a".length());
+    }
+
     /** The response to the last of these calls. */
     private JsonNode last(String... calls) throws IOException {
         String json = "[" + String.join(",", calls).replace('`', '"') + "]";

@@ -148,9 +148,12 @@ final class PartFields {
     private static String parameter(String name, String value) {
         boolean isPlain = value.length() <= LONGEST_PIECE
                 && !value.contains("=?")
-                && value.chars().allMatch(letter -> letter < 0x7F);
+                && value.chars().allMatch(letter -> letter >= ' ' && letter < 0x7F);
         if (isPlain) {
-            return ";\r\n\t" + EncoderUtil.encodeHeaderParameter(name, value);
+            // Without quotes, some readers take these signs for those of RFC 2231, and lose the value.
+            boolean isMisread = EncoderUtil.isToken(value) && (value.contains("'") || value.contains("*"));
+            return ";\r\n\t"
+                    + (isMisread ? name + "=\"" + value + '"' : EncoderUtil.encodeHeaderParameter(name, value));
         }
         StringBuilder pieces = new StringBuilder();
         StringBuilder piece = new StringBuilder("utf-8''");
