@@ -35,7 +35,10 @@ final class NewMessageTest extends OnJmapNode {
     /** RFC 5322 §4: the names of zones are read, and not written. */
     @Test
     void getsADateWithANumericZone() throws IOException {
-        assertThat(written("`subject`: `a`", "`header:Date`").path("header:Date").asText()).endsWith(" +0000");
+        assertThat(written("`subject`: `a`", "`header:Date`")
+                        .path("header:Date")
+                        .asText())
+                .endsWith(" +0000");
     }
 
     @Test
@@ -48,10 +51,21 @@ final class NewMessageTest extends OnJmapNode {
         assertThat(email.at("/attachments/0/size").asInt()).isEqualTo("Subject: a".length());
     }
 
+    @Test
+    void isRefusedWhereAListIsExpectedAndATextIsGiven() throws IOException {
+        for (String property : new String[] {"header:X-Tag:asText:all", "attachments"}) {
+            JsonNode response = last(create("`" + property + "`: `a`"));
+
+            assertThat(response.at("/notCreated/e/properties/0").asText()).isEqualTo(property);
+        }
+    }
+
     /** The response to the last of these calls. */
     private JsonNode last(String... calls) throws IOException {
         String json = "[" + String.join(",", calls).replace('`', '"') + "]";
-        return node.call(Json.read(json.getBytes(StandardCharsets.UTF_8))).path(calls.length - 1).path(1);
+        return node.call(Json.read(json.getBytes(StandardCharsets.UTF_8)))
+                .path(calls.length - 1)
+                .path(1);
     }
 
     private JsonNode written(String given, String wanted) throws IOException {

@@ -69,6 +69,9 @@ final class DraftBody {
     }
 
     private DraftPart ofLists() {
+        if (isGiven(ATTACHMENTS) && !email.get(ATTACHMENTS).isArray()) {
+            throw MethodError.invalidProperties("attachments is a list of parts", ATTACHMENTS);
+        }
         List<DraftPart> alternatives = new ArrayList<>();
         only(TEXT, "text/plain").ifPresent(alternatives::add);
         only(HTML, "text/html").ifPresent(alternatives::add);

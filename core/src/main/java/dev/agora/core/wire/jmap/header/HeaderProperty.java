@@ -71,6 +71,9 @@ public record HeaderProperty(String property, String name, HeaderForm form, bool
             if (!isAll) {
                 return HeaderText.line(name, form, value);
             }
+            if (!value.isArray()) {
+                throw MethodError.invalidProperties("a list is expected, not " + value);
+            }
             StringBuilder lines = new StringBuilder();
             value.forEach(one -> lines.append(HeaderText.line(name, form, one)));
             return lines.toString();
