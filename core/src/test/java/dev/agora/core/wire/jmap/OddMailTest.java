@@ -46,6 +46,14 @@ final class OddMailTest extends OnJmapNode {
         assertThat(email.at("/references/0").asText()).isEqualTo("\u00f6@x");
     }
 
+    @Test
+    void givesAllReferencesThoughTheSummaryLacksSome() throws IOException {
+        String message = "References:" + (" <" + "a".repeat(90) + "@x>\r\n").repeat(48) + "\r\n";
+        store("", message, message);
+
+        assertThat(email("'references'").path("references").size()).isEqualTo(48);
+    }
+
     /** RFC 8621 §4.1.2.1. */
     @Test
     void dropsNulFromARawField() throws IOException {

@@ -19,6 +19,9 @@ final class EmailContent {
     /** References that a summary has whole. */
     private static final int WHOLE_REFERENCES = 50;
 
+    /** A summary bounds their text too. One with less than this had room for a further id as long as a line. */
+    private static final int WHOLE_REFERENCE_CHARACTERS = 3000;
+
     private final String blobId;
     private final Supplier<MessageBytes> source;
     private @Nullable MessageBytes bytes;
@@ -66,9 +69,10 @@ final class EmailContent {
 
     /** Whether {@link Summary#references()} lacks none. */
     Optional<List<String>> references() {
-        return summary().references().size() < WHOLE_REFERENCES
-                ? Optional.of(summary().references())
-                : Optional.empty();
+        List<String> ids = summary().references();
+        boolean isWhole = ids.size() < WHOLE_REFERENCES
+                && ids.stream().mapToInt(String::length).sum() < WHOLE_REFERENCE_CHARACTERS;
+        return isWhole ? Optional.of(ids) : Optional.empty();
     }
 
     String preview() {
