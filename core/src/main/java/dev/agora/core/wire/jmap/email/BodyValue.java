@@ -28,7 +28,9 @@ final class BodyValue {
         return Json.object()
                 .put("value", cut)
                 .put("isEncodingProblem", decoded.isEmpty() || isWithheld || !DecodedText.isClean(octets, charset))
-                .put("isTruncated", cut.length() < text.length());
+                .put(
+                        "isTruncated",
+                        cut.length() < text.length() || part.structure().decodedOctets() > MOST_OCTETS);
     }
 
     /** Cuts between characters, and not within a tag. */

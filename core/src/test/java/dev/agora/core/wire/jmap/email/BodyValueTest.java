@@ -6,11 +6,21 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.mime.MimePart;
 import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The text that a JMAP client gets of a part. */
 final class BodyValueTest {
+    @Test
+    void saysThatATextBeyondTheServersLimitIsCut() {
+        byte[] message = ("\r\n" + "a".repeat(10_000_001)).getBytes(StandardCharsets.US_ASCII);
+
+        JsonNode body = BodyValue.of(MimePart.of(MessageBytes.of(message)), 0);
+
+        assertThat(body.path("isTruncated").asBoolean()).isTrue();
+    }
+
     /** RFC 8621 §9.1: UTF-7 can hide markup from a filter. */
     @ParameterizedTest
     @CsvSource({"plain, <b>ä, false", "html, +ADw-b+AD4A5A-, true"})
