@@ -28,13 +28,21 @@ public final class Snippet {
         }
         int first = marks.getFirst()[0];
         int start = first <= BEFORE ? 0 : Math.max(flat.lastIndexOf(' ', first - BEFORE) + 1, first - 2 * BEFORE);
+        // What stands before the word must leave room for it.
+        while (octets(html(flat, start, first, List.of())) > MOST_OCTETS / 2) {
+            start++;
+        }
         int end = Math.min(flat.length(), Math.max(start + MOST_CHARACTERS, marks.getFirst()[1]));
         String html = html(flat, start, end, marks);
-        while (html.getBytes(StandardCharsets.UTF_8).length > MOST_OCTETS && end > start + 1) {
+        while (octets(html) > MOST_OCTETS && end > start + 1) {
             end = Math.max(start + 1, end - 8);
             html = html(flat, start, end, marks);
         }
         return Optional.of(html);
+    }
+
+    private static int octets(String html) {
+        return html.getBytes(StandardCharsets.UTF_8).length;
     }
 
     /** Where words and phrases stand in a text, ascending and apart from each other. */

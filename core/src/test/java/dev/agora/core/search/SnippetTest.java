@@ -1,0 +1,23 @@
+package dev.agora.core.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The piece of a text that a search shows. */
+final class SnippetTest {
+    @ParameterizedTest
+    @ValueSource(strings = {"文。", "<", "😀"})
+    void showsTheWordBehindCharactersOfManyOctets(String filling) {
+        String text = filling.repeat(100) + "東京" + filling.repeat(100);
+
+        String snippet =
+                Snippet.around(text, List.of(new Words(Words.Field.BODY, "東京"))).orElseThrow();
+
+        assertThat(snippet).contains("<mark>東京</mark>");
+        assertThat(snippet.getBytes(StandardCharsets.UTF_8)).hasSizeLessThanOrEqualTo(255);
+    }
+}
