@@ -103,7 +103,7 @@ record BlobGet(BlobAccess blobs) {
         if (properties.contains(AS_BASE64) || (properties.contains(DATA) && !isText)) {
             json.put(AS_BASE64, Base64.getEncoder().encodeToString(bytes));
         }
-        if (!isText) {
+        if (!isText && (properties.contains(AS_TEXT) || properties.contains(DATA))) {
             json.put("isEncodingProblem", true);
         }
     }

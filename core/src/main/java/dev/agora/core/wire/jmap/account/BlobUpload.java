@@ -94,7 +94,7 @@ record BlobUpload(BlobAccess blobs, long mostOctets) implements JmapMethod {
 
     private void append(Spool content, AccountId account, JsonNode source, CallContext context) {
         if (Stream.of("data:asText", "data:asBase64", "blobId")
-                        .filter(source::has)
+                        .filter(source::hasNonNull)
                         .count()
                 > 1) {
             throw MethodError.invalidProperties("a source is either text, Base64 or a blob", "data");
