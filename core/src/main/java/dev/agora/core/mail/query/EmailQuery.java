@@ -79,7 +79,7 @@ public final class EmailQuery {
     /**
      * Runs a query.
      *
-     * @throws SearchNotReadyException when the index is still reading; a later try finds it further
+     * @throws SearchNotReadyException when the index is still reading, or a message cannot be read; a later try finds it further
      * @throws NoRoomException when the result and its sort keys are too large for the workspace
      */
     public Optional<Found> run(AccountId account, Question question, Workspace workspace) {
@@ -315,7 +315,11 @@ public final class EmailQuery {
         }
 
         private boolean hasHeader(EmailFilter.HasHeader wanted, EmailObject email) {
-            if (!(mail.bytes(email) instanceof MessageRead.Found(var bytes))) {
+            MessageRead read = mail.bytes(email);
+            if (read instanceof MessageRead.Unavailable(String reason)) {
+                throw new SearchNotReadyException(reason);
+            }
+            if (!(read instanceof MessageRead.Found(var bytes))) {
                 return false;
             }
             String text = wanted.text().orElse("").toLowerCase(Locale.ROOT);

@@ -3,6 +3,8 @@ package dev.agora.core.wire.jmap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.agora.core.mail.MailService;
+import dev.agora.core.mail.Spool;
 import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.mime.Summary;
 import dev.agora.core.model.BlobId;
@@ -13,8 +15,12 @@ import dev.agora.core.wire.jmap.call.Json;
 import java.io.IOException;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -61,6 +67,26 @@ final class OddMailTest extends OnJmapNode {
         store("", message, message);
 
         assertThat(email("'header:Comments'").path("header:Comments").asText()).isEqualTo(" ab");
+    }
+
+    @Test
+    void failsAQueryByHeaderThatCannotReadAMessage() throws IOException {
+        Spool large = node.node.spool(utf8("X-Tag: a\r\n\r\n" + " ".repeat(Spool.MOST_IN_MEMORY)));
+        node.node.mail.append(
+                node.account,
+                node.node.inbox(node.account).id(),
+                List.of(new MailService.NewMail(large, Set.of(), Instant.EPOCH)));
+        JsonNode query =
+                Json.read(utf8("[['Email/query', {'filter': {'header': ['X-Tag']}}, '0']]".replace('\'', '"')));
+        assertThat(node.call(query).at("/0/1/ids")).hasSize(1);
+
+        try (Stream<Path> files = Files.walk(folder.resolve("blobs"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Files.delete(file);
+            }
+        }
+
+        assertThat(node.call(query).at("/0/1/type").asText()).isEqualTo("serverUnavailable");
     }
 
     private void store(String added, String message, String summarized) {

@@ -8,9 +8,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** Gives each test a {@link JmapNode} of its own. */
 abstract class OnJmapNode {
     JmapNode node;
+    Path folder;
 
     @BeforeEach
     final void startNode(@TempDir Path folder) {
+        this.folder = folder;
         node = new JmapNode(folder);
     }
 
