@@ -53,6 +53,7 @@ public final class Main {
         for (Object command : more) {
             commandLine.addSubcommand(command);
         }
+        commandLine.setExpandAtFiles(false); // "@example.org" is a text, not the name of a file with arguments.
         commandLine.setOut(new PrintWriter(environment.out(), true, StandardCharsets.UTF_8));
         commandLine.setErr(new PrintWriter(environment.err(), true, StandardCharsets.UTF_8));
         commandLine.setParameterExceptionHandler((wrong, arguments) -> {

@@ -229,6 +229,17 @@ class MainTest {
                 .isEqualToIgnoringWhitespace(arguments.replaceAll("(?<=[{,])(\\w+):", "'$1':"));
     }
 
+    /** A domain is a usual name for a directory of mail, and for a zone file. */
+    @Test
+    void readsNoFileForAnArgumentThatBeginsWithAt() throws Exception {
+        String text = "@" + Files.writeString(directory.resolve("example.org"), "zone");
+        try (var _ = AdminServers.start(directory, Map.of("x:Account/disable", given -> given))) {
+            run("account", "disable", text, "--json", "--data.path=" + directory);
+        }
+
+        assertThat(out.toString(StandardCharsets.UTF_8)).contains(text);
+    }
+
     @Test
     void describesItselfToShellsAndToMan() {
         for (String shell : List.of("bash", "zsh", "fish")) {
