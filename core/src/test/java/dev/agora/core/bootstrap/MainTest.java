@@ -203,6 +203,7 @@ class MainTest {
             account role a viewer             | x:Account/setRole        | {role:'viewer',address:'a'}
             account token a --admin           | x:Account/issueToken     | {days:90,admin:true,address:'a'}
             account quota a 2KB               | x:Account/setQuota       | {octets:2000,address:'a'}
+            account quota a 0                 | x:Account/setQuota       | {octets:0,address:'a'}
             account alias a b --remove        | x:Account/setAlias       | {alias:'b',present:false,address:'a'}
             account share a b --read-only     | x:Account/share          | {with:'b',sharing:'READ',address:'a'}
             account disable a                 | x:Account/disable        | {address:'a'}
@@ -238,6 +239,14 @@ class MainTest {
         }
 
         assertThat(out.toString(StandardCharsets.UTF_8)).contains(text);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"address block ::1 --for 3600, 1h", "account quota a 500, MB"})
+    void refusesATimeOrSizeWithoutAUnit(String line, String example) {
+        assertThat(run(line.split(" "))).isEqualTo(ExitCode.USAGE);
+
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains(example);
     }
 
     @Test
