@@ -25,6 +25,7 @@ import dev.agora.core.store.write.OperationWriter;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
+import java.text.Normalizer;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
@@ -56,7 +57,7 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
     private static final int MAX_ADDRESS_CHARACTERS = 254;
     /** RFC 5321 §4.1.2 dot-string without the plus sign, which parts the folder; domain of letters, digits, dots and dashes. */
     private static final Pattern ADDRESS = Pattern.compile(
-            "[\\p{L}\\p{N}!#$%&'*/=?^_`{|}~-]+(\\.[\\p{L}\\p{N}!#$%&'*/=?^_`{|}~-]+)*@[\\p{L}\\p{N}-]+(\\.[\\p{L}\\p{N}-]+)*");
+            "[\\p{L}\\p{M}\\p{N}!#$%&'*/=?^_`{|}~-]+(\\.[\\p{L}\\p{M}\\p{N}!#$%&'*/=?^_`{|}~-]+)*@[\\p{L}\\p{M}\\p{N}-]+(\\.[\\p{L}\\p{M}\\p{N}-]+)*");
 
     private final Store store;
     private final OperationWriter writer;
@@ -381,8 +382,11 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
                 : Optional.empty();
     }
 
+    /** Letters may have marks, but composed where they can be: mail to the composed address would miss the other one (RFC 6532 §3.1). */
     private static boolean isAddress(String text) {
-        return text.length() <= MAX_ADDRESS_CHARACTERS && ADDRESS.matcher(text).matches();
+        return text.length() <= MAX_ADDRESS_CHARACTERS
+                && ADDRESS.matcher(text).matches()
+                && Normalizer.isNormalized(text, Normalizer.Form.NFC);
     }
 
     private static String notAnAddress(String text) {

@@ -89,6 +89,18 @@ class AccountAdminTest {
     }
 
     @Test
+    void takesAddressesWhoseLettersHaveMarks() throws AdminException {
+        call("add", given("a good password").put("address", "İpek@example.org"));
+
+        call("setPassword", given("another password").put("address", "İpek@example.org"));
+        call("setAlias", read().put("alias", "संपर्क@डाटामेल.भारत"));
+
+        assertThat(ada().aliases()).hasSize(1);
+        assertThatThrownBy(() -> call("setAlias", read().put("alias", "ju\u0308rgen@example.org")))
+                .hasMessageContaining("no account address");
+    }
+
+    @Test
     void endsSessionsAfterAChangeWithAState() throws AdminException {
         call("disable", read());
 
