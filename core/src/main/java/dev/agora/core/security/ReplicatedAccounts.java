@@ -4,7 +4,6 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.agora.core.mail.WriteResult;
 import dev.agora.core.mail.Writes;
-import dev.agora.core.mail.objects.SharedAccount;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.Freshness;
@@ -20,7 +19,6 @@ import dev.agora.core.store.command.Applied;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.OperationResult;
 import dev.agora.core.store.row.StoredAccount;
-import dev.agora.core.store.row.StoredObject;
 import dev.agora.core.store.write.OperationWriter;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
@@ -125,30 +123,9 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
 
     @Override
     public WriteResult<AccountId> share(String address, String with, Sharing sharing) {
-        if (!writer.catchUp()) {
-            return accountsUnconfirmed();
-        }
-        Optional<StoredAccount> owner = store.read(reads -> reads.account(lower(address)));
-        Optional<StoredAccount> user = store.read(reads -> reads.account(lower(with)));
-        if (owner.isEmpty() || user.isEmpty() || owner.equals(user)) {
-            return new WriteResult.Refused<>(
-                    WriteResult.Reason.NOT_FOUND, "there are no two accounts " + address + " and " + with);
-        }
-        AccountId shared = owner.get().id();
-        long present = store.read(reads -> reads.objects(user.get().id(), ObjectKind.SHARED_ACCOUNT)).stream()
-                .filter(object -> SharedAccount.decode(object.value()).owner().equals(shared))
-                .mapToLong(StoredObject::id)
-                .findFirst()
-                .orElse(0);
-        if (present == 0 && sharing == Sharing.NONE) {
-            return new WriteResult.Refused<>(WriteResult.Reason.NOT_FOUND, address + " is not shared with " + with);
-        }
-        Optional<byte[]> value = sharing == Sharing.NONE
-                ? Optional.empty()
-                : Optional.of(new SharedAccount(shared, sharing == Sharing.READ).encode());
-        Command change = new Command.SetObjects(
-                user.get().id(), ObjectKind.SHARED_ACCOUNT, List.of(new ObjectChange(present, value)));
-        return Writes.answer(writer.write(change), _ -> shared);
+        return writer.catchUp()
+                ? new Shares(store, writer).set(lower(address), lower(with), sharing)
+                : accountsUnconfirmed();
     }
 
     @Override

@@ -9,14 +9,21 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.admin.AdminException;
 import dev.agora.core.mail.SingleNodeMail;
+import dev.agora.core.mail.objects.AccountAccess;
+import dev.agora.core.mail.objects.SharedAccount;
+import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Listing;
+import dev.agora.core.model.ObjectChange;
+import dev.agora.core.model.ObjectKind;
 import dev.agora.core.security.AccountEditor;
 import dev.agora.core.security.AccountService;
 import dev.agora.core.security.AdminRole;
+import dev.agora.core.store.command.Command;
 import java.math.BigInteger;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -88,6 +95,24 @@ class AccountAdminTest {
         assertThat(ada().aliases()).containsExactly("info@example.org");
     }
 
+    /** Two calls at once both find no share, so each stores one. */
+    @Test
+    void changesAndEndsAShareThatWasStoredTwice() throws AdminException {
+        AccountId bob = addBob();
+        ObjectChange share = new ObjectChange(0, Optional.of(new SharedAccount(ada().id(), false).encode()));
+        Command twice = new Command.SetObjects(bob, ObjectKind.SHARED_ACCOUNT, List.of(share, share));
+
+        node.write(twice);
+        share(ADA, "NONE");
+        assertThat(node.objects.accounts(bob)).hasSize(1);
+
+        node.write(twice);
+        share(ADA, "READ");
+        assertThat(node.objects.accounts(bob))
+                .extracting(AccountAccess::isReadOnly)
+                .containsExactly(false, true);
+    }
+
     @Test
     void takesAddressesWhoseLettersHaveMarks() throws AdminException {
         call("add", given("a good password").put("address", "İpek@example.org"));
@@ -152,6 +177,17 @@ class AccountAdminTest {
 
     private static ObjectNode given(String password) {
         return JsonNodeFactory.instance.objectNode().put("password", password);
+    }
+
+    private AccountId addBob() throws AdminException {
+        JsonNode added = call("add", given("a good password").put("address", "bob@example.org"));
+        return new AccountId(added.path("id").asLong());
+    }
+
+    private void share(String address, String sharing) throws AdminException {
+        call(
+                "share",
+                read().put("address", address).put("with", "bob@example.org").put("sharing", sharing));
     }
 
     private AccountService.Account ada() {

@@ -1,0 +1,49 @@
+package dev.agora.core.security;
+
+import dev.agora.core.mail.WriteResult;
+import dev.agora.core.mail.Writes;
+import dev.agora.core.mail.objects.SharedAccount;
+import dev.agora.core.model.AccountId;
+import dev.agora.core.model.ObjectChange;
+import dev.agora.core.model.ObjectKind;
+import dev.agora.core.security.AccountService.Sharing;
+import dev.agora.core.store.Store;
+import dev.agora.core.store.command.Command;
+import dev.agora.core.store.row.StoredAccount;
+import dev.agora.core.store.row.StoredObject;
+import dev.agora.core.store.write.OperationWriter;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Lets users use the accounts of others. May block. Safe for all threads. */
+record Shares(Store store, OperationWriter writer) {
+    /** Sets what {@code with} may do with {@code address}. Both are in lower case, and the store has caught up. */
+    WriteResult<AccountId> set(String address, String with, Sharing sharing) {
+        Optional<StoredAccount> owner = store.read(reads -> reads.account(address));
+        Optional<StoredAccount> user = store.read(reads -> reads.account(with));
+        if (owner.isEmpty()
+                || user.isEmpty()
+                || owner.get().id().equals(user.get().id())) {
+            return new WriteResult.Refused<>(
+                    WriteResult.Reason.NOT_FOUND, "there are no two accounts " + address + " and " + with);
+        }
+        AccountId shared = owner.get().id();
+        List<Long> present = store.read(reads -> reads.objects(user.get().id(), ObjectKind.SHARED_ACCOUNT)).stream()
+                .filter(object -> SharedAccount.decode(object.value()).owner().equals(shared))
+                .map(StoredObject::id)
+                .toList();
+        if (present.isEmpty() && sharing == Sharing.NONE) {
+            return new WriteResult.Refused<>(WriteResult.Reason.NOT_FOUND, address + " is not shared with " + with);
+        }
+        Optional<byte[]> value = sharing == Sharing.NONE
+                ? Optional.empty()
+                : Optional.of(new SharedAccount(shared, sharing == Sharing.READ).encode());
+        List<ObjectChange> changes = new ArrayList<>();
+        changes.add(new ObjectChange(present.isEmpty() ? 0 : present.getFirst(), value));
+        // Calls that ran at the same time have each stored a share.
+        present.stream().skip(1).forEach(id -> changes.add(new ObjectChange(id, Optional.empty())));
+        Command change = new Command.SetObjects(user.get().id(), ObjectKind.SHARED_ACCOUNT, changes);
+        return Writes.answer(writer.write(change), _ -> shared);
+    }
+}
