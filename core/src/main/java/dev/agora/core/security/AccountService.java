@@ -14,7 +14,7 @@ public interface AccountService {
     /** Changes the account that has this address or alias. */
     AccountEditor edit(String address);
 
-    /** Lets the user {@code with} use the account too, or ends that. */
+    /** Lets the user {@code with} use the account too, or ends that. An account that is named by an alias is not shared. */
     WriteResult<AccountId> share(String address, String with, Sharing sharing);
 
     /** The access that another user has to an account. */

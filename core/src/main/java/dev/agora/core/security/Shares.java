@@ -28,6 +28,13 @@ record Shares(Store store, OperationWriter writer) {
             return new WriteResult.Refused<>(
                     WriteResult.Reason.NOT_FOUND, "there are no two accounts " + address + " and " + with);
         }
+        String own = owner.get().address();
+        if (sharing != Sharing.NONE && !own.equals(address)) {
+            return new WriteResult.Refused<>(
+                    WriteResult.Reason.INVALID,
+                    address + " is an alias of " + own + ", so nothing was shared: name the account itself if " + with
+                            + " may read all its mail");
+        }
         AccountId shared = owner.get().id();
         List<Long> present = store.read(reads -> reads.objects(user.get().id(), ObjectKind.SHARED_ACCOUNT)).stream()
                 .filter(object -> SharedAccount.decode(object.value()).owner().equals(shared))

@@ -95,6 +95,16 @@ class AccountAdminTest {
         assertThat(ada().aliases()).containsExactly("info@example.org");
     }
 
+    @Test
+    void refusesToShareAnAccountByItsAlias() throws AdminException {
+        call("setAlias", read());
+        AccountId bob = addBob();
+
+        assertThatThrownBy(() -> share("Info@example.org", "READ")).hasMessageContaining("is an alias of " + ADA);
+
+        assertThat(node.objects.accounts(bob)).hasSize(1);
+    }
+
     /** Two calls at once both find no share, so each stores one. */
     @Test
     void changesAndEndsAShareThatWasStoredTwice() throws AdminException {
