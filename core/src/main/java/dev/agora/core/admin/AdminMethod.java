@@ -163,7 +163,7 @@ public record AdminMethod(
                     "blocked {address}: {reason}"),
             change(
                     "x:BlockedAddress/unblock",
-                    "Lifts a block.",
+                    "Lifts the block of exactly this range. The answer has warnings when a wider block still keeps it out.",
                     "{\"address\":\"198.51.100.0/28\"}",
                     "admitted {address} again"),
             read(

@@ -146,7 +146,15 @@ public final class AddressBlocking implements BusListener, AutoCloseable {
         return Optional.of(say(new BlockChange(range.toString(), false, now, "", table.nextVersion(range))));
     }
 
-    /** A page of the blocks in force whose range or reason has a text. */
+    /** The widest blocked range that keeps all of {@code range} out; empty when there is none. */
+    public Optional<String> around(AddressRange range) {
+        return table.blocking(
+                        range.first(),
+                        block -> AddressRange.parse(block.range()).prefix() <= range.prefix())
+                .map(BlockChange::range);
+    }
+
+    /** A page of the blocks in force whose range or reason has a text, or whose range has the address that the text is. */
     public Listing<BlockChange> list(Listing.Request request) {
         return table.inForce(request);
     }

@@ -48,8 +48,10 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** One node's blocking over a store on disk and a log of its own; what it publishes reaches the others of its network at once. */
-final class SecurityNode implements AutoCloseable, NodeRpc, Membership, ReplicatedLog {
-    final AddressBlocking blocking;
+public final class SecurityNode implements AutoCloseable, NodeRpc, Membership, ReplicatedLog {
+    /** What is tested. */
+    public final AddressBlocking blocking;
+
     final List<SecurityNode> network;
     volatile boolean hasQuorum = true;
     volatile boolean hasBus = true;
@@ -70,7 +72,7 @@ final class SecurityNode implements AutoCloseable, NodeRpc, Membership, Replicat
     private volatile long acknowledged;
 
     /** A node by the machine's clock. */
-    SecurityNode(int number, Path folder, AddressPolicy policy, List<SecurityNode> network) {
+    public SecurityNode(int number, Path folder, AddressPolicy policy, List<SecurityNode> network) {
         this(number, folder, policy, network, WallClock.system());
     }
 

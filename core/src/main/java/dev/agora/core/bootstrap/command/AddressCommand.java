@@ -48,7 +48,10 @@ final class AddressCommand extends CommandGroup {
         if (!time.isEmpty()) {
             arguments.put("forMillis", millis(time));
         }
-        node.call("x:BlockedAddress/block", arguments, AddressCommand::blocked);
+        node.call(
+                "x:BlockedAddress/block",
+                arguments,
+                result -> "blocked " + result.path("address").asText() + " " + until(result) + "\n" + notes(result));
     }
 
     private static long millis(String time) {
@@ -60,9 +63,8 @@ final class AddressCommand extends CommandGroup {
         return millis;
     }
 
-    private static String blocked(JsonNode result) {
-        StringBuilder text =
-                new StringBuilder("blocked " + result.path("address").asText() + " " + until(result) + "\n");
+    private static String notes(JsonNode result) {
+        StringBuilder text = new StringBuilder();
         result.path("warnings")
                 .forEach(warning ->
                         text.append("note: ").append(warning.asText()).append('\n'));
@@ -77,7 +79,7 @@ final class AddressCommand extends CommandGroup {
         node.call(
                 "x:BlockedAddress/unblock",
                 NodeOptions.noArguments().put("address", address),
-                result -> "lifted the block of " + result.path("address").asText() + "\n" + notStored(result));
+                result -> "lifted the block of " + result.path("address").asText() + "\n" + notes(result));
     }
 
     @Command(name = "list", description = "Lists the blocks in force.")

@@ -76,11 +76,16 @@ public record AddressAdmin(AddressBlocking blocking, MemberAddresses members) {
     private JsonNode unblock(JsonNode arguments) throws AdminException {
         AddressRange range = range(arguments);
         Optional<BlockAnswer> answer = blocking.unblock(range);
+        Optional<String> wider = blocking.around(range)
+                .map(other -> range + " is kept out by the block of " + other + ": 'agora address unblock " + other
+                        + "' lifts that");
         if (answer.isEmpty()) {
-            throw new AdminException(
-                    range + " is not blocked; 'agora address list' shows what is, in the form to give here");
+            throw new AdminException(wider.orElse(
+                    range + " is not blocked; 'agora address list' shows what is, in the form to give here"));
         }
-        return row(answer.get().change(), answer.get().isStored());
+        ObjectNode result = row(answer.get().change(), answer.get().isStored());
+        wider.ifPresent(result.putArray("warnings")::add);
+        return result;
     }
 
     private JsonNode list(JsonNode arguments) throws AdminException {

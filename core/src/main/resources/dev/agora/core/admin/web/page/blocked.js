@@ -40,7 +40,8 @@ export default {
       act('x:BlockedAddress/block', args, result =>
         [`${result.address} is blocked on all nodes.`, ...result.warnings.map(warning => `${capital(warning)}.`)].join(' '), event.target);
     };
-    const lift = address => act('x:BlockedAddress/unblock', { address }, () => `${address} is admitted again.`);
+    const lift = address => act('x:BlockedAddress/unblock', { address }, ({ warnings }) =>
+      (warnings.length === 0 ? `${address} is admitted again.` : `The block is lifted, but ${warnings[0]}.`));
     return html`<h1>${total === 0 ? 'No address is blocked' : `${capital(plural(total, 'address is', 'addresses are'))} blocked`}</h1>
       <p class="lead">Every node refuses them at once, whichever node they troubled. Who guesses passwords is blocked by itself.</p>
       ${mayChange ? html`<form class="line" @submit=${block}>

@@ -1,0 +1,60 @@
+package dev.agora.core.node.security;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.admin.AdminException;
+import dev.agora.core.security.AddressPolicy;
+import dev.agora.core.security.AddressRanges;
+import dev.agora.core.security.SecurityNode;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What an administrator is told of blocks, over a real store. */
+class AddressAdminTest {
+    private SecurityNode node;
+
+    @BeforeEach
+    void start(@TempDir Path folder) {
+        Duration hour = Duration.ofHours(1);
+        AddressPolicy policy = new AddressPolicy(10, 10, hour, hour, AddressRanges.none(), AddressRanges.none());
+        node = new SecurityNode(1, folder, policy, new CopyOnWriteArrayList<>());
+    }
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    @Test
+    void namesTheRangeThatKeepsAnAddressOut() throws AdminException {
+        call("block", address("192.0.2.0/24"));
+        call("block", address("192.0.2.0"));
+
+        JsonNode lifted = call("unblock", address("192.0.2.0"));
+
+        assertThat(lifted.path("warnings").toString()).contains("192.0.2.0/24");
+        assertThatThrownBy(() -> call("unblock", address("192.0.2.7"))).hasMessageContaining("unblock 192.0.2.0/24");
+        assertThatThrownBy(() -> call("unblock", address("192.0.2.0/23"))).hasMessageContaining("is not blocked");
+        assertThat(call("unblock", address("192.0.2.0/24")).path("warnings")).isEmpty();
+    }
+
+    private static ObjectNode address(String address) {
+        return JsonNodeFactory.instance.objectNode().put("address", address);
+    }
+
+    private JsonNode call(String method, ObjectNode arguments) throws AdminException {
+        AddressAdmin admin = new AddressAdmin(node.blocking, new MemberAddresses(node));
+        return Objects.requireNonNull(admin.handlers().get("x:BlockedAddress/" + method))
+                .handle(arguments);
+    }
+}
