@@ -153,7 +153,7 @@ public record AdminMethod(
                     "removed the app password {name} of {address}"),
             read(
                     "x:BlockedAddress/get",
-                    "A page of the addresses that no node admits and whose range or reason has the text; total counts all blocks in force.",
+                    "A page of the addresses that no node admits and whose range or reason has the text; total counts all blocks in force. A text that is an address or a range also finds the blocks that overlap it.",
                     "{\"text\":\"198.51.\",\"limit\":100}",
                     "from"),
             change(

@@ -84,14 +84,18 @@ final class BlockTable {
         return words.size();
     }
 
-    /** A page of the blocks in force whose range or reason has a text, in ascending order of their range's text. */
+    /** A page of the blocks in force whose range or reason has a text, or whose range overlaps the one that the text is; in ascending order of their range's text. */
     Listing<BlockChange> inForce(Listing.Request request) {
         Instant now = clock.instant();
         TreeMap<String, BlockChange> first = new TreeMap<>();
-        for (BlockChange change : words.values()) {
+        Predicate<AddressRange> isNamed = overlapping(request.text());
+        for (Map.Entry<AddressRange, BlockChange> word : words.entrySet()) {
+            BlockChange change = word.getValue();
             boolean isWanted = change.isInForce(now)
                     && change.range().compareTo(request.from()) >= 0
-                    && (request.matches(change.range()) || request.matches(change.reason()));
+                    && (request.matches(change.range())
+                            || request.matches(change.reason())
+                            || isNamed.test(word.getKey()));
             if (isWanted) {
                 first.put(change.range(), change);
             }
@@ -102,6 +106,14 @@ final class BlockTable {
         return new Listing<>(
                 first.values().stream().limit(request.limit()).toList(),
                 first.size() > request.limit() ? Optional.of(first.lastKey()) : Optional.empty());
+    }
+
+    private static Predicate<AddressRange> overlapping(String text) {
+        try {
+            return AddressRange.parse(text)::overlaps;
+        } catch (IllegalArgumentException noAddress) {
+            return _ -> false;
+        }
     }
 
     /** Number of blocks in force. */

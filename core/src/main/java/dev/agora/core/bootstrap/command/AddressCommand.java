@@ -89,7 +89,8 @@ final class AddressCommand extends CommandGroup {
                             arity = "0..1",
                             paramLabel = "TEXT",
                             defaultValue = "",
-                            description = "Only those whose range or reason has this text.")
+                            description =
+                                    "Only those whose range or reason has this text, or whose range has this address.")
                     String text) {
         node.list("x:BlockedAddress/get", text, AddressCommand::table);
     }

@@ -12,6 +12,7 @@ import dev.agora.core.security.AddressRanges;
 import dev.agora.core.security.SecurityNode;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
@@ -46,6 +47,19 @@ class AddressAdminTest {
         assertThatThrownBy(() -> call("unblock", address("192.0.2.7"))).hasMessageContaining("unblock 192.0.2.0/24");
         assertThatThrownBy(() -> call("unblock", address("192.0.2.0/23"))).hasMessageContaining("is not blocked");
         assertThat(call("unblock", address("192.0.2.0/24")).path("warnings")).isEmpty();
+    }
+
+    @Test
+    void findsABlockByAnAddressInAnySpelling() throws AdminException {
+        call("block", address("2001:db8::/64"));
+        call("block", address("192.0.2.0/24"));
+
+        for (String text : List.of("2001:db8::/64", "2001:DB8::7", "192.0.2.7", "192.0.")) {
+            assertThat(call("get", JsonNodeFactory.instance.objectNode().put("text", text))
+                            .path("list"))
+                    .as(text)
+                    .hasSize(1);
+        }
     }
 
     private static ObjectNode address(String address) {
