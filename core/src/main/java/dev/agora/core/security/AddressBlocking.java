@@ -131,8 +131,13 @@ public final class AddressBlocking implements BusListener, AutoCloseable {
                 .isEmpty();
     }
 
-    /** Blocks a range on all nodes; empty time = until it is lifted. */
+    /** Blocks a range on all nodes for an administrator; empty time = until it is lifted. */
     public BlockAnswer block(AddressRange range, Optional<Duration> time, String reason) {
+        // Only its reason tells an automatic block from an administrator's.
+        return spread(range, time, FailureKind.isReason(reason) ? reason + ", by an administrator" : reason);
+    }
+
+    private BlockAnswer spread(AddressRange range, Optional<Duration> time, String reason) {
         Instant until = time.map(clock.instant()::plus).orElse(BlockChange.FOREVER);
         return say(new BlockChange(range.toString(), true, until, reason, table.nextVersion(range)));
     }
@@ -289,7 +294,7 @@ public final class AddressBlocking implements BusListener, AutoCloseable {
         failures.forgive(client);
         if (maySpread()) {
             Optional<Duration> time = Optional.of(policy.blockFor()).filter(Duration::isPositive);
-            BlockAnswer unusedAnswer = block(range.get(), time, reason);
+            BlockAnswer unusedAnswer = spread(range.get(), time, reason);
         } else {
             blockHere(range.get(), reason);
         }

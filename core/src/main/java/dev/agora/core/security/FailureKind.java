@@ -21,7 +21,7 @@ enum FailureKind {
     FailureKind(String prefix, String words) {
         this.prefix = prefix;
         this.words = words;
-        this.reason = Pattern.compile("[0-9]+ " + words);
+        this.reason = Pattern.compile("[0-9]{1,19} " + words);
     }
 
     /** The name of a client's failures of this kind; that of a login is the client itself. */

@@ -10,6 +10,7 @@ import dev.agora.core.admin.AdminException;
 import dev.agora.core.security.AddressPolicy;
 import dev.agora.core.security.AddressRanges;
 import dev.agora.core.security.SecurityNode;
+import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -60,6 +61,14 @@ class AddressAdminTest {
                     .as(text)
                     .hasSize(1);
         }
+    }
+
+    /** Who makes an automatic block last copies its reason from the list. */
+    @Test
+    void keepsMailOutWhateverTheReasonSays() throws AdminException {
+        call("block", address("192.0.2.7").put("reason", "10 failed logins"));
+
+        assertThat(node.blocking.mayDeliver(InetAddress.ofLiteral("192.0.2.7"))).isFalse();
     }
 
     private static ObjectNode address(String address) {
