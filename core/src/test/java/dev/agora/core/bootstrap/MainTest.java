@@ -43,6 +43,7 @@ class MainTest {
     private final List<AgoraConfig> started = new ArrayList<>();
     private final ByteArrayOutputStream out = new ByteArrayOutputStream();
     private final ByteArrayOutputStream err = new ByteArrayOutputStream();
+    private Map<String, String> variables = Map.of();
 
     /** A node that stops at once. */
     private record StoppedNode() implements RunningNode {
@@ -59,7 +60,7 @@ class MainTest {
 
     private int runInto(OutputStream output, String... arguments) {
         Environment environment = new Environment(
-                Map.of(),
+                variables,
                 directory,
                 new ByteArrayInputStream("pa55 word\n".getBytes(StandardCharsets.UTF_8)),
                 new PrintStream(output, true, StandardCharsets.UTF_8),
@@ -241,12 +242,24 @@ class MainTest {
         assertThat(out.toString(StandardCharsets.UTF_8)).contains(text);
     }
 
-    @ParameterizedTest
-    @CsvSource({"address block ::1 --for 3600, 1h", "account quota a 500, MB"})
-    void refusesATimeOrSizeWithoutAUnit(String line, String example) {
-        assertThat(run(line.split(" "))).isEqualTo(ExitCode.USAGE);
+    @Test
+    void refusesTheTimeOfABlockWithoutAUnit() {
+        assertThat(run("address", "block", "::1", "--for", "3600")).isEqualTo(ExitCode.USAGE);
 
-        assertThat(err.toString(StandardCharsets.UTF_8)).contains(example);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("1h");
+    }
+
+    @Test
+    void asksTheNodeThatTheVariableOfTheSettingsNames() throws Exception {
+        Path data = Files.createDirectory(directory.resolve("elsewhere"));
+        Path file = Files.writeString(directory.resolve("other.toml"), "data.path = '" + data + "'");
+        variables = Map.of("AGORA_CONFIG", file.toString());
+
+        try (var _ = AdminServers.start(data, Map.of("x:Account/disable", given -> given))) {
+            run("account", "disable", "ann@example.org", "--json");
+        }
+
+        assertThat(out.toString(StandardCharsets.UTF_8)).contains("ann@example.org");
     }
 
     @Test

@@ -83,12 +83,10 @@ final class AccountCommand extends CommandGroup {
             @Mixin OnAccount account,
             @Parameters(index = "1", paramLabel = "SIZE", description = "such as 500MB or 5GiB; 0 for no bound")
                     String size) {
-        long octets = Quantities.bytes(size).orElse(-1);
-        if (octets < 0 || Quantities.lacksUnit(size)) {
-            throw new CommandFailure(
-                    "'" + size + "' is no size: give a number with B, KB, MB, GB, KiB, MiB or GiB, or 0 for no bound",
-                    ExitCode.USAGE);
-        }
+        long octets = Quantities.bytes(size)
+                .orElseThrow(() -> new CommandFailure(
+                        "'" + size + "' is no size: give a number with KB, MB, GB, KiB, MiB or GiB, or 0 for no bound",
+                        ExitCode.USAGE));
         account.call(
                 "x:Account/setQuota",
                 NodeOptions.noArguments().put("octets", octets),

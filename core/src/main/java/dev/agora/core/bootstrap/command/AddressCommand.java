@@ -56,7 +56,8 @@ final class AddressCommand extends CommandGroup {
 
     private static long millis(String time) {
         long millis = Quantities.millis(time).orElse(0);
-        if (millis <= 0 || Quantities.lacksUnit(time)) {
+        // Settings take a bare number for milliseconds, which nobody means here.
+        if (millis <= 0 || time.strip().matches("\\d+")) {
             throw new CommandFailure(
                     "--for '" + time + "' is no time: give one such as 90s, 30m, 1h or 7d", ExitCode.USAGE);
         }

@@ -146,8 +146,9 @@ class NodeOptions {
 
     private Path path() {
         Environment environment = AgoraCommand.of(spec).environment();
-        if (dataPath.isEmpty() && !config.isEmpty()) {
-            return Settings.load(List.of("--config=" + config), environment).dataPath();
+        String file = config.isEmpty() ? environment.variables().getOrDefault("AGORA_CONFIG", "") : config;
+        if (dataPath.isEmpty() && !file.isEmpty()) {
+            return Settings.load(List.of("--config=" + file), environment).dataPath();
         }
         String named = dataPath.isEmpty() ? environment.variables().getOrDefault("AGORA_DATA_PATH", "") : dataPath;
         return NodeFinder.find(named, environment.workingDirectory());

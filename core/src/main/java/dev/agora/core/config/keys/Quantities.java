@@ -22,11 +22,6 @@ public final class Quantities {
         return scaled(SIZE.matcher(text.strip().toLowerCase(Locale.ROOT)));
     }
 
-    /** Whether a text is a number other than 0 without a unit. It counts milliseconds or bytes, which nobody means who types it. */
-    public static boolean lacksUnit(String text) {
-        return text.strip().matches("0*[1-9]\\d*");
-    }
-
     private static OptionalLong scaled(Matcher matcher) {
         if (!matcher.matches()) {
             return OptionalLong.empty();
