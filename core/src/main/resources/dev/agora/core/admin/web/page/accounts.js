@@ -63,8 +63,8 @@ function editor(account, passwords, context) {
       <label>New password<input type="password" name="password" autocomplete="new-password" required minlength="8"></label><button>Change</button></form>
     <form class="line" @submit=${on('setQuota', form => ({ octets: Math.round(Number(form.quota.value) * GB) }), 'The quota is set.')}>
       <label>Quota in GB, 0 for none<input class="short" name="quota" type="number" min="0" step="any" .value=${account.quota / GB}></label><button>Set</button></form>
-    <form class="line" @submit=${on('setAlias', form => ({ alias: form.alias.value, present: true }), 'The alias is there.')}>
-      <label>Another address<input type="email" name="alias" required></label><button>Add</button></form>
+    <form class="line" @submit=${on('setAlias', form => ({ alias: form.alias.value.trim(), present: true }), 'The alias is there.')}>
+      <label>Another address<input inputmode="email" autocapitalize="none" spellcheck="false" name="alias" required></label><button>Add</button></form>
     ${account.aliases.map(alias => html`<div class="row">${alias}<button @click=${() => send('setAlias', { alias, present: false }, `${alias} is gone.`)}>Take away</button></div>`)}
     <div class="row"><span>May</span>${[['none', 'read mail'], ['viewer', 'see this interface'], ['admin', 'change everything']].map(([role, words]) => html`
       <button aria-pressed=${account.role === role} @click=${() => send('setRole', { role }, 'The role is set.')}>${words}</button>`)}</div>
@@ -114,7 +114,7 @@ export default {
     return html`<h1>${pager.isWhole(accounts) ? capital(plural(accounts.list.length, 'account')) : 'Accounts'}</h1>
       <p class="lead">They log in by IMAP and JMAP on any node.</p>
       ${mayChange ? html`<form class="line" @submit=${add}>
-        <label>Address<input name="address" type="email" required placeholder="ada@example.org"></label>
+        <label>Address<input name="address" inputmode="email" autocapitalize="none" spellcheck="false" required placeholder="ada@example.org"></label>
         <label>Password<input name="password" type="password" autocomplete="new-password" required minlength="8"></label>
         <button class="go">Add</button>
       </form>` : nothing}

@@ -141,11 +141,11 @@ function door() {
   const submit = event => {
     event.preventDefault();
     const { name, password } = event.target.elements;
-    enter({ name: name.value, password: password.value });
+    enter({ name: name.value.trim(), password: password.value });
   };
   return html`<main class="door"><form @submit=${submit}>
     <h1>Agora</h1>
-    <label>Address<input name="name" type="email" autocomplete="username" required autofocus></label>
+    <label>Address<input name="name" inputmode="email" autocapitalize="none" spellcheck="false" autocomplete="username" required autofocus></label>
     <label>Password<input name="password" type="password" autocomplete="current-password" required></label>
     <button class="go">Sign in</button>
     <p class="said" role="alert">${problem}</p>
