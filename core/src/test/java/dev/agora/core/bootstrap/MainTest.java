@@ -243,6 +243,15 @@ class MainTest {
     }
 
     @Test
+    void showsAQuotaInTheUnitThatFitsIt() throws Exception {
+        try (var _ = AdminServers.start(directory, Map.of("x:Account/setQuota", given -> given))) {
+            run("account", "quota", "a", "2GB", "--data.path=" + directory);
+        }
+
+        assertThat(out.toString(StandardCharsets.UTF_8)).isEqualTo("set the quota of a to 2GB\n");
+    }
+
+    @Test
     void refusesTheTimeOfABlockWithoutAUnit() {
         assertThat(run("address", "block", "::1", "--for", "3600")).isEqualTo(ExitCode.USAGE);
 

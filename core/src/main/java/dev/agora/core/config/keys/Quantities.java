@@ -66,7 +66,7 @@ public final class Quantities {
         if (bytes == 0) {
             return "0";
         }
-        String[] units = {"GiB", "MiB", "KiB"};
+        String[] units = {"GiB", "GB", "MiB", "MB", "KiB", "KB"};
         for (String unit : units) {
             long factor = factor(unit.toLowerCase(Locale.ROOT));
             if (bytes % factor == 0) {
