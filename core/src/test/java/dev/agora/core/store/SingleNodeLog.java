@@ -31,6 +31,9 @@ public final class SingleNodeLog implements ReplicatedLog {
     /** Whether a majority answers this node. */
     public volatile boolean hasMajority = true;
 
+    /** While set, entries wait for the disks, and commit before the first entry that comes later. Reads are confirmed all the same. */
+    public volatile boolean isStalled;
+
     /** Entries that the cluster has committed and this node lacks. */
     public volatile int unapplied;
 
@@ -47,6 +50,9 @@ public final class SingleNodeLog implements ReplicatedLog {
 
     /** What happens before entries, the first one first; guarded by this log. */
     private final Queue<Interlude> interludes = new ArrayDeque<>();
+
+    /** Entries that are in the log and not committed; guarded by this log. */
+    private final List<byte[]> stalled = new ArrayList<>();
 
     private record Interlude(Class<? extends Command> before, Runnable action) {}
 
@@ -74,6 +80,12 @@ public final class SingleNodeLog implements ReplicatedLog {
         if (entries.size() >= mostEntries) {
             return CompletableFuture.completedFuture(new CommitOutcome.Rejected<>("the log is full"));
         }
+        if (isStalled) {
+            stalled.add(entry);
+            return CompletableFuture.completedFuture(new CommitOutcome.Unknown<>("the disks have stalled"));
+        }
+        stalled.forEach(this::apply);
+        stalled.clear();
         applyOthers();
         byte[] result = apply(entry);
         return CompletableFuture.completedFuture(

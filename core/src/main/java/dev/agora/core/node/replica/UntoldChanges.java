@@ -39,7 +39,7 @@ public final class UntoldChanges implements BusListener, AutoCloseable {
     /** The nodes that have forwarded writes to this one. */
     private final Set<NodeId> writers = ConcurrentHashMap.newKeySet();
 
-    /** @param catchUp blocks, and tells whether this node shows all that the cluster has committed */
+    /** @param catchUp blocks, and tells whether this node shows all that the cluster has committed, and what became of the writes that it gave up */
     UntoldChanges(NodeId self, BooleanSupplier catchUp, Runnable resyncHere, Runnable resyncElsewhere) {
         this.self = self;
         this.catchUp = catchUp;
@@ -51,7 +51,7 @@ public final class UntoldChanges implements BusListener, AutoCloseable {
     public static UntoldChanges start(Replication replication, OperationWriter writer, ClusterBus bus) {
         UntoldChanges untold = new UntoldChanges(
                 replication.node(),
-                writer::catchUp,
+                writer::settle,
                 () -> bus.truthReplaced("a change may have committed without an event"),
                 bus::omitEvent);
         writer.onUnknown(untold::outcomeIsUnknown);

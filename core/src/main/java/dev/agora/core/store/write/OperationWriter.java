@@ -14,6 +14,7 @@ import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.command.Applied;
 import dev.agora.core.store.command.Command;
+import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.command.Operation;
 import dev.agora.core.store.command.OperationResult;
 import java.time.Duration;
@@ -26,6 +27,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -54,6 +56,9 @@ public final class OperationWriter implements AutoCloseable {
     private final OperationBatcher toLog;
     /** One for each node that has led, so that a frozen leader holds up nothing that goes to its successor. */
     private final Map<NodeId, OperationBatcher> toLeaders = new ConcurrentHashMap<>();
+
+    /** Whether an operation that was given up may still commit. */
+    private final AtomicBoolean hasGivenUp = new AtomicBoolean();
 
     /** Published to the writing threads. */
     private volatile Consumer<CommittedChange> committed = change -> {};
@@ -189,6 +194,26 @@ public final class OperationWriter implements AutoCloseable {
     }
 
     /**
+     * As {@link #catchUp}, and this replica also shows what became of each operation that this node has given up. Such an operation may still wait for a slow disk
+     * or link while reads are confirmed, so an entry that changes nothing is written behind it. For one thread at a time.
+     */
+    public boolean settle() {
+        if (!catchUp()) {
+            return false;
+        }
+        if (!hasGivenUp.getAndSet(false)) {
+            return true;
+        }
+        Operation nothing = operation(new Command.FormatVersion(LogFormats.FIRST));
+        if (submit(nothing, deadline()) instanceof CommitOutcome.Committed<Applied>(Applied applied)
+                && store.awaitApplied(applied.entryIndex(), times.whole())) {
+            return true;
+        }
+        hasGivenUp.set(true);
+        return false;
+    }
+
+    /**
      * Waits until this replica shows what the cluster had acknowledged when the call began (Raft read index), on the leader too. An election is waited for as long
      * as a commit may take. A replica that is known to be behind gets as long as a write waits for it.
      */
@@ -240,7 +265,10 @@ public final class OperationWriter implements AutoCloseable {
         switch (outcome) {
             case CommitOutcome.Committed<Applied>(Applied applied) ->
                 committed.accept(CommittedChange.of(operation.command(), applied));
-            case CommitOutcome.Unknown<Applied> _ -> unknown.run();
+            case CommitOutcome.Unknown<Applied> _ -> {
+                hasGivenUp.set(true);
+                unknown.run();
+            }
             case CommitOutcome.Rejected<Applied> _, CommitOutcome.NotLeader<Applied> _ -> {}
         }
         return outcome;

@@ -1,9 +1,11 @@
 package dev.agora.core.store.write;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.model.CommitOutcome;
+import dev.agora.core.store.MailReads;
 import dev.agora.core.store.command.Applied;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.OperationResult;
@@ -61,6 +63,28 @@ class OperationWriterTest {
                                     && !(applied.result() instanceof OperationResult.Refused),
                             "has the first result");
         }
+    }
+
+    @Test
+    void settlesOnlyWhenAWriteThatItGaveUpHasCommitted() {
+        node.log.outcomes.clear();
+        node.log.isStalled = true;
+        assertThat(node.writer.commit(new Command.CreateAccount("bea@example.org", "hash")))
+                .isInstanceOf(CommitOutcome.Unknown.class);
+        assertThat(node.writer.settle()).as("settled while the entry waits").isFalse();
+
+        node.log.isStalled = false;
+
+        await().atMost(Duration.ofSeconds(30)).until(node.writer::settle);
+        assertThat(node.store.read(MailReads::hasAccounts)).isTrue();
+        assertThat(told).containsExactly("unknown");
+    }
+
+    @Test
+    void settlesWithoutAnEntryWhenItGaveUpNothing() {
+        await().atMost(Duration.ofSeconds(30)).until(node.writer::settle);
+
+        assertThat(node.log.entries).isEmpty();
     }
 
     @Test
