@@ -93,6 +93,11 @@ public final class ServingReplica {
         return Optional.ofNullable(chosen).map(Heard::node);
     }
 
+    /** The cluster of the node to ask now. */
+    public Optional<ClusterId> cluster() {
+        return Optional.ofNullable(chosen).map(Heard::cluster);
+    }
+
     /** Says that a replica did not answer: another one serves until it does. */
     public void failed(NodeId replica) {
         lane.execute(() -> {
