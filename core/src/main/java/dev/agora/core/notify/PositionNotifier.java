@@ -22,7 +22,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Tells sessions of each account's new positions, once this node serves reads of them. A position only moves forward: the first feed to bring it
- * wins, and the others are ignored. Nothing is held for accounts without listeners but a bounded count of who came first. Safe for all threads, and never blocks; each account's moves are
+ * wins, and the others are ignored. An earlier one is told as long as the later one is not served. Nothing is held for accounts without listeners but a bounded count of who came first. Safe for all threads, and never blocks; each account's moves are
  * merged under its map entry, listeners run on the executor.
  */
 public final class PositionNotifier {
@@ -59,14 +59,30 @@ public final class PositionNotifier {
             return;
         }
         Set<ChangeType> news = firstFeed.advance(account, types, position);
-        if (news.isEmpty()) {
-            late.incrementAndGet(feed.ordinal());
+        (news.isEmpty() ? late : first).incrementAndGet(feed.ordinal());
+        List<Telling> told = listeners.get(account);
+        if (told == null || told.isEmpty()) {
             return;
         }
-        first.incrementAndGet(feed.ordinal());
-        List<Telling> told = listeners.get(account);
-        if (told != null && !told.isEmpty()) {
+        if (!news.isEmpty()) {
             applied.whenApplied(account, position, () -> told.forEach(telling -> telling.tell(news, position)));
+        }
+        if (!news.equals(types) && heard(account).isAfter(position)) {
+            Runnable overtaken = () -> {
+                if (!servesWhatItHeard(account)) {
+                    told.forEach(telling -> telling.tell(types, position));
+                }
+            };
+            applied.whenApplied(account, position, () -> executor.execute(overtaken));
+        }
+    }
+
+    /** A later position stands in for an earlier one only once it is served: one of another cluster with the same key never is. May block. */
+    private boolean servesWhatItHeard(AccountId account) {
+        try {
+            return !heard(account).isAfter(applied.applied(account));
+        } catch (UnavailableException away) {
+            return false;
         }
     }
 
@@ -135,7 +151,9 @@ public final class PositionNotifier {
     private void compare(AccountId account, List<Telling> told) {
         Position served = applied.applied(account);
         // Type by type: word of a later change of an identity does not make up for lost word of mail.
-        Set<ChangeType> news = firstFeed.advance(account, EnumSet.allOf(ChangeType.class), served);
+        Set<ChangeType> all = EnumSet.allOf(ChangeType.class);
+        Set<ChangeType> moved = firstFeed.advance(account, all, served);
+        Set<ChangeType> news = heard(account).isAfter(served) ? all : moved;
         if (!news.isEmpty()) {
             told.forEach(telling -> telling.tell(news, served));
         }

@@ -16,6 +16,8 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Positions from two feeds: the first wins, listeners hear once the store has them. */
 class PositionNotifierTest {
@@ -53,6 +55,32 @@ class PositionNotifierTest {
         run();
 
         assertThat(told).containsExactly("[EMAIL]@10");
+    }
+
+    // Two clusters with one key share the bus when they meet, and the younger one has the higher positions.
+    @ParameterizedTest
+    @EnumSource
+    void tellsOfChangesBelowAPositionThatNeverComes(Feed feed) {
+        listen();
+        notifier.advance(ACCOUNT, EMAIL, new Position(1_000_000), Feed.BUS);
+
+        store.apply(10);
+        notifier.advance(ACCOUNT, EMAIL, new Position(10), feed);
+        run();
+
+        assertThat(told).containsExactly("[EMAIL]@10");
+    }
+
+    @Test
+    void rereadsBelowAPositionThatNeverComes() {
+        listen();
+        notifier.advance(ACCOUNT, EMAIL, new Position(1_000_000), Feed.BUS);
+        store.apply(10);
+
+        notifier.reread();
+        run();
+
+        assertThat(told).singleElement().asString().contains("EMAIL,").endsWith("@10");
     }
 
     @Test
