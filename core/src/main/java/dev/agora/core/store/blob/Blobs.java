@@ -60,7 +60,7 @@ public final class Blobs implements BlobListener, AutoCloseable {
         new BlobServer(files, settings.callTimeout(), threads).serve(replica.rpc);
         this.prefetch = new BlobPrefetch(files, fetcher, replica.rpc, settings.callTimeout());
         prefetch.serve(store);
-        this.scrub = new BlobScrub(store, fetcher::mend);
+        this.scrub = new BlobScrub(store, this::scrub);
     }
 
     /** Looks for what is missing, and begins to sweep. To be called when the store tells this of what it applies. */
@@ -134,6 +134,13 @@ public final class Blobs implements BlobListener, AutoCloseable {
         }
         fetcher.want(blob);
         return mayWait && fetcher.await(blob, settings.readWait()) ? BlobCondition.FETCHED : BlobCondition.MISSING;
+    }
+
+    /** Replaces a blob's file if it is damaged, and begins to fetch it if it is gone. */
+    void scrub(LargeBlob blob) {
+        if (fetcher.mend(blob)) {
+            named(blob);
+        }
     }
 
     /** Number of blobs that this replica's rows name and its disk lacks, as far as it has looked. */

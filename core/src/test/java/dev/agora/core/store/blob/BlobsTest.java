@@ -229,6 +229,17 @@ class BlobsTest {
     }
 
     @Test
+    void fetchesInAScrubAFileThatIsGone() throws IOException {
+        LargeBlob blob = everywhere();
+        Node node = nodes.get(1);
+        Files.delete(node.files.path(blob.blob()));
+
+        node.blobs.scrub(blob);
+
+        await().atMost(PATIENCE).until(() -> node.files.has(blob.blob(), OCTETS));
+    }
+
+    @Test
     void joinsInTheEndWithoutABlobThatNobodyHas() throws IOException {
         nodes.get(0).name(blob(new byte[1]));
         Blobs joiner = nodes.get(2).blobs;
