@@ -9,24 +9,24 @@ import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
 
 /**
  * Answers an MTA's authentication requests on one connection, in lines of tab-separated fields (the part of Dovecot's
  * authentication protocol, version 1, that MTAs use). For one thread; blocks while a password is verified.
  */
 final class SaslDialogue {
-    /** Logins that an MTA may leave open. */
+    /** Open logins that are kept. A further one ends the oldest, because Postfix does not tell when its client has left. */
     private static final int MOST_OPEN = 64;
 
     private final Authenticator accounts;
     private final PeerGate gate;
     private final RandomSource random;
-    private final Map<String, Login> open = new HashMap<>();
+    private final SequencedMap<String, Login> open = new LinkedHashMap<>();
 
     /** A login in progress, and its client's address. */
     private record Login(Mechanism mechanism, Optional<InetAddress> peer) {}
@@ -75,7 +75,7 @@ final class SaslDialogue {
             return failed(id, "the mechanisms are " + String.join(", ", Mechanism.names(accounts)));
         }
         if (open.size() >= MOST_OPEN) {
-            return failed(id, "too many logins are open", "temp");
+            open.pollFirstEntry();
         }
         open.put(id, new Login(mechanism.get(), peer));
         return field(fields, "resp=")

@@ -103,4 +103,17 @@ class SaslDialogueTest {
             return outcome;
         }
     }
+
+
+    /** Postfix does not tell when its client leaves within a login, and keeps its connection for the next clients. */
+    @Test
+    void forgetsTheOldestLoginThatWasLeftOpen() {
+        for (int id = 1; id <= 65; id++) {
+            assertThat(dialogue.answer("AUTH\t" + id + "\tPLAIN\tservice=smtp")).contains("CONT\t" + id + "\t");
+        }
+
+        String right = base64("\0ada\0right");
+        assertThat(dialogue.answer("CONT\t65\t" + right)).contains("OK\t65\tuser=ada@example.org");
+        assertThat(dialogue.answer("CONT\t1\t" + right)).contains("FAIL\t1\treason=no such login is open");
+    }
 }
