@@ -196,12 +196,14 @@ final class HttpConnection implements ConnectionHandler, HttpReader.Taker {
                 fail(whole, fault);
             }
         }
-        if (whole.isEnded()) {
+        if (!whole.isEnded()) {
+            whole.onOver(connection::close);
+            stream(whole.mostSilence());
+        } else if (whole.keepsConnection()) {
             exchange = null;
             var _ = connection.standsFor(forwarded.peer()); // A proxy's next request may be another client's.
         } else {
-            whole.closes();
-            stream(whole.mostSilence());
+            connection.close(); // Not earlier: a client that still sends would get a reset instead of the answer.
         }
     }
 
@@ -233,9 +235,10 @@ final class HttpConnection implements ConnectionHandler, HttpReader.Taker {
         refuse(new HttpExchange(connection, unknown, clock, false), status, text);
     }
 
-    private static void refuse(HttpExchange last, int status, String text) {
+    private void refuse(HttpExchange last, int status, String text) {
         last.closes();
         last.send(status, Map.of("Content-Type", "text/plain"), (text + "\n").getBytes(StandardCharsets.UTF_8));
+        connection.close();
     }
 
     @Override

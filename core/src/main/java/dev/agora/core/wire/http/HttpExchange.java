@@ -90,6 +90,10 @@ public final class HttpExchange {
         keepsConnection = false;
     }
 
+    boolean keepsConnection() {
+        return keepsConnection;
+    }
+
     /** Answers with a body in one piece. */
     public void send(int status, Map<String, String> fields, byte[] body) {
         begin(status, fields, OptionalLong.of(body.length));
@@ -153,9 +157,6 @@ public final class HttpExchange {
         isEnded = true;
         if (isChunked && !request.method().equals("HEAD")) {
             connection.send(LAST_CHUNK);
-        }
-        if (!keepsConnection) {
-            connection.close();
         }
         release.run();
     }

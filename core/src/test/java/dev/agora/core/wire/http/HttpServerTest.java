@@ -248,4 +248,14 @@ final class HttpServerTest {
         assertThat(talk("GET / HTTP/1.1\r\nHost: x\r\n" + name + ": " + "a".repeat(length) + "\r\n\r\n"))
                 .startsWith("HTTP/1.1 431 ");
     }
+
+
+    /** Python's urllib ends each connection so, and reads only when it has sent all. */
+    @Test
+    void takesTheRestOfABodyBeforeItCloses() throws IOException {
+        int octets = 16 << 20;
+
+        assertThat(talk("POST /early HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: " + octets + "\r\n\r\n" + "a".repeat(octets)))
+                .startsWith("HTTP/1.1 403 Forbidden");
+    }
 }
