@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 
 /** One client's connection: its requests one after another. Confined to the connection's serial thread. */
 final class HttpConnection implements ConnectionHandler, HttpReader.Taker {
-    private static final byte[] CONTINUE = "HTTP/1.1 100 Continue\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
     /** However slowly a head drips in, it takes no longer. */
     private static final Duration HEAD_TIME = Duration.ofSeconds(20);
 
@@ -140,15 +139,7 @@ final class HttpConnection implements ConnectionHandler, HttpReader.Taker {
             counted = FREE_OCTETS;
             room.giveBack();
         }
-        boolean waits =
-                request.field("Expect").filter("100-continue"::equalsIgnoreCase).isPresent();
-        if (waits && begun.isBegun()) {
-            // The client may send the body or not: what follows cannot be told apart.
-            connection.close();
-        } else if (waits) {
-            connection.send(CONTINUE);
-            connection.flush();
-        }
+        begun.askForBody();
     }
 
     @Override

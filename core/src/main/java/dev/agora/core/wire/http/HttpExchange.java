@@ -24,6 +24,7 @@ public final class HttpExchange {
     public static final Map<String, String> EVENT_STREAM =
             Map.of("Content-Type", "text/event-stream", "X-Accel-Buffering", "no");
 
+    private static final byte[] CONTINUE = "HTTP/1.1 100 Continue\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] LINE_END = {'\r', '\n'};
     private static final byte[] LAST_CHUNK = "0\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
     private static final Duration STREAM_IDLE = Duration.ofDays(1);
@@ -33,6 +34,7 @@ public final class HttpExchange {
     private final WallClock clock;
     private final boolean isOldClient;
     private boolean keepsConnection;
+    private boolean isBodyHeldBack;
     private boolean isKnown;
     private boolean isBegun;
     private boolean isEnded;
@@ -48,6 +50,7 @@ public final class HttpExchange {
         this.isOldClient = isOldClient;
         String wish = request.field("Connection").orElse("").toLowerCase(Locale.ROOT);
         this.keepsConnection = isOldClient ? wish.contains("keep-alive") : !wish.contains("close");
+        this.isBodyHeldBack = !isOldClient && request.field("Expect").orElse("").equalsIgnoreCase("100-continue");
     }
 
     /** The head of the request. */
@@ -94,6 +97,18 @@ public final class HttpExchange {
         return keepsConnection;
     }
 
+    /** Asks for a body that the client holds back (RFC 9110 §10.1.1), unless the request has its answer already. */
+    void askForBody() {
+        if (isBodyHeldBack && isBegun) {
+            // The client may send the body or not: what follows cannot be told apart.
+            connection.close();
+        } else if (isBodyHeldBack) {
+            isBodyHeldBack = false;
+            connection.send(CONTINUE);
+            connection.flush();
+        }
+    }
+
     /** Answers with a body in one piece. */
     public void send(int status, Map<String, String> fields, byte[] body) {
         begin(status, fields, OptionalLong.of(body.length));
@@ -101,7 +116,7 @@ public final class HttpExchange {
         end();
     }
 
-    /** Begins an answer; without a length it goes on until {@link #end}. @throws IllegalStateException when one was begun already */
+    /** Begins an answer; without a length it goes on until {@link #end}, and is the last one of its connection. @throws IllegalStateException when one was begun already */
     public void begin(int status, Map<String, String> fields, OptionalLong octets) {
         if (isBegun) {
             throw new IllegalStateException("a request has one answer");
@@ -109,7 +124,7 @@ public final class HttpExchange {
         isBegun = true;
         boolean hasBody = status >= 200 && status != 204 && status != 304;
         isChunked = hasBody && octets.isEmpty() && !isOldClient;
-        keepsConnection &= !hasBody || octets.isPresent() || isChunked;
+        keepsConnection &= !isBodyHeldBack && (!hasBody || octets.isPresent());
         StringBuilder head = new StringBuilder(256)
                 .append("HTTP/1.1 ")
                 .append(status)

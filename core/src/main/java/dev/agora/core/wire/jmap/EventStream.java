@@ -52,7 +52,7 @@ final class EventStream {
         schedulePing();
     }
 
-    /** A stream may end with its first state, and its connection may serve further requests. */
+    /** A stream may end with its first state. */
     private void schedulePing() {
         if (!exchange.isEnded()) {
             var _ = exchange.after(ping == 0 ? KEPT_OPEN : Duration.ofSeconds(ping), this::ping);

@@ -59,6 +59,10 @@ final class HttpServerTest {
                 exchange.write(ByteBuffer.wrap("two!".getBytes(StandardCharsets.UTF_8)));
                 exchange.end();
             }
+            case "/stream" -> {
+                exchange.begin(200, HttpExchange.EVENT_STREAM, OptionalLong.empty());
+                exchange.post(exchange::end);
+            }
             case "/full-disk" -> {
                 return new Failing(aborted);
             }
@@ -257,5 +261,25 @@ final class HttpServerTest {
 
         assertThat(talk("POST /early HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: " + octets + "\r\n\r\n" + "a".repeat(octets)))
                 .startsWith("HTTP/1.1 403 Forbidden");
+    }
+
+
+    /** A client that is not told sends its next request into the closed connection. */
+    @ParameterizedTest
+    @ValueSource(strings = {"GET /stream HTTP/1.1", "POST /early HTTP/1.1\r\nContent-Length: 2\r\nExpect: 100-continue"})
+    void saysThatAnAnswerIsTheLastOne(String head) throws IOException {
+        assertThat(talk(head + "\r\nHost: x\r\n\r\n")).contains("\r\nConnection: close\r\n");
+    }
+
+    @Test
+    void keepsTheConnectionAfterItAskedForTheBody() throws IOException {
+        assertThat(talk("POST /a HTTP/1.1\r\nHost: x\r\nContent-Length: 2\r\nExpect: 100-continue\r\n\r\nhi" + "GET /b HTTP/1.0\r\n\r\n"))
+                .containsSubsequence("100 Continue", "POST /a :hi", "GET /b");
+    }
+
+    /** RFC 9110 §10.1.1. */
+    @Test
+    void ignoresWhatAnOldClientExpects() throws IOException {
+        assertThat(talk("POST /a HTTP/1.0\r\nContent-Length: 2\r\nExpect: 100-continue\r\n\r\nhi")).startsWith("HTTP/1.1 200 OK");
     }
 }
