@@ -144,6 +144,12 @@ final class HttpReader implements AutoCloseable {
             return super.createMessage(firstLine);
         }
 
+        /** RFC 9112 §6.3. Netty would read eight octets of body behind the keys of an early draft of WebSocket. */
+        @Override
+        protected boolean isContentAlwaysEmpty(HttpMessage head) {
+            return !head.headers().contains("Content-Length") && !head.headers().contains("Transfer-Encoding");
+        }
+
         @Override
         protected AsciiString splitHeaderName(byte[] line, int start, int length) {
             if (++fields > MOST_FIELDS) {

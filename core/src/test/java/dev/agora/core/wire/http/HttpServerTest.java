@@ -282,4 +282,12 @@ final class HttpServerTest {
     void ignoresWhatAnOldClientExpects() throws IOException {
         assertThat(talk("POST /a HTTP/1.0\r\nContent-Length: 2\r\nExpect: 100-continue\r\n\r\nhi")).startsWith("HTTP/1.1 200 OK");
     }
+
+
+    /** A draft of WebSocket gave such a request eight octets of body, which a proxy takes for the next request. */
+    @Test
+    void readsNoBodyThatWasNotAnnounced() throws IOException {
+        assertThat(talk("GET /a HTTP/1.1\r\nHost: x\r\nSec-WebSocket-Key1: 1\r\nSec-WebSocket-Key2: 2\r\n\r\n" + "GET /second HTTP/1.0\r\n\r\n"))
+                .containsSubsequence("GET /a :HTTP/1.1 200 OK", "GET /second");
+    }
 }
