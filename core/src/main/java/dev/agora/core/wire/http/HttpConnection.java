@@ -222,6 +222,10 @@ final class HttpConnection implements ConnectionHandler, HttpReader.Taker {
     @Override
     public void malformed(int status, String text) {
         watch.broken(connection.peer());
+        if (exchange != null && exchange.isBegun()) {
+            connection.close(); // A second answer would be taken for that of the next request.
+            return;
+        }
         HttpRequest unknown = new HttpRequest("", "", Map.of(), new TreeMap<>());
         refuse(new HttpExchange(connection, unknown, clock, false), status, text);
     }

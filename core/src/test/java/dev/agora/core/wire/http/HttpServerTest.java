@@ -290,4 +290,13 @@ final class HttpServerTest {
         assertThat(talk("GET /a HTTP/1.1\r\nHost: x\r\nSec-WebSocket-Key1: 1\r\nSec-WebSocket-Key2: 2\r\n\r\n" + "GET /second HTTP/1.0\r\n\r\n"))
                 .containsSubsequence("GET /a :HTTP/1.1 200 OK", "GET /second");
     }
+
+
+    @Test
+    void answersOnceWhenABodyBreaksAfterTheAnswer() throws IOException {
+        assertThat(talk("POST /early HTTP/1.1\r\nHost: x\r\nTransfer-Encoding: chunked\r\n\r\nnonsense\r\n"))
+                .startsWith("HTTP/1.1 403 Forbidden")
+                .endsWith("no");
+        assertThat(broken).hasValue(1);
+    }
 }
