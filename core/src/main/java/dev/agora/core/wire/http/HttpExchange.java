@@ -29,6 +29,9 @@ public final class HttpExchange {
     private static final byte[] LAST_CHUNK = "0\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
     private static final Duration STREAM_IDLE = Duration.ofDays(1);
 
+    /** The JDK's format of RFC 1123 writes days with one digit, which RFC 9110 §5.6.7 does not allow. */
+    private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("EEE, dd MMM uuuu HH:mm:ss 'GMT'", Locale.US).withZone(ZoneOffset.UTC);
+
     private final Connection connection;
     private final HttpRequest request;
     private final WallClock clock;
@@ -131,8 +134,7 @@ public final class HttpExchange {
                 .append(' ')
                 .append(HttpResponseStatus.valueOf(status).reasonPhrase())
                 .append("\r\nDate: ")
-                .append(DateTimeFormatter.RFC_1123_DATE_TIME.format(
-                        clock.instant().atOffset(ZoneOffset.UTC)))
+                .append(DATE.format(clock.instant()))
                 .append("\r\n");
         fields.forEach((name, value) ->
                 head.append(name).append(": ").append(oneLine(value)).append("\r\n"));

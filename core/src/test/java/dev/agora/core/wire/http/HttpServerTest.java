@@ -1,5 +1,8 @@
 package dev.agora.core.wire.http;
 
+import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.runtime.Ticker;
+import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.model.HostPort;
@@ -38,7 +41,7 @@ final class HttpServerTest {
                 TlsContextSource.none(),
                 this::echo,
                 peer -> broken.incrementAndGet(),
-                Sources.system());
+                new Sources(() -> Instant.parse("2027-01-03T04:05:06Z"), Ticker.system(), RandomSource.secure()));
         server.start();
     }
 
@@ -298,5 +301,12 @@ final class HttpServerTest {
                 .startsWith("HTTP/1.1 403 Forbidden")
                 .endsWith("no");
         assertThat(broken).hasValue(1);
+    }
+
+
+    /** RFC 9110 §5.6.7. */
+    @Test
+    void writesTheDayOfTheDateWithTwoDigits() throws IOException {
+        assertThat(talk("GET /a HTTP/1.0\r\n\r\n")).contains("\r\nDate: Sun, 03 Jan 2027 04:05:06 GMT\r\n");
     }
 }
