@@ -354,7 +354,7 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
     }
 
     private void checkIdle() {
-        long rest = lastHeard + idleNanos - ticker.nanos();
+        long rest = nanosUntilIdle();
         if (rest > 0) {
             scheduleIdleCheck(rest);
             return;
@@ -362,8 +362,16 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
         ConnectionHandler protocol = handler;
         scheduleIdleCheck(Math.max(idleNanos, TimeUnit.SECONDS.toNanos(1)));
         if (protocol != null) {
-            post(protocol::idledOut);
+            post(() -> {
+                if (nanosUntilIdle() <= 0) {
+                    protocol.idledOut();
+                }
+            });
         }
+    }
+
+    private long nanosUntilIdle() {
+        return lastHeard + idleNanos - ticker.nanos();
     }
 
     /** Hands bytes from the event loop to the serial thread. */
@@ -397,12 +405,12 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
             } finally {
                 ReferenceCountUtil.release(message);
             }
-            lastHeard = ticker.nanos();
             boolean wasSecure = isSecure;
             arrived.add(() -> {
                 // What came in clear before TLS began is nobody's word.
                 if (wasSecure == isSecure && !isClosing) {
                     NettyConnection.this.received(protocol, bytes);
+                    lastHeard = ticker.nanos(); // A client that waits for its answer is not silent.
                 }
             });
         }

@@ -1,5 +1,7 @@
 package dev.agora.core.wire.net;
 
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -27,6 +29,8 @@ import org.junit.jupiter.api.Test;
 
 /** Listening and the limit of connections. */
 final class TcpServerTest {
+    private static final int LONG_ANSWER_BYTES = 30_000_001;
+
     private final List<Socket> sockets = new ArrayList<>();
 
     @AfterEach
@@ -262,6 +266,34 @@ final class TcpServerTest {
         }
     }
 
+    /** The clock jumps while the answer is sent. The check for silence finds that, and waits for the end of the answer. */
+    @Test
+    void countsSilenceFromTheEndOfAnAnswer() throws IOException {
+        AtomicLong nanos = new AtomicLong();
+        AtomicInteger looks = new AtomicInteger();
+        Ticker ticker = () -> {
+            long now = nanos.get();
+            looks.addAndGet(now > 0 ? 1 : 0);
+            return now;
+        };
+        NetLimits limits = new NetLimits(10, 4096, Long.MAX_VALUE, Duration.ofMinutes(1), Duration.ofMillis(10), 1);
+        try (TcpServer server = server(0, true, limits, Greeting::new, ticker)) {
+            server.start();
+            try (Socket client = connect(server)) {
+                client.getOutputStream().write('L');
+                client.getInputStream().skipNBytes(2);
+                nanos.set(Duration.ofHours(1).toNanos());
+                await().until(() -> looks.get() > 0);
+                client.getInputStream().skipNBytes(LONG_ANSWER_BYTES - 1);
+
+                say(client, '1');
+
+                nanos.set(Duration.ofHours(2).toNanos());
+                assertThat(client.getInputStream().read()).isEqualTo(-1);
+            }
+        }
+    }
+
     @Test
     void takesFewerConnectionsWithASmallHeap() {
         assertThat(NetLimits.standard(Duration.ZERO, 256L << 20).connections()).isEqualTo(8_192);
@@ -270,7 +302,7 @@ final class TcpServerTest {
 
     /** More than the buffers of the system take. */
     private static byte[] longAnswer() {
-        return RandomSource.seeded(1).bytes(30_000_001);
+        return RandomSource.seeded(1).bytes(LONG_ANSWER_BYTES);
     }
 
     private static Socket connect(TcpServer server) throws IOException {
@@ -290,10 +322,15 @@ final class TcpServerTest {
 
     private static TcpServer server(
             int port, boolean isRequired, NetLimits limits, Function<Connection, ConnectionHandler> protocol) {
+        return server(port, isRequired, limits, protocol, Ticker.system());
+    }
+
+    private static TcpServer server(
+            int port, boolean isRequired, NetLimits limits, Function<Connection, ConnectionHandler> protocol, Ticker ticker) {
         ListenerConfig listener =
                 new ListenerConfig("test", new HostPort("127.0.0.1", port), false, "test.port", isRequired);
         return new TcpServer(
-                "test", List.of(listener), limits, TlsContextSource.none(), protocol, "full\r\n", Ticker.system());
+                "test", List.of(listener), limits, TlsContextSource.none(), protocol, "full\r\n", ticker);
     }
 
     /** Says h and why it ends, takes a digit as a login and repeats it, answers an L at length, and fails on an exclamation mark or an E. */
