@@ -278,7 +278,19 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
         flush();
         isClosing = true;
         channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(ChannelFutureListener.CLOSE);
-        after(limits.slowest(), this::cut);
+        cutUnlessItReads();
+    }
+
+    /** A slow client may need minutes for the rest of its outbox. */
+    private void cutUnlessItReads() {
+        int before = outbox.piecesGone();
+        after(limits.slowest(), () -> {
+            if (outbox.piecesGone() == before) {
+                cut();
+            } else {
+                cutUnlessItReads();
+            }
+        });
     }
 
     @Override

@@ -35,6 +35,11 @@ final class Outbox {
         return channel.isWritable() && OF_PROCESS.get() <= limits.unreadBytes() / 2;
     }
 
+    /** How many pieces have left so far. */
+    int piecesGone() {
+        return piecesGone.get();
+    }
+
     /** Adds bytes, which leave with the channel's next flush. When they cannot be sent, the connection ends: the client must not get a stream with a hole. */
     ChannelFuture add(ByteBuffer bytes) {
         int count = bytes.remaining();

@@ -295,6 +295,23 @@ final class TcpServerTest {
     }
 
     @Test
+    void letsASlowClientReadTheLastAnswer() throws IOException {
+        NetLimits limits = new NetLimits(10, Integer.MAX_VALUE, Long.MAX_VALUE, Duration.ofMillis(1500), Duration.ofDays(1), 1);
+        try (TcpServer server = server(0, true, limits, Greeting::new)) {
+            server.start();
+            try (Socket client = connect(server)) {
+                client.getOutputStream().write('Q');
+                AtomicLong read = new AtomicLong();
+
+                await().atMost(Duration.ofMinutes(1)).pollInSameThread().pollInterval(Duration.ofMillis(20))
+                        .until(() -> read.addAndGet(client.getInputStream().readNBytes(200_000).length) >= 18_000_000);
+
+                assertThat(read.get() + client.getInputStream().readAllBytes().length).isEqualTo(1 + LONG_ANSWER_BYTES);
+            }
+        }
+    }
+
+    @Test
     void takesFewerConnectionsWithASmallHeap() {
         assertThat(NetLimits.standard(Duration.ZERO, 256L << 20).connections()).isEqualTo(8_192);
         assertThat(NetLimits.standard(Duration.ZERO, 4L << 30).connections()).isEqualTo(50_000);
@@ -333,7 +350,7 @@ final class TcpServerTest {
                 "test", List.of(listener), limits, TlsContextSource.none(), protocol, "full\r\n", ticker);
     }
 
-    /** Says h and why it ends, takes a digit as a login and repeats it, answers an L at length, and fails on an exclamation mark or an E. */
+    /** Says h and why it ends, takes a digit as a login and repeats it, answers an L at length, a Q too before it closes, and fails on an exclamation mark or an E. */
     private record Greeting(Connection connection) implements ConnectionHandler {
         @Override
         public void opened() {
@@ -352,6 +369,10 @@ final class TcpServerTest {
             }
             if (word == 'L') {
                 connection.send(longAnswer());
+            }
+            if (word == 'Q') {
+                connection.send(longAnswer());
+                connection.close();
             }
             if (word == 'E') {
                 throw new InternalError("a mapped file cannot be read");
