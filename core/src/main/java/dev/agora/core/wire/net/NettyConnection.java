@@ -8,6 +8,7 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.channel.socket.SocketChannel;
 import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
@@ -89,6 +90,7 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
     void install(ConnectionHandler protocol, boolean implicitTls, boolean isSecured) {
         handler = protocol;
         isSecure = implicitTls || isSecured;
+        channel.config().setAllowHalfClosure(true);
         channel.pipeline().addLast(new Inbound(protocol, implicitTls));
         channel.closeFuture().addListener(closed -> {
             isClosing = true;
@@ -475,6 +477,8 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
                 } else if (waitsForTls) {
                     post(protocol::opened);
                 }
+            } else if (event instanceof ChannelInputShutdownEvent) {
+                post(NettyConnection.this::close); // The client says no more, but may still read.
             }
         }
 

@@ -1,5 +1,6 @@
 package dev.agora.core.wire.net;
 
+import java.io.OutputStream;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -307,6 +308,20 @@ final class TcpServerTest {
                         .until(() -> read.addAndGet(client.getInputStream().readNBytes(200_000).length) >= 18_000_000);
 
                 assertThat(read.get() + client.getInputStream().readAllBytes().length).isEqualTo(1 + LONG_ANSWER_BYTES);
+            }
+        }
+    }
+
+    @Test
+    void sendsAllToAClientThatHasClosedItsHalf() throws IOException {
+        NetLimits limits = new NetLimits(10, Integer.MAX_VALUE, Long.MAX_VALUE, Duration.ofMinutes(1), Duration.ofDays(1), 1);
+        try (TcpServer server = server(0, true, limits, Greeting::new)) {
+            server.start();
+            try (Socket client = connect(server)) {
+                client.getOutputStream().write('L');
+                client.shutdownOutput();
+
+                assertThat(client.getInputStream().transferTo(OutputStream.nullOutputStream())).isEqualTo(1 + LONG_ANSWER_BYTES);
             }
         }
     }
