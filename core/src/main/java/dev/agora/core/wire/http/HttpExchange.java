@@ -30,7 +30,9 @@ public final class HttpExchange {
     private static final Duration STREAM_IDLE = Duration.ofDays(1);
 
     /** The JDK's format of RFC 1123 writes days with one digit, which RFC 9110 §5.6.7 does not allow. */
-    private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern("EEE, dd MMM uuuu HH:mm:ss 'GMT'", Locale.US).withZone(ZoneOffset.UTC);
+    private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern(
+                    "EEE, dd MMM uuuu HH:mm:ss 'GMT'", Locale.US)
+            .withZone(ZoneOffset.UTC);
 
     private final Connection connection;
     private final HttpRequest request;

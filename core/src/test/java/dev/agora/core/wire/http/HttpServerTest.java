@@ -1,12 +1,11 @@
 package dev.agora.core.wire.http;
 
-import dev.agora.core.runtime.RandomSource;
-import dev.agora.core.runtime.Ticker;
-import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.model.HostPort;
+import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Sources;
+import dev.agora.core.runtime.Ticker;
 import dev.agora.core.wire.net.ListenerConfig;
 import dev.agora.core.wire.net.TlsContextSource;
 import java.io.ByteArrayOutputStream;
@@ -16,6 +15,7 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -256,44 +256,46 @@ final class HttpServerTest {
                 .startsWith("HTTP/1.1 431 ");
     }
 
-
     /** Python's urllib ends each connection so, and reads only when it has sent all. */
     @Test
     void takesTheRestOfABodyBeforeItCloses() throws IOException {
         int octets = 16 << 20;
 
-        assertThat(talk("POST /early HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: " + octets + "\r\n\r\n" + "a".repeat(octets)))
+        assertThat(talk("POST /early HTTP/1.1\r\nHost: x\r\nConnection: close\r\nContent-Length: " + octets + "\r\n\r\n"
+                        + "a".repeat(octets)))
                 .startsWith("HTTP/1.1 403 Forbidden");
     }
 
-
     /** A client that is not told sends its next request into the closed connection. */
     @ParameterizedTest
-    @ValueSource(strings = {"GET /stream HTTP/1.1", "POST /early HTTP/1.1\r\nContent-Length: 2\r\nExpect: 100-continue"})
+    @ValueSource(
+            strings = {"GET /stream HTTP/1.1", "POST /early HTTP/1.1\r\nContent-Length: 2\r\nExpect: 100-continue"})
     void saysThatAnAnswerIsTheLastOne(String head) throws IOException {
         assertThat(talk(head + "\r\nHost: x\r\n\r\n")).contains("\r\nConnection: close\r\n");
     }
 
     @Test
     void keepsTheConnectionAfterItAskedForTheBody() throws IOException {
-        assertThat(talk("POST /a HTTP/1.1\r\nHost: x\r\nContent-Length: 2\r\nExpect: 100-continue\r\n\r\nhi" + "GET /b HTTP/1.0\r\n\r\n"))
+        assertThat(talk("POST /a HTTP/1.1\r\nHost: x\r\nContent-Length: 2\r\nExpect: 100-continue\r\n\r\nhi"
+                        + "GET /b HTTP/1.0\r\n\r\n"))
                 .containsSubsequence("100 Continue", "POST /a :hi", "GET /b");
     }
 
     /** RFC 9110 §10.1.1. */
     @Test
     void ignoresWhatAnOldClientExpects() throws IOException {
-        assertThat(talk("POST /a HTTP/1.0\r\nContent-Length: 2\r\nExpect: 100-continue\r\n\r\nhi")).startsWith("HTTP/1.1 200 OK");
+        assertThat(talk("POST /a HTTP/1.0\r\nContent-Length: 2\r\nExpect: 100-continue\r\n\r\nhi"))
+                .startsWith("HTTP/1.1 200 OK");
     }
-
 
     /** A draft of WebSocket gave such a request eight octets of body, which a proxy takes for the next request. */
     @Test
     void readsNoBodyThatWasNotAnnounced() throws IOException {
-        assertThat(talk("GET /a HTTP/1.1\r\nHost: x\r\nSec-WebSocket-Key1: 1\r\nSec-WebSocket-Key2: 2\r\n\r\n" + "GET /second HTTP/1.0\r\n\r\n"))
+        String first = "GET /a HTTP/1.1\r\nHost: x\r\nSec-WebSocket-Key1: 1\r\nSec-WebSocket-Key2: 2\r\n\r\n";
+
+        assertThat(talk(first + "GET /second HTTP/1.0\r\n\r\n"))
                 .containsSubsequence("GET /a :HTTP/1.1 200 OK", "GET /second");
     }
-
 
     @Test
     void answersOnceWhenABodyBreaksAfterTheAnswer() throws IOException {
@@ -302,7 +304,6 @@ final class HttpServerTest {
                 .endsWith("no");
         assertThat(broken).hasValue(1);
     }
-
 
     /** RFC 9110 §5.6.7. */
     @Test

@@ -1,8 +1,5 @@
 package dev.agora.core.wire.net;
 
-import java.io.OutputStream;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicLong;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -12,6 +9,7 @@ import dev.agora.core.model.HostPort;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Ticker;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.lang.ref.WeakReference;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -24,6 +22,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -297,31 +297,37 @@ final class TcpServerTest {
 
     @Test
     void letsASlowClientReadTheLastAnswer() throws IOException {
-        NetLimits limits = new NetLimits(10, Integer.MAX_VALUE, Long.MAX_VALUE, Duration.ofMillis(1500), Duration.ofDays(1), 1);
+        NetLimits limits =
+                new NetLimits(10, Integer.MAX_VALUE, Long.MAX_VALUE, Duration.ofMillis(1500), Duration.ofDays(1), 1);
         try (TcpServer server = server(0, true, limits, Greeting::new)) {
             server.start();
             try (Socket client = connect(server)) {
                 client.getOutputStream().write('Q');
                 AtomicLong read = new AtomicLong();
 
-                await().atMost(Duration.ofMinutes(1)).pollInSameThread().pollInterval(Duration.ofMillis(20))
+                await().atMost(Duration.ofMinutes(1))
+                        .pollInSameThread()
+                        .pollInterval(Duration.ofMillis(20))
                         .until(() -> read.addAndGet(client.getInputStream().readNBytes(200_000).length) >= 18_000_000);
 
-                assertThat(read.get() + client.getInputStream().readAllBytes().length).isEqualTo(1 + LONG_ANSWER_BYTES);
+                assertThat(read.get() + client.getInputStream().readAllBytes().length)
+                        .isEqualTo(1 + LONG_ANSWER_BYTES);
             }
         }
     }
 
     @Test
     void sendsAllToAClientThatHasClosedItsHalf() throws IOException {
-        NetLimits limits = new NetLimits(10, Integer.MAX_VALUE, Long.MAX_VALUE, Duration.ofMinutes(1), Duration.ofDays(1), 1);
+        NetLimits limits =
+                new NetLimits(10, Integer.MAX_VALUE, Long.MAX_VALUE, Duration.ofMinutes(1), Duration.ofDays(1), 1);
         try (TcpServer server = server(0, true, limits, Greeting::new)) {
             server.start();
             try (Socket client = connect(server)) {
                 client.getOutputStream().write('L');
                 client.shutdownOutput();
 
-                assertThat(client.getInputStream().transferTo(OutputStream.nullOutputStream())).isEqualTo(1 + LONG_ANSWER_BYTES);
+                assertThat(client.getInputStream().transferTo(OutputStream.nullOutputStream()))
+                        .isEqualTo(1 + LONG_ANSWER_BYTES);
             }
         }
     }
@@ -358,11 +364,14 @@ final class TcpServerTest {
     }
 
     private static TcpServer server(
-            int port, boolean isRequired, NetLimits limits, Function<Connection, ConnectionHandler> protocol, Ticker ticker) {
+            int port,
+            boolean isRequired,
+            NetLimits limits,
+            Function<Connection, ConnectionHandler> protocol,
+            Ticker ticker) {
         ListenerConfig listener =
                 new ListenerConfig("test", new HostPort("127.0.0.1", port), false, "test.port", isRequired);
-        return new TcpServer(
-                "test", List.of(listener), limits, TlsContextSource.none(), protocol, "full\r\n", ticker);
+        return new TcpServer("test", List.of(listener), limits, TlsContextSource.none(), protocol, "full\r\n", ticker);
     }
 
     /** Says h and why it ends, takes a digit as a login and repeats it, answers an L at length, a Q too before it closes, and fails on an exclamation mark or an E. */

@@ -104,7 +104,6 @@ class SaslDialogueTest {
         }
     }
 
-
     /** Postfix does not tell when its client leaves within a login, and keeps its connection for the next clients. */
     @Test
     void forgetsTheOldestLoginThatWasLeftOpen() {
