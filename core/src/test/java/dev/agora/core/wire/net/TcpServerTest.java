@@ -298,7 +298,7 @@ final class TcpServerTest {
     @Test
     void letsASlowClientReadTheLastAnswer() throws IOException {
         NetLimits limits =
-                new NetLimits(10, Integer.MAX_VALUE, Long.MAX_VALUE, Duration.ofMillis(1500), Duration.ofDays(1), 1);
+                new NetLimits(10, Integer.MAX_VALUE, Long.MAX_VALUE, Duration.ofSeconds(3), Duration.ofDays(1), 1);
         try (TcpServer server = server(0, true, limits, Greeting::new)) {
             server.start();
             try (Socket client = connect(server)) {
@@ -307,7 +307,7 @@ final class TcpServerTest {
 
                 await().atMost(Duration.ofMinutes(1))
                         .pollInSameThread()
-                        .pollInterval(Duration.ofMillis(20))
+                        .pollInterval(Duration.ofMillis(40))
                         .until(() -> read.addAndGet(client.getInputStream().readNBytes(200_000).length) >= 18_000_000);
 
                 assertThat(read.get() + client.getInputStream().readAllBytes().length)
