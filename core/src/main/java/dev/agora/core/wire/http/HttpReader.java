@@ -22,6 +22,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Parses requests with Netty's decoder in strict mode, which refuses any request that two servers could read
@@ -36,6 +38,7 @@ final class HttpReader implements AutoCloseable {
 
     private static final int MOST_PARAMETERS = 32;
     private static final int PIECE_OCTETS = 64 * 1024;
+    private static final Pattern ABSOLUTE_FORM = Pattern.compile("(?i)https?://([^/?#@]+)(/.*)");
 
     private final EmbeddedChannel decoder = new EmbeddedChannel(new Decoder(new HttpDecoderConfig()
             .setMaxInitialLineLength(LONGEST_LINE)
@@ -114,7 +117,13 @@ final class HttpReader implements AutoCloseable {
             taker.malformed(400, "a body is chunked, or has a Content-Length");
             return;
         }
-        QueryStringDecoder target = new QueryStringDecoder(head.uri(), StandardCharsets.UTF_8, true, MOST_PARAMETERS);
+        String uri = head.uri();
+        Matcher absolute = ABSOLUTE_FORM.matcher(uri);
+        if (absolute.matches()) { // RFC 9112 §3.2.2
+            fields.put("Host", List.of(absolute.group(1)));
+            uri = absolute.group(2);
+        }
+        QueryStringDecoder target = new QueryStringDecoder(uri, StandardCharsets.UTF_8, true, MOST_PARAMETERS);
         Map<String, String> query = new HashMap<>();
         try {
             target.parameters().forEach((name, values) -> query.put(name, values.getLast()));

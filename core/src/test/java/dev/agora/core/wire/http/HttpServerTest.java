@@ -288,6 +288,11 @@ final class HttpServerTest {
                 .startsWith("HTTP/1.1 200 OK");
     }
 
+    @Test
+    void takesAWholeUrlAsTheTarget() throws IOException {
+        assertThat(talk("GET https://x:8080/a HTTP/1.0\r\n\r\n")).endsWith("GET /a :");
+    }
+
     /** A draft of WebSocket gave such a request eight octets of body, which a proxy takes for the next request. */
     @Test
     void readsNoBodyThatWasNotAnnounced() throws IOException {
