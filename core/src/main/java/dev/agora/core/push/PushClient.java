@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.crypto.WebPushCipher;
 import dev.agora.core.crypto.WebPushKey;
+import dev.agora.core.runtime.Deadline;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.security.AddressRanges;
 import java.io.IOException;
@@ -30,7 +31,6 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.apache.hc.client5.http.classic.methods.HttpPost;
 import org.apache.hc.client5.http.config.ConnectionConfig;
-import org.apache.hc.client5.http.config.RequestConfig;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
 import org.apache.hc.client5.http.impl.classic.CloseableHttpResponse;
 import org.apache.hc.client5.http.impl.classic.HttpClients;
@@ -48,7 +48,9 @@ import org.jspecify.annotations.Nullable;
 /** Posts one message to a push service (RFC 8030), encrypted when the client gave keys, and signed by the cluster (RFC 8292). Safe for all threads; blocks. */
 public final class PushClient implements AutoCloseable {
     private static final Timeout CONNECT_LIMIT = Timeout.ofSeconds(10);
-    private static final Timeout ANSWER_LIMIT = Timeout.ofSeconds(30);
+    /** For a whole post: a user chooses who answers, and all users share the connections. */
+    private static final Duration POST_LIMIT = Duration.ofSeconds(30);
+
     private static final Duration SIGNED_FOR = Duration.ofHours(12);
     private static final int MOST_CONNECTIONS = 256;
     private static final int MOST_FOR_ONE = 32;
@@ -86,15 +88,12 @@ public final class PushClient implements AutoCloseable {
                 .setMaxConnPerRoute(MOST_FOR_ONE)
                 .setDefaultConnectionConfig(ConnectionConfig.custom()
                         .setConnectTimeout(CONNECT_LIMIT)
-                        .setSocketTimeout(ANSWER_LIMIT)
                         .build());
         if (reach.trust.isPresent()) {
             connections.setTlsSocketStrategy(new DefaultClientTlsStrategy(trusting(reach.trust.get())));
         }
         this.client = HttpClients.custom()
                 .setConnectionManager(connections.build())
-                .setDefaultRequestConfig(
-                        RequestConfig.custom().setResponseTimeout(ANSWER_LIMIT).build())
                 .disableRedirectHandling()
                 .disableAutomaticRetries()
                 .disableCookieManagement()
@@ -153,6 +152,10 @@ public final class PushClient implements AutoCloseable {
         post.setHeader("Urgency", "normal");
         post.setHeader(
                 HttpHeaders.AUTHORIZATION, "vapid t=" + token(subscription.url(), address) + ", k=" + key.publicKey());
+        return Deadline.within(POST_LIMIT, () -> status(post));
+    }
+
+    private int status(HttpPost post) throws IOException {
         CloseableHttpResponse answer = CloseableHttpResponse.adapt(client.executeOpen(null, post, null));
         // A graceful close would read the body, which may never end. Without a body the connection is kept.
         answer.close(CloseMode.IMMEDIATE);

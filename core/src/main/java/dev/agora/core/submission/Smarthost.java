@@ -3,6 +3,7 @@ package dev.agora.core.submission;
 import dev.agora.core.mime.Slice;
 import dev.agora.core.model.AddressLiteral;
 import dev.agora.core.model.HostPort;
+import dev.agora.core.runtime.Deadline;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.charset.StandardCharsets;
@@ -25,6 +26,7 @@ public final class Smarthost implements Outgoing {
     private static final Logger log = LoggerFactory.getLogger(Smarthost.class);
     private static final Duration CONNECT_LIMIT = Duration.ofSeconds(10);
     private static final Duration REPLY_LIMIT = Duration.ofSeconds(60);
+    private static final Duration LETTER_LIMIT = Duration.ofMinutes(10);
     private static final int PIECE = 64 * 1024;
 
     private final HostPort host;
@@ -42,16 +44,18 @@ public final class Smarthost implements Outgoing {
         client.setTrustManager(TrustManagerUtils.getAcceptAllTrustManager());
         client.setConnectTimeout((int) CONNECT_LIMIT.toMillis());
         client.setDefaultTimeout((int) REPLY_LIMIT.toMillis());
-        boolean[] isGiven = {false};
+        Talk talk = new Talk(client);
         try {
-            client.connect(host.host(), host.port());
-            Sent sent = new Talk(client, isGiven).give(letter);
-            quit(client);
-            return sent;
+            return Deadline.within(LETTER_LIMIT, () -> {
+                client.connect(host.host(), host.port());
+                Sent sent = talk.give(letter);
+                quit(client);
+                return sent;
+            });
         } catch (IOException broken) {
             String text = "the smarthost " + host + " does not answer: " + broken.getMessage();
             log.warn("mail of {} was not sent: {}", letter.sender(), text);
-            return isGiven[0] ? new Sent.Unknown(text) : new Sent.Unavailable(text);
+            return talk.isGiven ? new Sent.Unknown(text) : new Sent.Unavailable(text);
         } finally {
             disconnect(client);
         }
@@ -76,11 +80,10 @@ public final class Smarthost implements Outgoing {
     /** One connection. */
     private final class Talk {
         private final SMTPSClient client;
-        private final boolean[] isGiven;
+        private volatile boolean isGiven;
 
-        Talk(SMTPSClient client, boolean[] isGiven) {
+        Talk(SMTPSClient client) {
             this.client = client;
-            this.isGiven = isGiven;
         }
 
         Sent give(Letter letter) throws IOException {
@@ -147,7 +150,7 @@ public final class Smarthost implements Outgoing {
                 return refusal();
             }
             write(letter.message(), data);
-            isGiven[0] = true;
+            isGiven = true;
             data.close(); // Ends the message, not the connection.
             if (!client.completePendingCommand()) {
                 return refusal();

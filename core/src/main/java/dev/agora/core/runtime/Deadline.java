@@ -1,0 +1,60 @@
+package dev.agora.core.runtime;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/**
+ * Bounds a whole exchange over blocking sockets. A socket's own timeout bounds one read: it does not end a write to a peer that reads nothing, nor an answer
+ * that comes a byte at a time. Stateless.
+ */
+public final class Deadline {
+    private Deadline() {}
+
+    /** Writes to sockets and reads from them. */
+    @FunctionalInterface
+    public interface Exchange<T> {
+        /** Returns what came of it. */
+        T run() throws IOException;
+    }
+
+    /**
+     * Runs the exchange on a virtual thread, and waits for it. After {@code limit} that thread is interrupted, which closes the socket that it waits for.
+     *
+     * @throws IOException of the exchange, or because it was broken off
+     */
+    public static <T> T within(Duration limit, Exchange<T> exchange) throws IOException {
+        CompletableFuture<T> outcome = new CompletableFuture<>();
+        Thread thread = Thread.ofVirtual().name("exchange").start(() -> {
+            try {
+                outcome.complete(exchange.run());
+            } catch (IOException | RuntimeException | Error failed) {
+                outcome.completeExceptionally(failed);
+            }
+        });
+        boolean isLate = !endsWithin(limit, thread);
+        if (isLate) {
+            thread.interrupt();
+        }
+        try {
+            return outcome.join(); // Also when the caller is interrupted: it must know how far the exchange came.
+        } catch (CompletionException failed) {
+            throw switch (failed.getCause()) {
+                case IOException broken ->
+                    isLate ? new IOException("broken off; it may take " + limit.toSeconds() + " s", broken) : broken;
+                case RuntimeException fault -> throw fault;
+                case null, default -> throw new IllegalStateException(failed);
+            };
+        }
+    }
+
+    private static boolean endsWithin(Duration limit, Thread thread) {
+        try {
+            return thread.join(limit);
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+}
