@@ -3,13 +3,13 @@ package dev.agora.core.wire.http;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.wire.net.Connection;
+import io.netty.handler.codec.DateFormatter;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.time.ZoneOffset;
-import java.time.format.DateTimeFormatter;
+import java.util.Date;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -28,11 +28,6 @@ public final class HttpExchange {
     private static final byte[] LINE_END = {'\r', '\n'};
     private static final byte[] LAST_CHUNK = "0\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
     private static final Duration STREAM_IDLE = Duration.ofDays(1);
-
-    /** The JDK's format of RFC 1123 writes days with one digit, which RFC 9110 §5.6.7 does not allow. */
-    private static final DateTimeFormatter DATE = DateTimeFormatter.ofPattern(
-                    "EEE, dd MMM uuuu HH:mm:ss 'GMT'", Locale.US)
-            .withZone(ZoneOffset.UTC);
 
     private final Connection connection;
     private final HttpRequest request;
@@ -136,7 +131,7 @@ public final class HttpExchange {
                 .append(' ')
                 .append(HttpResponseStatus.valueOf(status).reasonPhrase())
                 .append("\r\nDate: ")
-                .append(DATE.format(clock.instant()))
+                .append(DateFormatter.format(Date.from(clock.instant())))
                 .append("\r\n");
         fields.forEach((name, value) ->
                 head.append(name).append(": ").append(oneLine(value)).append("\r\n"));
