@@ -24,6 +24,10 @@ public final class BackupDirectory {
     static final String SUMS = "SHA256SUMS";
     static final String STATE = "state-";
     static final String BLOBS = "blobs/";
+    /** The first line of the list, which backups of earlier builds lack, and its last one. */
+    static final String BEGIN = "# begin";
+
+    static final String END = "# end";
 
     private static final Pattern LINE = Pattern.compile("([0-9a-f]{64})  (.+)");
     private static final int BUFFER_BYTES = 128 * 1024;
@@ -72,6 +76,16 @@ public final class BackupDirectory {
                     throw new IOException(root.resolve(SUMS) + " has a line that cannot be read: " + line);
                 }
             }
+        }
+    }
+
+    /** What is wrong with the list of files, when a copy of it has lost its last lines. */
+    public Optional<String> checkList() throws IOException {
+        try (BufferedReader lines = lines()) {
+            boolean isCutOff = BEGIN.equals(lines.readLine()) && lines.lines().noneMatch(END::equals);
+            return isCutOff
+                    ? Optional.of(SUMS + " is cut off: it lacks its last line, '" + END + "'")
+                    : Optional.empty();
         }
     }
 

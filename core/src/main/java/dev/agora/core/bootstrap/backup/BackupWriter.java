@@ -70,6 +70,7 @@ public final class BackupWriter implements AutoCloseable {
             lock.close();
             throw failed;
         }
+        sums.write(BackupDirectory.BEGIN + "\n");
         for (Map.Entry<String, String> entry : label.entrySet()) {
             sums.write("# " + entry.getKey() + " " + entry.getValue() + "\n");
         }
@@ -187,6 +188,7 @@ public final class BackupWriter implements AutoCloseable {
 
     /** Makes this the backup that the directory holds, and removes what belongs to the former one only. */
     public void commit() throws IOException {
+        sums.write(BackupDirectory.END + "\n");
         sums.close();
         DurableFiles.sync(root.resolve(state));
         Path fresh = root.resolve(NEW_SUMS);

@@ -116,7 +116,7 @@ final class BackupCommand extends NodeCommand implements Runnable {
     @Command(
             name = "verify",
             description =
-                    "Reads all files of a backup and compares their checksums. Needs no node; 'sha256sum -c SHA256SUMS' does the same.")
+                    "Reads all files of a backup and compares their checksums. Needs no node; 'sha256sum -c SHA256SUMS' compares them too.")
     static final class Verify extends Subcommand implements Runnable {
         @Parameters(paramLabel = "DIR", description = "The directory of the backup.")
         private String directory = "";
@@ -130,6 +130,7 @@ final class BackupCommand extends NodeCommand implements Runnable {
             Meter meter = Meter.of(environment(), "files", 0);
             try {
                 Map<String, String> label = backup.label();
+                backup.checkList().ifPresent(problems::add);
                 backup.each((name, digest) -> {
                     try {
                         backup.read(name, digest, (bytes, count) -> meter.octets(count))

@@ -276,6 +276,12 @@ class BackupsTest {
                 assertThat(states.map(file -> file.getFileName().toString()))
                         .containsExactlyInAnyOrder("SHA256SUMS", "backup.lock", "blobs", "state-2");
             }
+            Path sums = home.resolve("saved/SHA256SUMS");
+            List<String> lines = Files.readAllLines(sums);
+            Files.write(sums, lines.subList(0, lines.size() - 2));
+            assertThat(run("backup", "verify", "saved")).isEqualTo(ExitCode.FAILURE);
+            assertThat(command.err()).contains("SHA256SUMS is cut off");
+            Files.write(sums, lines);
             Files.writeString(blobs().getFirst(), "damage");
             Files.delete(blobs().getLast());
             assertThat(run("backup", "verify", "saved")).isEqualTo(ExitCode.FAILURE);
