@@ -150,9 +150,9 @@ public final class Spool implements AutoCloseable {
         return known;
     }
 
-    /** The bytes, when they are in memory; else they are in {@link #file()}. */
+    /** The bytes, when they are in memory; else they are in {@link #file()}, or there was a {@link #failure()}. */
     public Optional<byte[]> bytes() {
-        return flushed > 0 ? Optional.empty() : Optional.of(Arrays.copyOf(buffer, used));
+        return flushed > 0 || failure != null ? Optional.empty() : Optional.of(Arrays.copyOf(buffer, used));
     }
 
     /**
@@ -178,12 +178,16 @@ public final class Spool implements AutoCloseable {
         return path;
     }
 
-    /** Writes the bytes from {@code from} up to but without {@code to} into another spool. Nothing may be added to this one afterwards. */
+    /** Writes the bytes from {@code from} up to but without {@code to} into another spool, which fails if they cannot be read. Nothing may be added to this one afterwards. */
     public void copy(long from, long to, Spool target) {
         var _ = digest();
         Optional<byte[]> small = bytes();
         if (small.isPresent()) {
             target.write(ByteBuffer.wrap(small.get()).position((int) from), (int) (to - from));
+            return;
+        }
+        if (failure != null) {
+            target.failure = failure;
             return;
         }
         try (FileChannel open = FileChannel.open(file(), StandardOpenOption.READ)) {

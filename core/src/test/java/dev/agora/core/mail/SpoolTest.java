@@ -82,6 +82,33 @@ class SpoolTest {
         }
     }
 
+    @Test
+    void passesItsFailureOnToACopy() {
+        try (Spool source = new Spool(() -> directory.resolve("absent").resolve("file"));
+                Spool target = new Spool(() -> directory.resolve("copy"))) {
+            source.write(ByteBuffer.allocate(100_000), 100_000);
+
+            source.copy(6, 99_999, target);
+
+            assertThat(target.bytes()).isEmpty();
+            assertThat(target.failure()).isPresent().isEqualTo(source.failure());
+        }
+    }
+
+    @Test
+    void givesNoBytesOfACopyOfAShortenedFile() throws IOException {
+        try (Spool source = filled(new byte[100_000], 100_000);
+                Spool target = new Spool(() -> directory.resolve("copy"))) {
+            assertThat(source.digest()).isNotNull();
+            Files.write(source.file(), new byte[4096]);
+
+            source.copy(6, 99_999, target);
+
+            assertThat(target.bytes()).isEmpty();
+            assertThat(target.failure()).isPresent();
+        }
+    }
+
     private Spool filled(byte[] bytes, int piece) {
         Spool spool = new Spool(() -> directory.resolve("spool"));
         for (int at = 0; at < bytes.length; at += piece) {
