@@ -28,6 +28,11 @@ public final class HeaderBlock {
         this.starts = starts;
     }
 
+    /** The header of a message; the body is not read. */
+    public static HeaderBlock of(MessageBytes message) {
+        return at(message, 0, message.size());
+    }
+
     /** The header that begins at {@code start}: all up to and with the first empty line, or to {@code limit}. */
     static HeaderBlock at(MessageBytes bytes, int start, int limit) {
         int readable = Math.min(limit - start, MOST_OCTETS) + start;

@@ -11,7 +11,6 @@ import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.mail.objects.SmallObject;
 import dev.agora.core.mime.HeaderBlock;
 import dev.agora.core.mime.MessageBytes;
-import dev.agora.core.mime.MimePart;
 import dev.agora.core.mime.Slice;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ObjectChange;
@@ -98,8 +97,7 @@ public final class AnsweringDelivery implements DeliveryService {
     private HeaderBlock header(Spool message) {
         try (Spool head = delivery.spool()) {
             message.copy(0, Math.min(MOST_HEADER, message.octets()), head);
-            return MimePart.of(MessageBytes.of(head.bytes().orElseGet(() -> new byte[0])))
-                    .headerBlock();
+            return HeaderBlock.of(MessageBytes.of(head.bytes().orElseGet(() -> new byte[0])));
         }
     }
 

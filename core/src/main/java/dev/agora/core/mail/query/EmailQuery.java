@@ -6,8 +6,8 @@ import dev.agora.core.mail.objects.EmailObject;
 import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.mail.objects.MailboxObject;
 import dev.agora.core.mime.DecodedText;
+import dev.agora.core.mime.HeaderBlock;
 import dev.agora.core.mime.HeaderField;
-import dev.agora.core.mime.MimePart;
 import dev.agora.core.mime.Summary;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
@@ -323,7 +323,7 @@ public final class EmailQuery {
                 return false;
             }
             String text = wanted.text().orElse("").toLowerCase(Locale.ROOT);
-            return MimePart.of(bytes).headerBlock().fields().stream()
+            return HeaderBlock.of(bytes).fields().stream()
                     .filter(field -> field.name().equalsIgnoreCase(wanted.name()))
                     .map(HeaderField::value)
                     .map(DecodedText::ofHeader)

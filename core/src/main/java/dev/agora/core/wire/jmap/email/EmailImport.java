@@ -6,7 +6,6 @@ import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.mime.HeaderBlock;
 import dev.agora.core.mime.HeaderField;
 import dev.agora.core.mime.MessageBytes;
-import dev.agora.core.mime.MimePart;
 import dev.agora.core.mime.SentDate;
 import dev.agora.core.mime.Slice;
 import dev.agora.core.model.ChangeType;
@@ -64,8 +63,7 @@ record EmailImport(BlobAccess blobs, WallClock clock) implements JmapMethod {
             MethodError error = MethodError.invalidProperties("there is no blob '" + blob + "'", BLOB);
             return email.has(Placement.MAILBOXES) ? error : error.about(Placement.MAILBOXES);
         });
-        HeaderBlock header =
-                MimePart.of(MessageBytes.of(bytes.first(HEADER).toByteArray())).headerBlock();
+        HeaderBlock header = HeaderBlock.of(MessageBytes.of(bytes.first(HEADER).toByteArray()));
         if (header.fields().isEmpty()) {
             throw new MethodError("invalidEmail", "the blob is no message: it has no header");
         }
