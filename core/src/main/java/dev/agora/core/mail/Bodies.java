@@ -77,7 +77,7 @@ public final class Bodies {
         };
     }
 
-    private static NewMessage message(Body body, MessageBytes bytes) {
+    static NewMessage message(Body body, MessageBytes bytes) {
         Summary summary = Summary.of(bytes);
         return new NewMessage(body, summary.encode(), summary.threadKeys());
     }

@@ -1,11 +1,14 @@
 package dev.agora.core.mail;
 
+import dev.agora.core.mime.HeaderBlock;
+import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.command.Applied;
+import dev.agora.core.store.command.Body;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.NewMessage;
 import dev.agora.core.store.command.OperationResult;
@@ -30,8 +33,6 @@ import java.util.function.Supplier;
 public final class ReplicatedDelivery implements DeliveryService {
     /** Recipients that share one operation. */
     private static final int MAX_RECIPIENTS = 500;
-
-    private static final String RECEIVED = "received:";
 
     private final Store store;
     private final OperationWriter writer;
@@ -100,13 +101,16 @@ public final class ReplicatedDelivery implements DeliveryService {
         if (refusal.isPresent()) {
             return all(recipients, new WriteResult.Refused<>(WriteResult.Reason.NO_SPACE, refusal.get()));
         }
-        return switch (bodies.take(message)) {
-            case Bodies.Taken.Failed(String text) -> all(recipients, new WriteResult.Unavailable<>(text));
-            case Bodies.Taken.As(NewMessage taken) -> {
+        return switch (bodies.keep(message)) {
+            case Bodies.Kept.Failed(String text) -> all(recipients, new WriteResult.Unavailable<>(text));
+            case Bodies.Kept.As(Body body, MessageBytes bytes) -> {
+                NewMessage taken = Bodies.message(body, bytes);
+                // The MTA's Received field tells two messages with the same text apart. Filters put fields above it.
+                boolean isTraced = HeaderBlock.of(bytes).value("Received").isPresent();
                 List<WriteResult<Delivered>> results = new ArrayList<>();
                 for (int from = 0; from < recipients.size(); from += MAX_RECIPIENTS) {
                     int to = Math.min(from + MAX_RECIPIENTS, recipients.size());
-                    results.addAll(deliverSome(sender, recipients.subList(from, to), message, taken));
+                    results.addAll(deliverSome(sender, recipients.subList(from, to), message, taken, isTraced));
                 }
                 yield results;
             }
@@ -118,8 +122,7 @@ public final class ReplicatedDelivery implements DeliveryService {
     }
 
     private List<WriteResult<Delivered>> deliverSome(
-            String sender, List<Recipient> recipients, Spool message, NewMessage taken) {
-        boolean isTraced = message.startsWith(RECEIVED);
+            String sender, List<Recipient> recipients, Spool message, NewMessage taken, boolean isTraced) {
         List<Command.Deliver.Target> targets = new ArrayList<>();
         for (Recipient recipient : recipients) {
             String header =

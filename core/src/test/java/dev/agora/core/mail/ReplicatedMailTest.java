@@ -36,6 +36,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Mail, deliveries and accounts over a store on disk and a log of one node. */
 class ReplicatedMailTest {
@@ -165,6 +167,20 @@ class ReplicatedMailTest {
         assertThat(rows(ann, node.inbox(ann).id()))
                 .map(row -> new String(bytes(mail.bytes(row)), StandardCharsets.US_ASCII))
                 .containsExactly("Return-Path: <>\r\nDelivered-To: ann@example.org\r\nReceived: by one\r\n" + sent);
+    }
+
+    /** Without a Received field, equal bytes may be a second message. */
+    @ParameterizedTest
+    @CsvSource({"Received: by mta, 10, 1", "received: by mta, 100000, 1", "Received-SPF: pass, 10, 2"})
+    void knowsARepeatByAReceivedFieldBelowOtherFields(String field, int octets, int stored) {
+        String sent = "X-Original-To: ann\r\n" + field + "\r\n\r\nReceived: in the body\r\n" + "x".repeat(octets);
+        for (int attempt = 0; attempt < 2; attempt++) {
+            Spool message = spool(sent.getBytes(StandardCharsets.US_ASCII));
+            done(delivery.deliver("", List.of(recipient("ann@example.org")), message)
+                    .getFirst());
+        }
+
+        assertThat(node.inbox(ann).messages()).isEqualTo(stored);
     }
 
     @Test
