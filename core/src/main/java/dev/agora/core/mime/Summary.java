@@ -25,6 +25,9 @@ public record Summary(
     private static final int MOST_REFERENCES = 100;
     private static final int MOST_REFERENCE_CHARACTERS = 4096;
 
+    /** RFC 5322 §2.1.1: an id cannot be folded, so it is shorter than a line. */
+    private static final int LONGEST_ID = 998;
+
     /** Copies the list. */
     public Summary {
         references = List.copyOf(references);
@@ -66,6 +69,12 @@ public record Summary(
     /** Whether the envelope and the structure are complete; if not, they are to be had of the message only. */
     public boolean isWhole() {
         return structure.isPresent();
+    }
+
+    /** Whether {@link #references()} had room for one more id, and so lacks none; if not, they are to be had of the message only. */
+    public boolean hasAllReferences() {
+        return references.size() < MOST_REFERENCES
+                && references.stream().mapToInt(String::length).sum() + LONGEST_ID <= MOST_REFERENCE_CHARACTERS;
     }
 
     /** The summary of the same message with {@code prefix} octets of whole header lines put before it. */

@@ -85,6 +85,16 @@ class SummaryTest {
     }
 
     @Test
+    void saysWhetherItHasAllReferences() {
+        String longest = " <" + "i".repeat(995) + ">\r\n";
+
+        assertThat(of("References:" + " <i>".repeat(99)).hasAllReferences()).isTrue();
+        assertThat(of("References:" + " <i>".repeat(101)).hasAllReferences()).isFalse();
+        assertThat(of("References:" + longest.repeat(3)).hasAllReferences()).isTrue();
+        assertThat(of("References:" + longest.repeat(5)).hasAllReferences()).isFalse();
+    }
+
+    @Test
     void leavesOutTheStructureOfAMessageThatHasTooMuch() {
         String many = "\"" + "n".repeat(3000) + "\" <" + "m".repeat(3000) + "@x.org>, b@x.org";
         String ids = IntStream.range(0, 500)

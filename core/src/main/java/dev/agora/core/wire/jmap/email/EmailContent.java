@@ -16,12 +16,6 @@ import org.jspecify.annotations.Nullable;
  * to its call.
  */
 final class EmailContent {
-    /** References that a summary has whole. */
-    private static final int WHOLE_REFERENCES = 50;
-
-    /** A summary bounds their text too. One with less than this had room for a further id as long as a line. */
-    private static final int WHOLE_REFERENCE_CHARACTERS = 3000;
-
     private final String blobId;
     private final Supplier<MessageBytes> source;
     private @Nullable MessageBytes bytes;
@@ -67,12 +61,9 @@ final class EmailContent {
         return summary().isWhole() ? summary().envelope() : message().envelope();
     }
 
-    /** Whether {@link Summary#references()} lacks none. */
+    /** The ids of the References field; empty when the summary may lack some. */
     Optional<List<String>> references() {
-        List<String> ids = summary().references();
-        boolean isWhole = ids.size() < WHOLE_REFERENCES
-                && ids.stream().mapToInt(String::length).sum() < WHOLE_REFERENCE_CHARACTERS;
-        return isWhole ? Optional.of(ids) : Optional.empty();
+        return Optional.of(summary()).filter(Summary::hasAllReferences).map(Summary::references);
     }
 
     String preview() {
