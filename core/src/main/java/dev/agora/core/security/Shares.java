@@ -9,6 +9,7 @@ import dev.agora.core.model.ObjectKind;
 import dev.agora.core.security.AccountService.Sharing;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.command.Command;
+import dev.agora.core.store.command.OperationResult;
 import dev.agora.core.store.row.StoredAccount;
 import dev.agora.core.store.row.StoredObject;
 import dev.agora.core.store.write.OperationWriter;
@@ -51,6 +52,16 @@ record Shares(Store store, OperationWriter writer) {
         // Calls that ran at the same time have each stored a share.
         present.stream().skip(1).forEach(id -> changes.add(new ObjectChange(id, Optional.empty())));
         Command change = new Command.SetObjects(user.get().id(), ObjectKind.SHARED_ACCOUNT, changes);
-        return Writes.answer(writer.write(change), _ -> shared);
+        return Writes.answer(writer.write(change), Shares::firstRefusal)
+                .then(done -> done.value()
+                        .filter(_ -> value.isPresent()) // A share that another call has just ended is ended.
+                        .<WriteResult<AccountId>>map(refused -> new WriteResult.Refused<>(
+                                Writes.reason(refused.reason()),
+                                "the share was not stored for " + with + ": " + refused.text()))
+                        .orElseGet(() -> new WriteResult.Done<>(shared, done.position())));
+    }
+
+    private static Optional<OperationResult.Refused> firstRefusal(OperationResult result) {
+        return ((OperationResult.ObjectsChanged) result).outcomes().getFirst().refusal();
     }
 }

@@ -21,6 +21,7 @@ import dev.agora.core.security.AdminRole;
 import dev.agora.core.store.command.Command;
 import java.math.BigInteger;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -121,6 +122,16 @@ class AccountAdminTest {
         assertThat(node.objects.accounts(bob))
                 .extracting(AccountAccess::isReadOnly)
                 .containsExactly(false, true);
+    }
+
+    @Test
+    void refusesAShareBeyondTheMostThatAUserHas() throws AdminException {
+        AccountId bob = addBob();
+        byte[] other = new SharedAccount(new AccountId(99), false).encode();
+        node.write(new Command.SetObjects(
+                bob, ObjectKind.SHARED_ACCOUNT, Collections.nCopies(10_000, new ObjectChange(0, Optional.of(other)))));
+
+        assertThatThrownBy(() -> share(ADA, "READ")).hasMessageContainingAll("bob@example.org", "at most 10000");
     }
 
     @Test
