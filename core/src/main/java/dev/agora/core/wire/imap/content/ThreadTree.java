@@ -12,12 +12,16 @@ public final class ThreadTree {
     /** No node. The roots of all threads are its children. */
     public static final int NONE = 0;
 
+    /** How far the search for a circle may climb, on average. A sender can make a chain a hundred times as long as the number of its messages. */
+    private static final int STEPS_PER_LINK = 200;
+
     private final Workspace workspace;
     private final Longs numbers;
     private final Longs parents;
     private final BitSet wereParents = new BitSet();
     private int[] firstChildren = new int[0];
     private int[] nextSiblings = new int[0];
+    private long steps;
 
     ThreadTree(Workspace workspace) {
         this.workspace = workspace;
@@ -69,9 +73,15 @@ public final class ThreadTree {
         wereParents.set(parent);
     }
 
-    boolean isAtOrAbove(int node, int other) {
+    /** Whether {@code node} is {@code other} or lies above it. Also true when the steps are used up, so that the caller makes no link. */
+    boolean mayBeAtOrAbove(int node, int other) {
+        steps += STEPS_PER_LINK;
         int lower = other;
         while (wereParents.get(node) && lower != NONE && lower != node) {
+            if (steps == 0) {
+                return true;
+            }
+            steps--;
             lower = parent(lower);
         }
         return lower == node;

@@ -104,7 +104,7 @@ public final class Threading {
         int above = NONE;
         for (String reference : fields.references()) {
             int node = nodeOf(reference);
-            if (tree.parent(node) == NONE && !tree.isAtOrAbove(node, above)) {
+            if (tree.parent(node) == NONE && !tree.mayBeAtOrAbove(node, above)) {
                 tree.move(node, above);
             }
             above = node;
@@ -112,7 +112,7 @@ public final class Threading {
         int named = fields.messageId().isEmpty() ? tree.add() : nodeOf(fields.messageId());
         int own = tree.isMissing(named) ? named : tree.add();
         // What the message says itself is truer than what others said of it, also when it names nothing above it.
-        tree.move(own, tree.isAtOrAbove(own, above) ? NONE : above);
+        tree.move(own, tree.mayBeAtOrAbove(own, above) ? NONE : above);
         return own;
     }
 

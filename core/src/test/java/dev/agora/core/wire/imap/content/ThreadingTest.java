@@ -1,6 +1,7 @@
 package dev.agora.core.wire.imap.content;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.agora.core.mime.Address;
 import dev.agora.core.mime.BaseSubject;
@@ -15,12 +16,15 @@ import dev.agora.core.wire.imap.encode.ImapWriter;
 import dev.agora.core.wire.imap.encode.MailboxWriter;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -114,6 +118,27 @@ class ThreadingTest {
         }
 
         assertThat(threads(members)).startsWith("(1 2 3 ").endsWith(" 20000)").containsOnlyOnce("(");
+    }
+
+    /** A stranger can send such mail. Each circle was found by a walk along the whole chain: ten billion steps. */
+    @Test
+    void findsCirclesInALongChainInBoundedTime() {
+        Threading threading =
+                new Threading(ThreadAlgorithm.REFERENCES, new Workspace(Allowance.UNBOUNDED), RandomSource.seeded(1));
+        List<String> circles = Collections.nCopies(50, List.of("200000", "0")).stream()
+                .flatMap(List::stream)
+                .toList();
+
+        assertTimeoutPreemptively(Duration.ofSeconds(15), () -> {
+            for (int number = 1; number <= 3000; number++) {
+                List<String> references = number > 2000
+                        ? circles
+                        : IntStream.rangeClosed(100 * (number - 1), 100 * number)
+                                .mapToObj(Integer::toString)
+                                .toList();
+                threading.add(number, new SortFields("", false, Instant.EPOCH, "", references));
+            }
+        });
     }
 
     @Test
