@@ -181,17 +181,25 @@ public final class VisibleText {
         return end < to && html.charAt(end) == ';' ? end + 1 : end;
     }
 
+    /** Empty when the number is no character. It throws nothing, because a text may have millions of broken references. */
     private static String numbered(String number) {
-        try {
-            int code = number.startsWith("x") || number.startsWith("X")
-                    ? Integer.parseInt(number.substring(1), 16)
-                    : Integer.parseInt(number);
-            return code >= 0x80 && code < 0xA0
-                    ? new String(new byte[] {(byte) code}, WINDOWS) // WHATWG HTML §13.2.5.80
-                    : Character.toString(code);
-        } catch (IllegalArgumentException none) {
+        boolean isHexadecimal = number.startsWith("x") || number.startsWith("X");
+        int radix = isHexadecimal ? 16 : 10;
+        String digits = isHexadecimal ? number.substring(1) : number;
+        if (digits.isEmpty()) {
             return "";
         }
+        int code = 0;
+        for (int index = 0; index < digits.length(); index++) {
+            int digit = Character.digit(digits.charAt(index), radix);
+            code = code * radix + digit;
+            if (digit < 0 || code > Character.MAX_CODE_POINT) {
+                return "";
+            }
+        }
+        return code >= 0x80 && code < 0xA0
+                ? new String(new byte[] {(byte) code}, WINDOWS) // WHATWG HTML §13.2.5.80
+                : Character.toString(code);
     }
 
     private char letterAt(int index) {

@@ -3,6 +3,8 @@ package dev.agora.core.mime;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
+import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -56,6 +58,20 @@ class PreviewTest {
         assertThat(of("Content-Type: text/plain; charset=utf-8\r\n\r\n" + "a".repeat(199) + "\uD83D\uDE00b"))
                 .isEqualTo("a".repeat(199));
         assertThat(of("Content-Type: image/png\r\n\r\nxx")).isEmpty();
+    }
+
+    /** An exception for each of them took three microseconds and a thousand octets. */
+    @Test
+    void passesOverBrokenCharacterReferencesCheaply() {
+        String broken = "&# &#x &#1a &#x110000 &#99999999999 ".repeat(10_000);
+        assertThat(VisibleText.of("&#00000000000065;&#X1f600;&#128;")).isEqualTo("A\ud83d\ude00\u20ac ");
+        var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadAllocatedBytes();
+
+        String text = VisibleText.of(broken);
+
+        assertThat(threads.getCurrentThreadAllocatedBytes() - before).isLessThan(50_000 * 400L);
+        assertThat(text).isEqualTo(broken + " ");
     }
 
     @Test
