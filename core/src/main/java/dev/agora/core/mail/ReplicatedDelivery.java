@@ -24,6 +24,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
  * Deliveries into the replicated store. What is stored for a recipient is the line {@code Return-Path: <sender>}, the line
@@ -33,6 +34,10 @@ import java.util.function.Supplier;
 public final class ReplicatedDelivery implements DeliveryService {
     /** Recipients that share one operation. */
     private static final int MAX_RECIPIENTS = 500;
+
+    /** Fields that an MTA and its filters put above the MTA's own Received field. */
+    private static final Pattern ABOVE_RECEIVED = Pattern.compile(
+            "Authentication-Results|Received-SPF|X-Original-To|(ARC|DKIM|DMARC)-.*", Pattern.CASE_INSENSITIVE);
 
     private final Store store;
     private final OperationWriter writer;
@@ -105,8 +110,7 @@ public final class ReplicatedDelivery implements DeliveryService {
             case Bodies.Kept.Failed(String text) -> all(recipients, new WriteResult.Unavailable<>(text));
             case Bodies.Kept.As(Body body, MessageBytes bytes) -> {
                 NewMessage taken = Bodies.message(body, bytes);
-                // The MTA's Received field tells two messages with the same text apart. Filters put fields above it.
-                boolean isTraced = HeaderBlock.of(bytes).value("Received").isPresent();
+                boolean isTraced = isTraced(bytes);
                 List<WriteResult<Delivered>> results = new ArrayList<>();
                 for (int from = 0; from < recipients.size(); from += MAX_RECIPIENTS) {
                     int to = Math.min(from + MAX_RECIPIENTS, recipients.size());
@@ -119,6 +123,13 @@ public final class ReplicatedDelivery implements DeliveryService {
 
     private static List<WriteResult<Delivered>> all(List<Recipient> recipients, WriteResult<Delivered> result) {
         return Collections.nCopies(recipients.size(), result);
+    }
+
+    /** Whether the MTA has put a Received field on top, which tells two messages with the same text apart (ADR 79). */
+    private static boolean isTraced(MessageBytes message) {
+        return HeaderBlock.of(message)
+                .firstNameBut(ABOVE_RECEIVED.asMatchPredicate())
+                .equalsIgnoreCase("Received");
     }
 
     private List<WriteResult<Delivered>> deliverSome(

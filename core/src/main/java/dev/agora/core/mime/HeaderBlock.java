@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * The header of a message or part, by offsets. Values are text with a character for each octet. Fields are looked for in its first {@value
@@ -100,6 +101,15 @@ public final class HeaderBlock {
             }
         }
         return fields;
+    }
+
+    /** The name of the first field that is not passed over; the empty text when there is none. */
+    public String firstNameBut(Predicate<String> passedOver) {
+        return IntStream.range(0, starts.length - 1)
+                .mapToObj(index -> name(starts[index], starts[index + 1]))
+                .filter(passedOver.negate())
+                .findFirst()
+                .orElse("");
     }
 
     /** The unfolded value of the first field with that name, trimmed. */

@@ -169,11 +169,16 @@ class ReplicatedMailTest {
                 .containsExactly("Return-Path: <>\r\nDelivered-To: ann@example.org\r\nReceived: by one\r\n" + sent);
     }
 
-    /** Without a Received field, equal bytes may be a second message. */
+    /** Without a Received field of the MTA, equal bytes may be a second message. */
     @ParameterizedTest
-    @CsvSource({"Received: by mta, 10, 1", "received: by mta, 100000, 1", "Received-SPF: pass, 10, 2"})
-    void knowsARepeatByAReceivedFieldBelowOtherFields(String field, int octets, int stored) {
-        String sent = "X-Original-To: ann\r\n" + field + "\r\n\r\nReceived: in the body\r\n" + "x".repeat(octets);
+    @CsvSource({
+        "DKIM-Signature, Received, 10, 1",
+        "authentication-results, received, 100000, 1",
+        "X-Original-To, Received-SPF, 10, 2",
+        "Return-Path, Received, 10, 2"
+    })
+    void knowsARepeatByAReceivedFieldBelowThoseOfFilters(String first, String second, int octets, int stored) {
+        String sent = first + ": a\r\n b\r\n" + second + ": c\r\n\r\nReceived: in the body\r\n" + "x".repeat(octets);
         for (int attempt = 0; attempt < 2; attempt++) {
             Spool message = spool(sent.getBytes(StandardCharsets.US_ASCII));
             done(delivery.deliver("", List.of(recipient("ann@example.org")), message)
