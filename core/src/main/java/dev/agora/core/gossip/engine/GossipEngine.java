@@ -288,7 +288,8 @@ public final class GossipEngine {
     }
 
     private void acknowledged(GossipEvent.Received datagram, GossipMessage.Ack ack, boolean proven, long nowNanos) {
-        Outgoing sent = prober.answered(ack.nonce(), nowNanos).orElse(null);
+        Outgoing sent =
+                prober.answered(ack.nonce(), datagram.origin(), nowNanos).orElse(null);
         if (sent == null) {
             strangersRefused++; // Very late, or recorded: it answers no ping of this start.
             return;

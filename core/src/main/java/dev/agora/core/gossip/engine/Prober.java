@@ -106,15 +106,17 @@ final class Prober {
                         requester, request.nonce(), nowNanos, nowNanos + watches.patienceNanos(config.relayNanos())));
     }
 
-    /** The ping that an answer belongs to, be it late; each is answered once. */
-    Optional<Outgoing> answered(long nonce, long nowNanos) {
+    /** The ping that an answer belongs to, be it late; each is answered once. {@code sender} is the node that answered. */
+    Optional<Outgoing> answered(long nonce, NodeId sender, long nowNanos) {
         Outgoing answered = outgoing.remove(nonce);
         if (answered == null) {
             return Optional.empty();
         }
         Outgoing sent = unwrapped(answered);
         long roundTrip = nowNanos - sent.sentNanos();
-        if (sent instanceof Outgoing.Probe probe) {
+        if (sent instanceof Outgoing.Probe probe && !probe.target().id().equals(sender)) {
+            missed(probe, nowNanos); // Another node has the member's address now.
+        } else if (sent instanceof Outgoing.Probe probe) {
             watches.answered(probe.target(), roundTrip, nowNanos);
             table.showedLife(probe.target(), nowNanos);
             if (answered instanceof Outgoing.Probe) {
@@ -206,8 +208,7 @@ final class Prober {
                 if (probe.asked() > 0 && probe.nacks() == 0) {
                     health.worse(); // Nobody answered, not even the helpers: perhaps it is this node that is slow.
                 }
-                watches.missed(probe.target(), probe.sentNanos());
-                table.confirm(probe.target(), nowNanos);
+                missed(probe, nowNanos);
             }
             case Outgoing.Relay relay ->
                 outbox.send(relay.requester(), new GossipMessage.Nack(relay.requestNonce()), List.of());
@@ -221,6 +222,11 @@ final class Prober {
         }
     }
 
+    private void missed(Outgoing.Probe probe, long nowNanos) {
+        watches.missed(probe.target(), probe.sentNanos());
+        table.confirm(probe.target(), nowNanos);
+    }
+
     private static Outgoing unwrapped(Outgoing sent) {
         return sent instanceof Outgoing.Late late ? late.sent() : sent;
     }
@@ -229,7 +235,10 @@ final class Prober {
         List<PeerFact> candidates = new ArrayList<>(table.live().stream()
                 .filter(peer -> !peer.id().equals(probe.target().id()))
                 .toList());
-        int asked = Math.min(config.helpers(), candidates.size());
+        // A helper tells that the address answers, not who. That says nothing where another node has the address too.
+        boolean isShared = self.fact().address().equals(probe.address())
+                || candidates.stream().anyMatch(peer -> peer.address().equals(probe.address()));
+        int asked = isShared ? 0 : Math.min(config.helpers(), candidates.size());
         for (int i = 0; i < asked; i++) {
             PeerFact helper = candidates.remove(random.below(candidates.size()));
             outbox.send(helper.address(), new GossipMessage.PingRequest(nonce, probe.address()), List.of());

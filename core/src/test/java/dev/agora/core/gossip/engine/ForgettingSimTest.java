@@ -120,6 +120,39 @@ class ForgettingSimTest {
         assertMembers(network, 1, 2, 3);
     }
 
+    /** A container that is started anew has another node id, and may get the same address. */
+    @ParameterizedTest
+    @ValueSource(doubles = {0, 1.5})
+    void convictsAFrontEndWhoseAddressAnotherNodeHasTaken(double secondsBetween) {
+        SimNetwork network = withFrontEnds(6, 4);
+        end(network, 4, true);
+        network.run(secondsBetween);
+
+        network.startFrontEndInPlaceOf(4, 5, 1);
+
+        network.secondsToConverge(20);
+        network.run(FORGOTTEN);
+        assertMembers(network, 1, 2, 3, 5);
+        assertNobodyConvicted(network, 1, 2, 3, 5);
+    }
+
+    @Test
+    void correctsANodeThatSleptWhileAnAddressChangedHands() {
+        SimNetwork network = withFrontEnds(7, 4);
+        network.node(3).paused = true;
+        network.cut = (_, to) -> to == 3;
+        end(network, 4, true);
+        network.run(30);
+        network.startFrontEndInPlaceOf(4, 5, 1);
+        network.run(30);
+
+        network.cut = (_, _) -> false;
+        network.resume(network.node(3));
+
+        network.secondsToConverge(20);
+        assertNobodyConvicted(network, 1, 2, 5);
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {20, 100, 400, 1_001, 1_002, 1_003})
     void takesFrontEndsBackAfterAPartition(int seconds) {

@@ -48,6 +48,11 @@ final class SimNetwork {
     /** Whether a datagram from one node to another is cut. */
     BiPredicate<Integer, Integer> cut = (from, to) -> false;
 
+    /** By node id: the node whose address it was given. */
+    private final Map<Integer, Integer> predecessors = new TreeMap<>();
+    /** The same the other way round. */
+    private final Map<Integer, Integer> successors = new TreeMap<>();
+
     private final long seed;
     private final RandomSource random;
     private final GossipConfig config;
@@ -142,6 +147,17 @@ final class SimNetwork {
         return start(id, FRONT_END, config.withFrontEnds(FRONT_END::equals), seeds);
     }
 
+    /** Starts a front end at the address of another node, which gets no datagram from now on. */
+    SimNode startFrontEndInPlaceOf(int former, int id, int... seeds) {
+        predecessors.put(id, former);
+        successors.put(former, id);
+        return startFrontEnd(id, seeds);
+    }
+
+    private HostPort ownAddress(int id) {
+        return address(predecessors.getOrDefault(id, id));
+    }
+
     /** Starts a replica that takes no node for a front end, and so forgets nobody, as versions before ADR 72 do. */
     SimNode startUnforgetting(int id, int... seeds) {
         return start(id, REPLICA, config, seeds);
@@ -152,7 +168,7 @@ final class SimNetwork {
         GossipEngine engine = new GossipEngine(
                 own,
                 new PeerStart(new NodeId(id), boot, 0),
-                address(id),
+                ownAddress(id),
                 description,
                 RandomSource.seeded(random.nextLong()),
                 new LocalHealth(worstHealth),
@@ -262,9 +278,10 @@ final class SimNetwork {
             throw new AssertionError("PacketWithinMtu violated: " + plain.length + " bytes of "
                     + send.packet().message() + seedHint());
         }
-        int to = Integer.parseInt(send.to().host().substring("node".length()));
+        int place = Integer.parseInt(send.to().host().substring("node".length()));
+        int to = successors.getOrDefault(place, place);
         GossipEvent.Received event = new GossipEvent.Received(
-                address(from.id), new NodeId(from.id), from.boot, ++from.counter, send.packet());
+                ownAddress(from.id), new NodeId(from.id), from.boot, ++from.counter, send.packet());
         packets++;
         bytes += plain.length + SEAL_BYTES;
         if (isRecording) {
