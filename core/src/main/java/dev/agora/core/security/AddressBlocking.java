@@ -194,7 +194,9 @@ public final class AddressBlocking implements BusListener, AutoCloseable {
 
     /** A login from an address failed on this node: tells the others, and blocks when the limit is crossed. Never blocks the caller. */
     public void loginFailed(InetAddress peer, String name) {
-        mistakes.asMap().merge(place(peer, name), 1L, Long::sum);
+        if (name.length() <= ReplicatedAccounts.MAX_ADDRESS_CHARACTERS) { // A longer name never logs in.
+            mistakes.asMap().merge(place(peer, name), 1L, Long::sum);
+        }
         failed(FailureKind.LOGIN, peer);
     }
 

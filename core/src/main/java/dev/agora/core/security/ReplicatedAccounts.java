@@ -52,7 +52,7 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
     /** A client is better served by a late answer of a busy cluster than by one that has it try again. A node that knows itself cut off does not wait. */
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
-    private static final int MAX_ADDRESS_CHARACTERS = 254;
+    static final int MAX_ADDRESS_CHARACTERS = 254;
     /** RFC 5321 §4.1.2 dot-string without the plus sign, which parts the folder; domain of letters, digits, dots and dashes. */
     private static final Pattern ADDRESS = Pattern.compile(
             "[\\p{L}\\p{M}\\p{N}!#$%&'*/=?^_`{|}~-]+(\\.[\\p{L}\\p{M}\\p{N}!#$%&'*/=?^_`{|}~-]+)*@[\\p{L}\\p{M}\\p{N}-]+(\\.[\\p{L}\\p{M}\\p{N}-]+)*");

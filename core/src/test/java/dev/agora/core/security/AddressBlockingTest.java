@@ -75,6 +75,17 @@ class AddressBlockingTest {
                         .hasSize(1));
     }
 
+    /** A client may send names of 24 KB. The 16,384 that are remembered would take 400 MB. */
+    @Test
+    void remembersNoNameThatIsTooLongForAnAccount() {
+        String name = "a".repeat(255);
+        one.blocking.loginFailed(CLIENT, name);
+
+        one.blocking.loggedIn(CLIENT, name);
+
+        assertThat(one.blocking.failures()).containsExactly(new FailureCount(RANGE.toString(), 1, 0));
+    }
+
     @Test
     void listsTheFailuresOfAllNodesUntilTheClientIsBlocked() {
         two.blocking.protocolBroken(OTHER_RANGE.first());
