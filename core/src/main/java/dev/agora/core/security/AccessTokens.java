@@ -50,17 +50,25 @@ public record AccessTokens(SecretSealer sealer, Authenticator accounts, WallCloc
 
     /** Whose token it is; denied when it is none for this use, is too old, or the password was changed. May block. */
     public LoginOutcome verify(String token, Use use) {
-        Optional<ByteBuffer> opened = open(token, use).map(ByteBuffer::wrap);
-        if (opened.isEmpty()) {
-            return new LoginOutcome.Denied();
-        }
-        ByteBuffer contents = opened.get();
-        AccountId account = new AccountId(contents.getLong());
-        long end = contents.getLong();
-        return clock.instant().getEpochSecond() < end
-                ? accounts.recognize(
-                        account, StandardCharsets.UTF_8.decode(contents).toString())
-                : new LoginOutcome.Denied();
+        return contents(token, use)
+                .map(contents -> accounts.recognize(contents.account, contents.credential))
+                .orElseGet(LoginOutcome.Denied::new);
+    }
+
+    /** For which account a token was issued, even if that account refuses it now. Empty when it is none for this use, or is too old. */
+    public Optional<AccountId> owner(String token, Use use) {
+        return contents(token, use).map(Contents::account);
+    }
+
+    private Optional<Contents> contents(String token, Use use) {
+        return open(token, use).map(ByteBuffer::wrap).flatMap(bytes -> {
+            AccountId account = new AccountId(bytes.getLong());
+            long end = bytes.getLong();
+            String credential = StandardCharsets.UTF_8.decode(bytes).toString();
+            return clock.instant().getEpochSecond() < end
+                    ? Optional.of(new Contents(account, credential))
+                    : Optional.empty();
+        });
     }
 
     private Optional<byte[]> open(String token, Use use) {
@@ -70,4 +78,6 @@ public record AccessTokens(SecretSealer sealer, Authenticator accounts, WallCloc
             return Optional.empty();
         }
     }
+
+    private record Contents(AccountId account, String credential) {}
 }

@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /**
  * Remembers on all nodes which sessions of the web interface were signed out, so that a copy of their cookie opens nothing. A row holds the hash of the
- * token and the time when the token expires anyway. Both methods take a token that {@link AccessTokens} has accepted. May block. Safe for all threads.
+ * token and the time when the token expires anyway. Both methods take a token that {@link AccessTokens} has opened. May block. Safe for all threads.
  */
 public record EndedSessions(Store store, OperationWriter writer, WallClock clock) {
     /** How long a session lasts when nobody signs out. */
@@ -35,6 +35,9 @@ public record EndedSessions(Store store, OperationWriter writer, WallClock clock
 
     /** Ends a session. Returns the reason when that failed: no leader, or the account has signed out too many within {@link #VALIDITY}. */
     public Optional<String> add(AccountId account, String token) {
+        if (contains(account, token)) {
+            return Optional.empty();
+        }
         long now = clock.instant().getEpochSecond();
         Map<String, byte[]> ended = store.read(reads -> reads.settings(prefix(account)));
         List<String> expired = ended.entrySet().stream()

@@ -63,6 +63,14 @@ final class EndedSessionsTest {
     }
 
     @Test
+    void writesNothingForASessionThatHasEndedAlready() {
+        ended.add(ADA, "AAAA");
+        node.log.mostEntries = 0;
+
+        assertThat(ended.add(ADA, "AAAA")).isEmpty();
+    }
+
+    @Test
     void saysWhyTheClusterCouldNotStoreIt() {
         node.log.mostEntries = 0;
 

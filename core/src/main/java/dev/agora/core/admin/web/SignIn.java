@@ -156,14 +156,10 @@ public final class SignIn {
         AdminReplies.json(exchange, answer, setCookie("", Duration.ZERO));
     }
 
-    /** Returns why the session could not be ended. */
+    /** Returns why the session could not be ended. The session of a disabled account is ended too, for the account may be enabled again. */
     private Optional<String> end(String token) {
         try {
-            return switch (tokens.verify(token, Use.SESSION)) {
-                case LoginOutcome.Accepted user -> ended.add(user.account(), token);
-                case LoginOutcome.Denied _ -> Optional.empty();
-                case LoginOutcome.Unavailable(String reason) -> Optional.of(reason);
-            };
+            return tokens.owner(token, Use.SESSION).flatMap(account -> ended.add(account, token));
         } catch (UnavailableException away) {
             return Optional.of(String.valueOf(away.getMessage()));
         }

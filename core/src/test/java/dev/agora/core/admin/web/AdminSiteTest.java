@@ -282,6 +282,17 @@ final class AdminSiteTest {
                 .isEqualTo(200);
     }
 
+    @Test
+    void storesTheSignOutOfADisabledAccount() throws Exception {
+        String cookie = signIn(ADMIN);
+        node.accounts.edit(ADMIN).setEnabled(false);
+
+        send("DELETE", "/session", "", "Cookie", cookie, "Origin", site);
+        node.accounts.edit(ADMIN).setEnabled(true);
+
+        assertThat(send("GET", "/session", "", "Cookie", cookie).statusCode()).isEqualTo(401);
+    }
+
     /** A sender can hold back the end of a request, or put slow calls first, for minutes. */
     @ParameterizedTest
     @ValueSource(strings = {"password", "account", "role"})
