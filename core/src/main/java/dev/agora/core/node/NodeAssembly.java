@@ -271,6 +271,7 @@ public final class NodeAssembly {
                                 sessions,
                                 () -> ports(replication, listeners, busAddress)),
                         roles(replication, writer, security),
+                        bus::omitEvent,
                         node::ends),
                 sources);
         return listeners;

@@ -75,6 +75,7 @@ public final class Administration {
             History history,
             NodeStatus status,
             Roles roles,
+            Runnable resyncOthers,
             Runnable stop) {}
 
     /** Listens, before the node has found its cluster. @throws AdminException when another node runs on the same data */
@@ -216,7 +217,8 @@ public final class Administration {
                         replication.store(),
                         parts.writer,
                         replication.raft().log(),
-                        parts.bodies));
+                        parts.bodies,
+                        parts.resyncOthers));
         if (config.cluster().replica() != ReplicaKind.NONE) {
             imports.start();
         }

@@ -47,10 +47,19 @@ final class Imports implements AutoCloseable {
     private final OperationWriter writer;
     private final ReplicatedLog replicated;
     private final MessageImport.Target target;
+    private final Runnable resyncOthers;
     private final Lane lane = new Lane("imports");
     private String told = "";
 
-    Imports(Path data, RocksStore store, OperationWriter writer, ReplicatedLog replicated, Bodies bodies) {
+    /** @param resyncOthers has the other nodes read the store again: no event tells a front end of an imported block */
+    Imports(
+            Path data,
+            RocksStore store,
+            OperationWriter writer,
+            ReplicatedLog replicated,
+            Bodies bodies,
+            Runnable resyncOthers) {
+        this.resyncOthers = resyncOthers;
         this.data = data;
         this.store = store;
         this.writer = writer;
@@ -88,7 +97,13 @@ final class Imports implements AutoCloseable {
         LogStatus status = replicated.status();
         boolean isOwn = status.cluster().filter(replica.cluster()::equals).isPresent();
         Optional<History> own = isOwn ? Optional.of(store.history()) : Optional.empty();
-        return new DirectoryImport(target, progress).run(replica, own);
+        return run(new DirectoryImport(target, progress), replica, own);
+    }
+
+    private String run(DirectoryImport work, UnusedReplica replica, Optional<History> own) throws IOException {
+        String summary = work.run(replica, own);
+        resyncOthers.run();
+        return summary;
     }
 
     /** Whether a backup of {@code cluster} gives this one everything: it has no accounts, or a restore of that backup has begun. */
@@ -105,7 +120,7 @@ final class Imports implements AutoCloseable {
         UnusedReplica replica = new UnusedReplica(folder, cluster, Optional.empty());
         note(cluster.toString());
         DirectoryImport whole = new DirectoryImport(target, progress).whole();
-        return (isOwn ? whole.again() : whole).run(replica, Optional.empty());
+        return run(isOwn ? whole.again() : whole, replica, Optional.empty());
     }
 
     /** Ends a restore: until then it can be run again. */

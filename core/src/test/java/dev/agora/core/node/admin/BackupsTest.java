@@ -42,6 +42,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,6 +63,7 @@ class BackupsTest {
         private final AdminServer server;
         private final StoredCertificates certificates;
         private final AccessTokens tokens;
+        private final AtomicInteger resyncs = new AtomicInteger();
 
         Node(String name, long cluster, String key) throws Exception {
             Path data = Files.createDirectories(home.resolve("data").resolve(name));
@@ -69,7 +71,8 @@ class BackupsTest {
             SecretSealer sealer = new SecretSealer(KeyRing.of(TestKeys.named(key)), RandomSource.secure()::bytes);
             certificates = new StoredCertificates(mail.store, mail.writer, sealer, WallClock.system());
             tokens = new AccessTokens(sealer, mail.accounts, WallClock.system());
-            Imports imports = new Imports(data, mail.store, mail.writer, mail.log, mail.bodies);
+            Imports imports =
+                    new Imports(data, mail.store, mail.writer, mail.log, mail.bodies, resyncs::incrementAndGet);
             Backups backups = new Backups(
                     data,
                     new Backups.Parts(
@@ -199,6 +202,9 @@ class BackupsTest {
             assertThat(run("restore", "saved", "--merge", "--data.path=data/target"))
                     .isZero();
             assertThat(target.messages()).hasSize(2);
+            assertThat(target.resyncs)
+                    .as("front ends read the blocks anew after the restore and the merge")
+                    .hasValue(2);
         }
     }
 
