@@ -144,7 +144,7 @@ final class Replica {
         if (info.isLeader()) {
             return info.isLeaderReady() ? Stage.LEADS : Stage.LEADERLESS;
         }
-        return info.getLeaderId() == null ? Stage.LEADERLESS : Stage.FOLLOWS;
+        return ratis.status().leader().isEmpty() ? Stage.LEADERLESS : Stage.FOLLOWS;
     }
 
     private Standing.Last last(RaftServer.@Nullable Division division) {

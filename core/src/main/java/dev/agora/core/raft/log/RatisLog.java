@@ -17,6 +17,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.ratis.proto.RaftProtos.FollowerInfoProto;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.protocol.ClientId;
 import org.apache.ratis.protocol.Message;
@@ -32,6 +33,7 @@ import org.apache.ratis.protocol.exceptions.ServerNotReadyException;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 
 /** The replicated log on the local Ratis server. Safe for all threads. */
@@ -41,6 +43,7 @@ public final class RatisLog {
 
     private final RaftServer server;
     private final Duration commitTimeout;
+    private final Duration electionTimeout;
     private final Machines machines;
     private final ClientId client = ClientId.randomId();
     private final AtomicLong calls = new AtomicLong();
@@ -55,6 +58,7 @@ public final class RatisLog {
     public RatisLog(RaftServer server, RaftConfig settings, Machines machines) {
         this.server = server;
         this.commitTimeout = settings.commitTimeout();
+        this.electionTimeout = settings.electionTimeout();
         this.machines = machines;
     }
 
@@ -165,11 +169,26 @@ public final class RatisLog {
         return new LogStatus(
                 present,
                 role(info),
-                info.isAlive() ? PeerNames.node(info.getLeaderId()) : Optional.empty(),
+                leader(info),
                 info.getCurrentTerm(),
                 machines.current().appliedIndex(),
                 named.voters,
                 named.listeners);
+    }
+
+    /**
+     * Ratis forgets a leader only when it stands for election. A listener never does, nor does a replica that is still being taken in, so their word would outlast any
+     * leader. A listener's counts while it hears from the leader.
+     */
+    private Optional<NodeId> leader(DivisionInfo info) {
+        boolean isKnown = info.getLifeCycleState() == LifeCycle.State.RUNNING
+                && (!info.isListener() || hearsLeader(info.getRoleInfoProto().getFollowerInfo()));
+        return isKnown ? PeerNames.node(info.getLeaderId()) : Optional.empty();
+    }
+
+    private boolean hearsLeader(FollowerInfoProto listener) {
+        return listener.getOutstandingOp() > 0
+                || listener.getLeaderInfo().getLastRpcElapsedTimeMs() < electionTimeout.toMillis();
     }
 
     private Members members(RaftConfiguration configuration) {
