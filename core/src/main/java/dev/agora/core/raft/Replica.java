@@ -202,6 +202,7 @@ final class Replica {
         } finally {
             doubtBrokenEpoch();
         }
+        mark.lower(applier.lastApplied().index()); // The old log may have been longer once.
         lastOnDisk = null;
         lastVoters = List.of();
         doubt = Optional.empty();

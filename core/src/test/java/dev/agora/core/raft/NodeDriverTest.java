@@ -13,6 +13,7 @@ import dev.agora.core.model.HostPort;
 import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.ReplicaKind;
+import dev.agora.core.raft.directory.ClusterEpoch;
 import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.raft.directory.Identity;
 import dev.agora.core.raft.directory.LogMark;
@@ -20,6 +21,7 @@ import dev.agora.core.raft.formation.Founding;
 import dev.agora.core.raft.log.Machines;
 import dev.agora.core.raft.log.RatisGroup;
 import dev.agora.core.raft.log.RatisLog;
+import dev.agora.core.raft.log.ReplicaCheck;
 import dev.agora.core.raft.peer.PeerNames;
 import dev.agora.core.raft.readiness.LeaderChurn;
 import dev.agora.core.raft.readiness.ReadinessBoard;
@@ -41,6 +43,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
@@ -171,6 +174,25 @@ class NodeDriverTest {
                 .asString()
                 .startsWith("ERROR")
                 .contains("does not start", "move", home.toString());
+    }
+
+    @Test
+    void trustsTheLogOfANewEpochBelowTheOldMark() throws IOException {
+        try (DataDirectory directory = DataDirectory.open(home.resolve("n1"), Optional.empty(), new NodeId(1), RANDOM);
+                Lane lane = new Lane("raft-1")) {
+            Identity identity = directory.change(empty -> empty.alone(new ClusterEpoch(RANDOM.clusterId(), 0)));
+            LogMark.open(directory.path(), identity.data()).raise(100, RANDOM.bootId(), Map.of());
+            NodeDriver driver = driver(directory, lane);
+            driver.stops();
+
+            CompletableFuture.runAsync(() -> driver.beginEpoch(1), lane::execute)
+                    .orTimeout(30, TimeUnit.SECONDS)
+                    .join();
+
+            assertThat(directory.identity().epoch()).isEqualTo(1);
+            assertThat(ReplicaCheck.of(directory, RANDOM.bootId()).orElseThrow().doubt())
+                    .isEmpty();
+        }
     }
 
     /** A node that sees only itself. */
