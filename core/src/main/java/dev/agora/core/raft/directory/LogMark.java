@@ -10,12 +10,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,7 +42,7 @@ public final class LogMark {
      * A mark.
      *
      * @param index the last entry on disk
-     * @param boots processes that used the directory since the others last compared it
+     * @param boots the latest processes that used the directory; a peer that was away remembers an earlier one
      * @param peers what was seen of the other replicas
      */
     public record Marked(long index, List<BootId> boots, Map<DataId, Seen> peers) {
@@ -127,14 +127,18 @@ public final class LogMark {
 
     /** Notes a process that begins to use the directory; on disk when this returns. */
     public synchronized void begins(BootId boot) throws IOException {
-        List<BootId> boots = new ArrayList<>(marked.boots());
-        boots.add(boot);
-        write(new Marked(marked.index(), boots, marked.peers()));
+        write(new Marked(marked.index(), bootsWith(boot), marked.peers()));
+    }
+
+    private List<BootId> bootsWith(BootId boot) {
+        return Stream.concat(marked.boots().stream(), Stream.of(boot))
+                .distinct()
+                .toList();
     }
 
     /**
-     * Raises the mark to {@code index}, and to what the other replicas of the group say now. The others have compared this directory meanwhile,
-     * so earlier processes are forgotten. A failed write is logged once and tried again with the next heartbeat: the old mark stays true.
+     * Raises the mark to {@code index}, and to what the other replicas of the group say now.
+     * A failed write is logged once and tried again with the next heartbeat: the old mark stays true.
      */
     public synchronized void raise(long index, BootId boot, Map<DataId, Seen> others) {
         Map<DataId, Seen> peers = new HashMap<>(others);
@@ -142,7 +146,7 @@ public final class LogMark {
             Seen before = marked.peers().get(peer);
             return before == null || before.applied() <= now.applied() ? now : new Seen(now.boot(), before.applied());
         });
-        Marked next = new Marked(Math.max(index, marked.index()), List.of(boot), peers);
+        Marked next = new Marked(Math.max(index, marked.index()), bootsWith(boot), peers);
         if (index < 0 || next.equals(marked)) {
             return;
         }

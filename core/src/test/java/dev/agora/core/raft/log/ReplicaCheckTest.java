@@ -97,6 +97,19 @@ class ReplicaCheckTest {
     }
 
     @Test
+    void acceptsWhatAPeerRemembersFromBeforeItWasAway() throws IOException {
+        LogMark.open(home, data).raise(5, BOOT, Map.of());
+        BootId meanwhile = RANDOM.bootId();
+        LogMark mark = LogMark.open(home, data);
+        mark.begins(meanwhile);
+        mark.raise(9, meanwhile, Map.of());
+
+        LogMark restarted = LogMark.open(home, data);
+
+        assertThat(restarted.contradiction(new Seen(BOOT, 5), 9)).isEmpty();
+    }
+
+    @Test
     void lowersTheMarkBeforeRaftTakesEntriesBack() throws IOException {
         LogMark mark = LogMark.open(home, data);
         mark.raise(9, BOOT, Map.of());
