@@ -50,8 +50,10 @@ public final class Resolver {
         if (self.stage().isLed()) {
             return meets(self, cluster, others);
         }
-        List<Heard> led =
-                same.stream().filter(heard -> heard.standing().stage().isLed()).toList();
+        List<Heard> led = same.stream()
+                .filter(heard ->
+                        heard.standing().stage().isLed() && heard.standing().epoch() == self.epoch())
+                .toList();
         if (!led.isEmpty()) {
             boolean leaderAnswered =
                     led.stream().anyMatch(heard -> heard.standing().stage() == Stage.LEADS);

@@ -184,6 +184,17 @@ class ResolverTest {
     }
 
     @Test
+    void staysInDoubtBesideALeaderOfAnEarlierEpoch() {
+        long epoch = 1L << 32 | 1;
+        Standing alone = standing(founder(1), CLUSTER, epoch, Stage.DOUBT, 300, List.of(founder(1)));
+        Standing oneOfThree = standing(founder(1), CLUSTER, epoch, Stage.DOUBT, 300, THREE);
+        Standing earlier = standing(2, Stage.LEADS, 500);
+
+        assertThat(decide(oneOfThree, earlier)).isInstanceOf(Wait.class);
+        assertThat(decide(alone, earlier)).isInstanceOf(BeginEpoch.class);
+    }
+
+    @Test
     void namesTwoClustersAndLetsTheEmptyOneGiveWay() {
         Standing self = standing(1, Stage.LEADS, 9);
         Standing other = standing(founder(4), OTHER_CLUSTER, 0, Stage.LEADS, 9, List.of(founder(4)));
