@@ -31,10 +31,11 @@ public record Standing(
         Contents contents) {
     private static final int NODE_BITS = 32;
 
-    /** Orders replicas by how much of the cluster's log they hold; of two that hold the same, the sound one is the later. */
+    /** Orders replicas by how much of the cluster's log they hold; of two that hold the same, the sound one is the later, and then the one that may vote. */
     static final Comparator<Standing> BY_LOG = Comparator.comparingLong(Standing::epoch)
             .thenComparing(Standing::last)
             .thenComparing(standing -> standing.stage != Stage.DOUBT)
+            .thenComparing(Standing::mayVote)
             .thenComparing(standing -> standing.founder.node());
 
     /** Copies the list. */

@@ -141,6 +141,17 @@ class ResolverTest {
     }
 
     @Test
+    void prefersAVoterToAReadOnlyReplicaWithTheSameLog() {
+        List<Founder> two = List.of(founder(1), founder(2));
+        Standing survivor = standing(founder(1), CLUSTER, 0, Stage.LEADERLESS, 50, two);
+        Standing readOnly = new Standing(
+                founder(3), false, survivor.cluster(), 0, Stage.LEADERLESS, survivor.last(), two, survivor.contents());
+
+        assertThat(decide(survivor, wiped(2), readOnly)).isInstanceOf(BeginEpoch.class);
+        assertThat(decide(readOnly, wiped(2), survivor)).isInstanceOf(Wait.class);
+    }
+
+    @Test
     void neverGoesOnFromAReplicaThatOnlyBeganToJoin() {
         Standing joining = standing(founder(4), CLUSTER, 0, Stage.DOUBT, 0, List.of());
 
