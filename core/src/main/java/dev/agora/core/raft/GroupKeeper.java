@@ -93,7 +93,7 @@ final class GroupKeeper {
             return;
         }
         GroupPlan present = group.members(division);
-        Set<NodeId> live = live();
+        Set<NodeId> live = live(present);
         List<Founder> overdue = dead.overdue(present.voters(), live, ticker.nanos());
         if (changing) {
             return;
@@ -114,7 +114,7 @@ final class GroupKeeper {
 
     /** Takes a node out of the group; a read-only replica then asks to come in without a vote. */
     private void recast(ClusterEpoch replica, GroupPlan present, NodeId node) {
-        present.without(node, live()).ifPresent(plan -> {
+        present.without(node, live(present)).ifPresent(plan -> {
             if (node.equals(directory.identity().node())) {
                 var _ = handOver(replica, plan);
             } else {
@@ -224,7 +224,7 @@ final class GroupKeeper {
         boolean caughtUp =
                 request.getApplied() + CAUGHT_UP_ENTRIES >= ratis.status().appliedIndex();
         GroupPlan.Applicant applicant = new GroupPlan.Applicant(joiner, !request.getReadOnly(), caughtUp);
-        Set<NodeId> live = live();
+        Set<NodeId> live = live(present);
         live.add(joiner.node());
         present.next(applicant, live, settings.maxVoters()).ifPresent(plan -> change(replica, present, plan));
         return present.contains(joiner)
@@ -243,9 +243,11 @@ final class GroupKeeper {
         if (gone.isEmpty()) {
             return reply(JoinAnswer.Kind.MEMBER, "node " + node + " is not in the group");
         }
-        Optional<GroupPlan> next = present.without(node, live());
+        Optional<GroupPlan> next = present.without(node, live(present));
         if (next.isEmpty()) {
-            return reply(JoinAnswer.Kind.REFUSED, "without node " + node + " no majority of the voters would be alive");
+            return reply(
+                    JoinAnswer.Kind.REFUSED,
+                    "without node " + node + " no majority of the voters would be alive and have their data");
         }
         if (node.equals(directory.identity().node())) {
             return handOver(replica.get(), next.get());
@@ -262,7 +264,7 @@ final class GroupKeeper {
 
     /** A leader does not remove itself: it hands over, and the next one is asked. */
     private JoinAnswer handOver(ClusterEpoch replica, GroupPlan remaining) {
-        Set<NodeId> live = live();
+        Set<NodeId> live = live(remaining);
         Optional<Founder> successor = remaining.voters().stream()
                 .filter(voter -> live.contains(voter.node()))
                 .findFirst();
@@ -275,10 +277,13 @@ final class GroupKeeper {
                 "leadership is handed over to node " + successor.get().node());
     }
 
-    private Set<NodeId> live() {
+    /** The nodes that can take part. One that came back with another directory cannot use the vote of its earlier one. */
+    private Set<NodeId> live(GroupPlan plan) {
         Set<NodeId> live = new HashSet<>();
         for (Member member : membership.view().members()) {
             if (member.state() == MemberState.ALIVE
+                    && !plan.hasLostVoter(
+                            new Founder(member.id(), member.metadata().data()))
                     && member.metadata().replica() != ReplicaKind.NONE
                     && member.metadata().formatVersion() >= ratis.logFormat()) {
                 live.add(member.id());

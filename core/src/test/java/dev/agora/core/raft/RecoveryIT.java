@@ -1,6 +1,7 @@
 package dev.agora.core.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.model.HostPort;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -144,6 +146,22 @@ class RecoveryIT {
             cluster.stop(3);
             cluster.commit("two");
             cluster.awaitEntries("one", "two");
+        }
+    }
+
+    /** The lost directory would be one of two voters, and no change could be committed any more. */
+    @Test
+    void removesNoVoterWhileAnotherOneHasLostItsDisk() throws IOException {
+        try (TestCluster cluster = three()) {
+            cluster.commit("one");
+            int leader = leader(cluster);
+            int wiped = leader % 3 + 1;
+            cluster.stop(wiped);
+            cluster.preparation = new CompletableFuture<>();
+            cluster.start(wiped, "wiped", SEEDS);
+
+            assertThatThrownBy(() -> node(cluster, leader).node().remove(new NodeId(6 - leader - wiped), LONG))
+                    .hasMessageContaining("no majority");
         }
     }
 

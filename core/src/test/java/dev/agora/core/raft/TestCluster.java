@@ -71,6 +71,9 @@ final class TestCluster implements AutoCloseable {
     /** For nodes that start from now on: how many files their snapshots have beside the list. */
     volatile int furtherFiles;
 
+    /** For nodes that start from now on: an empty one joins when this is complete. */
+    volatile CompletableFuture<Void> preparation = CompletableFuture.completedFuture(null);
+
     TestCluster(Path home, long snapshotEntries) {
         this(home, snapshotEntries, 5);
     }
@@ -122,7 +125,8 @@ final class TestCluster implements AutoCloseable {
                         new View(node),
                         applier,
                         new Sources(WallClock.system(), Ticker.system(), RANDOM)));
-        started.prepareJoin(member -> CompletableFuture.completedFuture(null));
+        CompletableFuture<Void> prepared = preparation;
+        started.prepareJoin(member -> prepared);
         started.keepRemovalsIn(removals);
         Running one = new Running(started, directory, applier);
         running.put(node, one);

@@ -31,6 +31,11 @@ public record GroupPlan(List<Founder> voters, List<Founder> listeners) {
         return voters.contains(founder) || listeners.contains(founder);
     }
 
+    /** Whether an earlier data directory of the same node has a vote. */
+    public boolean hasLostVoter(Founder now) {
+        return voters.stream().anyMatch(voter -> voter.node().equals(now.node()) && !voter.equals(now));
+    }
+
     /** Voters and listeners. */
     public List<Founder> all() {
         return Stream.concat(voters.stream(), listeners.stream()).toList();
