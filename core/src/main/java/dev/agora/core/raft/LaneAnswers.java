@@ -1,6 +1,7 @@
 package dev.agora.core.raft;
 
 import dev.agora.core.runtime.Lane;
+import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -9,10 +10,15 @@ import java.util.function.Supplier;
 
 /** Answers other nodes' calls on the lane that owns the state they ask for. Called by handlers of node RPC, which may wait. */
 record LaneAnswers(Lane lane) {
-    private static final long LANE_SECONDS = 5;
+    private static final Duration USUAL_LIMIT = Duration.ofSeconds(5);
 
     /** Runs {@code decide} on the lane and returns what it says. @throws IllegalStateException when the lane is busy or the node stops */
     <T> T of(Supplier<T> decide) {
+        return of(USUAL_LIMIT, decide);
+    }
+
+    /** The same for work that may take up to {@code limit}. */
+    <T> T of(Duration limit, Supplier<T> decide) {
         CompletableFuture<T> decided = new CompletableFuture<>();
         lane.execute(() -> {
             try {
@@ -22,7 +28,7 @@ record LaneAnswers(Lane lane) {
             }
         });
         try {
-            return decided.get(LANE_SECONDS, TimeUnit.SECONDS);
+            return decided.get(limit.toNanos(), TimeUnit.NANOSECONDS);
         } catch (ExecutionException | TimeoutException failure) {
             throw new IllegalStateException("the group is busy", failure);
         } catch (InterruptedException interrupted) {

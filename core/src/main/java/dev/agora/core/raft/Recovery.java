@@ -39,7 +39,7 @@ public final class Recovery {
     void serve() {
         rpc.serveRecords(METHOD, RecoverRequest.parser(), (_, request) -> {
             String refusal =
-                    answers.of(() -> obey(new NodeId(request.getNode()), Records.cluster(request.getCluster())));
+                    answers.of(LIMIT, () -> obey(new NodeId(request.getNode()), Records.cluster(request.getCluster())));
             return RecoverAnswer.newBuilder().setRefusal(refusal).build();
         });
     }
