@@ -129,8 +129,10 @@ public final class Resolver {
     }
 
     private static Resolution withoutLeader(Standing self, List<Heard> others, List<Heard> same) {
-        if (self.voters().isEmpty()) {
+        Founder own = self.founder();
+        if (self.voters().stream().allMatch(voter -> voter.node().equals(own.node()) && !voter.equals(own))) {
             // It has begun to copy the data and was never a member: it cannot vote, and must never be gone on from.
+            // Its log names no voter yet, or only a lost directory of its own node, so nobody else would be asked.
             return new Use();
         }
         List<Standing> replicas = new ArrayList<>(same.stream()

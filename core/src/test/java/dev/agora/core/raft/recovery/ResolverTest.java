@@ -160,6 +160,13 @@ class ResolverTest {
     }
 
     @Test
+    void neverGoesOnFromACopyThatEndsWhereItsNodeWasAlone() {
+        Standing joining = standing(wiped(1).founder(), CLUSTER, 0, Stage.LEADERLESS, 5, List.of(founder(1)));
+
+        assertThat(decide(joining)).isEqualTo(new Use());
+    }
+
+    @Test
     void singleNodeGoesOnAfterItsDiskWasMoved() {
         Standing moved = standing(founder(1), CLUSTER, 0, Stage.DOUBT, 50, List.of(founder(1)));
 
