@@ -49,6 +49,10 @@ public final class ServingReplica {
     private final Map<NodeId, Heard> heard = new HashMap<>();
     private int looks;
     private int ownFormat;
+    /** The cluster whose replicas may serve; empty while none may. */
+    private Optional<ClusterId> wanted = Optional.empty();
+    /** Why none may although replicas are in sight. */
+    private Optional<String> doubt = Optional.empty();
 
     /** Published to those who read; null while no replica answers. */
     private volatile @Nullable Heard chosen;
@@ -143,7 +147,7 @@ public final class ServingReplica {
         lane.requireOwner();
         ownFormat = view.self().metadata().formatVersion();
         List<NodeId> replicas = replicas(view);
-        heard.keySet().retainAll(replicas);
+        heard.values().removeIf(one -> !replicas.contains(one.node) || !wanted.equals(Optional.of(one.cluster())));
         choose();
         boolean isOthersTurn = looks++ % LOOKS_BETWEEN_ALL == 0;
         Heard serving = chosen;
@@ -158,31 +162,58 @@ public final class ServingReplica {
         }
     }
 
-    /** Why no replica may serve this version, which would misread rows and results of a later log format; empty when one may. For the raft lane. */
+    /**
+     * Why no replica in sight may serve this node: it may be of another cluster, or this version would misread rows and results of its log
+     * format. Empty when one may. For the raft lane.
+     */
     public Optional<String> refusal() {
         return heard.values().stream()
                 .map(one -> one.group.getLogFormat())
                 .filter(format -> format > ownFormat)
                 .max(Comparator.naturalOrder())
                 .map(format -> "applies up to log format " + ownFormat + ", and the cluster runs format " + format
-                        + ": install the version of the other nodes");
+                        + ": install the version of the other nodes")
+                .or(() -> doubt);
     }
 
-    /** Of the cluster that served this node before, as long as any of it lives. */
+    /** Settles which cluster may serve, and returns its live replicas. Another one with the same key would bounce the mail of this node's users. */
     private List<NodeId> replicas(MembershipView view) {
-        List<Member> all = view.live().stream()
-                .filter(member -> member.metadata().replica() != ReplicaKind.NONE
-                        && member.metadata().cluster().isPresent())
+        List<Member> live = view.live().stream()
+                .filter(member -> member.metadata().replica() != ReplicaKind.NONE)
                 .toList();
-        Optional<ClusterId> known = Optional.ofNullable(last).map(Heard::cluster);
-        List<Member> ours = all.stream()
-                .filter(member -> member.metadata().cluster().equals(known))
+        List<ClusterId> inSight = live.stream()
+                .flatMap(member -> member.metadata().cluster().stream())
+                .distinct()
                 .toList();
-        return (ours.isEmpty() ? all : ours).stream().map(Member::id).toList();
+        LogStatus before = status();
+        // A voter that is down may come back with its data; one that came back without it is of another cluster now.
+        Optional<ClusterId> own = before.cluster()
+                .filter(cluster -> inSight.contains(cluster)
+                        || before.voters().stream()
+                                .flatMap(voter -> view.member(voter).stream())
+                                .anyMatch(voter -> voter.metadata().cluster().equals(before.cluster())));
+        wanted = own.or(() -> inSight.stream().findFirst().filter(_ -> inSight.size() == 1));
+        doubt = inSight.isEmpty() || wanted.filter(inSight::contains).isPresent()
+                ? Optional.empty()
+                : Optional.of(words(own, inSight));
+        return live.stream()
+                .filter(member ->
+                        wanted.isPresent() && member.metadata().cluster().equals(wanted))
+                .map(Member::id)
+                .toList();
+    }
+
+    private static String words(Optional<ClusterId> own, List<ClusterId> inSight) {
+        return own.map(cluster -> "waits for the replicas of its cluster " + cluster + ", and sees only " + inSight
+                        + ": start them, or restart this node if they are gone for good")
+                .orElse("sees the clusters " + inSight + ", which have the same key, and cannot tell which one is"
+                        + " its own: stop one, or choose by 'agora cluster recover' on a replica");
     }
 
     private void hear(NodeId replica, @Nullable GroupAnswer group, long nanos) {
-        if (group == null || group.getGroup().isEmpty()) {
+        if (group == null
+                || group.getGroup().isEmpty()
+                || !wanted.equals(Optional.of(Records.cluster(group.getCluster())))) {
             heard.remove(replica);
         } else {
             Heard before = heard.get(replica);
