@@ -29,9 +29,9 @@ final class MemberFacts {
         }
     }
 
-    /** One fact for each other member. */
+    /** One fact for each other member of this node's cluster. */
     List<MemberFact> of(MembershipView view) {
-        return view.members().stream()
+        return view.ownCluster().members().stream()
                 .filter(member -> !member.id().equals(self))
                 .map(this::fact)
                 .toList();

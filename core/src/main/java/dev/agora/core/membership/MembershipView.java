@@ -1,5 +1,6 @@
 package dev.agora.core.membership;
 
+import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,21 @@ public record MembershipView(Member self, List<Member> members) {
     /** The live members except this node. */
     public List<Member> livePeers() {
         return live().stream().filter(member -> !member.id().equals(self.id())).toList();
+    }
+
+    /** The same without the members of other clusters, which gossip shows when they have the same key. Who names no cluster yet stays. */
+    public MembershipView ownCluster() {
+        Optional<ClusterId> own = self.metadata().cluster();
+        return own.isEmpty()
+                ? this
+                : new MembershipView(
+                        self,
+                        members.stream()
+                                .filter(member -> member.metadata()
+                                        .cluster()
+                                        .or(() -> own)
+                                        .equals(own))
+                                .toList());
     }
 
     /** Those of these nodes that are no members. Membership is not stored, so a node that was down when all others started is among them. */

@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param rpc where Ratis and node RPC listen
  * @param bus where the peer-to-peer coordinator listens
  * @param replica voter, read-only or none
- * @param cluster the cluster whose data it holds, empty when it holds none
+ * @param cluster the cluster whose data it holds or, as a front end, shows; empty when there is none yet
  * @param data id of its data directory
  * @param seeds the distinct seed addresses it was given
  * @param softwareVersion version of Agora

@@ -4,6 +4,7 @@ import dev.agora.core.membership.Member;
 import dev.agora.core.membership.MembershipView;
 import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.HostPort;
+import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.raft.directory.DataDirectory;
 import java.nio.file.Path;
 import java.util.List;
@@ -50,6 +51,7 @@ public final class ClusterFit {
 
     private static List<Member> clusterMembers(MembershipView view) {
         return view.livePeers().stream()
+                .filter(member -> member.metadata().replica() != ReplicaKind.NONE)
                 .filter(member -> member.metadata().cluster().isPresent())
                 .toList();
     }

@@ -180,6 +180,10 @@ final class NodeDriver implements Joining.Hears {
     void beat() {
         lane.requireOwner();
         if (settings.replica() == ReplicaKind.NONE) {
+            serving.cluster()
+                    .filter(_ -> !serving.cluster()
+                            .equals(membership.view().self().metadata().cluster()))
+                    .ifPresent(cluster -> membership.describe(metadata -> metadata.withCluster(cluster)));
             arrival.frontEnd(serving.refusal());
             return;
         }

@@ -31,8 +31,8 @@ final class OtherReplicas {
 
     List<Member> in(MembershipView view) {
         return view.livePeers().stream()
-                .filter(this::isOurs)
                 .filter(member -> member.metadata().replica() != ReplicaKind.NONE)
+                .filter(this::isOurs)
                 .toList();
     }
 

@@ -8,6 +8,7 @@ import dev.agora.core.event.ClusterEvent;
 import dev.agora.core.event.ClusterEvent.CredentialRevoked;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BootId;
+import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.NodeId;
 import dev.agora.spi.Payload;
 import dev.agora.spi.tck.LogLines;
@@ -54,6 +55,22 @@ class BusFaultsTest {
                 .untilAsserted(() -> assertThat(two.bus.peers())
                         .anySatisfy(peer -> assertThat(peer.words(two.id))
                                 .contains("both coordinators say they are up, yet frames had to be fetched")));
+    }
+
+    @Test
+    void ignoresAMemberOfAnotherClusterWithTheSameKey() {
+        two.belongTo(new ClusterId(1, 1));
+        three.belongTo(new ClusterId(2, 2));
+        eventually()
+                .untilAsserted(() ->
+                        assertThat(two.bus.peers()).extracting(PeerHealth::node).containsExactly(one.id));
+        ClusterEvent foreign = new CredentialRevoked(new AccountId(99));
+
+        three.bus.publish(foreign);
+        eventually().until(() -> one.snapshot().contains(foreign)); // It has no cluster yet, so it hears all.
+        List<ClusterEvent> sent = publish(1, 1);
+
+        eventually().untilAsserted(() -> assertThat(two.snapshot()).isEqualTo(sent));
     }
 
     @Test

@@ -13,6 +13,7 @@ import dev.agora.core.membership.MembershipEvent;
 import dev.agora.core.membership.MembershipView;
 import dev.agora.core.membership.NodeMetadata;
 import dev.agora.core.model.BootId;
+import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.DataId;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.MemberState;
@@ -123,6 +124,11 @@ final class BusNode implements AutoCloseable {
     /** What it tells the others of its coordinator. */
     CoordinatorState told() {
         return new View().view().self().metadata().coordinator();
+    }
+
+    /** Tells the others which cluster it is of. */
+    void belongTo(ClusterId own) {
+        new View().describe(metadata -> metadata.withCluster(own));
     }
 
     /** How many events it heard. */

@@ -15,6 +15,7 @@ import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.mail.WriteResult;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
+import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
@@ -241,11 +242,7 @@ class PushersTest {
     @Test
     void postsForANodeThatDiedWhatItMayNotHavePosted() throws IOException {
         subscribe(EnumSet.allOf(ChangeType.class), Optional.empty());
-        NodeId other = new NodeId(IntStream.range(2, 1000)
-                .filter(id -> !Owner.isSelf(anna, new NodeId(1), Set.of(new NodeId(1), new NodeId(id))))
-                .findFirst()
-                .orElseThrow());
-        TestMembers two = new TestMembers(1, other.value());
+        TestMembers two = withOtherOwner();
         try (Pushers second = pushers(two)) {
             second.open();
             second.changed(anna, Set.of(ChangeType.EMAIL), new Position(6));
@@ -253,6 +250,28 @@ class PushersTest {
 
             assertThat(receiver.await(0).json().path("changed").asText()).isEqualTo("{EMAIL=6}");
         }
+    }
+
+    @Test
+    void leavesNoAccountToANodeOfAnotherCluster() throws IOException {
+        subscribe(EnumSet.allOf(ChangeType.class), Optional.empty());
+        TestMembers two = withOtherOwner();
+        two.belongTo(new ClusterId(1, 1), new ClusterId(2, 2));
+        try (Pushers second = pushers(two)) {
+            second.open();
+            second.changed(anna, Set.of(ChangeType.EMAIL), new Position(6));
+
+            assertThat(receiver.await(0).json().path("changed").asText()).isEqualTo("{EMAIL=6}");
+        }
+    }
+
+    /** This node, and one that posts for Anna. */
+    private TestMembers withOtherOwner() {
+        int other = IntStream.range(2, 1000)
+                .filter(id -> !Owner.isSelf(anna, new NodeId(1), Set.of(new NodeId(1), new NodeId(id))))
+                .findFirst()
+                .orElseThrow();
+        return new TestMembers(1, other);
     }
 
     @Test

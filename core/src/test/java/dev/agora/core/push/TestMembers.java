@@ -6,6 +6,7 @@ import dev.agora.core.membership.MembershipEvent;
 import dev.agora.core.membership.MembershipView;
 import dev.agora.core.membership.NodeMetadata;
 import dev.agora.core.model.BootId;
+import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.DataId;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.MemberState;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /** Members that live as long as the test says; this node is the first. Safe for all threads. */
 public final class TestMembers implements Membership {
@@ -45,6 +47,17 @@ public final class TestMembers implements Membership {
                         3,
                         0,
                         0));
+    }
+
+    /** Each member, in order, is of one of these clusters from now on. */
+    public void belongTo(ClusterId... clusters) {
+        members = IntStream.range(0, clusters.length)
+                .mapToObj(index -> {
+                    Member one = members.get(index);
+                    return new Member(
+                            one.id(), one.boot(), one.state(), one.metadata().withCluster(clusters[index]));
+                })
+                .toList();
     }
 
     /** All but this node die. */

@@ -34,9 +34,12 @@ class ClusterFitTest {
     private Path home = Path.of("");
 
     private static Member member(int id, Optional<ClusterId> cluster) {
+        return member(id, ReplicaKind.VOTER, cluster);
+    }
+
+    private static Member member(int id, ReplicaKind kind, Optional<ClusterId> cluster) {
         HostPort rpc = new HostPort("127.0.0.1", 7800 + id);
-        NodeMetadata metadata =
-                new NodeMetadata(rpc, rpc, ReplicaKind.VOTER, cluster, RANDOM.dataId(), List.of(), "test", 1, 0, 0);
+        NodeMetadata metadata = new NodeMetadata(rpc, rpc, kind, cluster, RANDOM.dataId(), List.of(), "test", 1, 0, 0);
         return new Member(new NodeId(id), RANDOM.bootId(), MemberState.ALIVE, metadata);
     }
 
@@ -70,6 +73,12 @@ class ClusterFitTest {
         assertThat(fit(List.of(SEED)).refusal(stray)).isEmpty();
         assertThat(fit(List.of()).refusal(view(member(2, Optional.of(OTHER))))).isEmpty();
         assertThat(fit(List.of(SEED)).refusal(both)).isEmpty();
+    }
+
+    @Test
+    void takesNoFrontEndForAWitnessOfACluster() throws IOException {
+        assertThat(fit(List.of(SEED)).refusal(view(member(2, ReplicaKind.NONE, Optional.of(OTHER)))))
+                .isEmpty();
     }
 
     @Test

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.event.ClusterEvent;
 import dev.agora.core.event.ClusterEvent.AddressUnblocked;
+import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.runtime.Lane;
 import dev.agora.spi.tck.LogLines;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
@@ -67,6 +69,17 @@ class PeerWordsTest {
         ask();
 
         assertThat(told).containsExactlyElementsOf(words(0, 1_000));
+    }
+
+    @Test
+    void asksNoNodeOfAnotherCluster() {
+        serve(after -> pages(after, 1, 1));
+        one.cluster = Optional.of(new ClusterId(1, 1));
+        two.cluster = Optional.of(new ClusterId(2, 2));
+
+        ask();
+
+        assertThat(told).isEmpty();
     }
 
     @Test

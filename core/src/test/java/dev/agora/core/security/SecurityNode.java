@@ -12,6 +12,7 @@ import dev.agora.core.membership.NodeMetadata;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BootId;
 import dev.agora.core.model.ChangeType;
+import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.DataId;
 import dev.agora.core.model.HostPort;
@@ -55,6 +56,7 @@ public final class SecurityNode implements AutoCloseable, NodeRpc, Membership, R
     final List<SecurityNode> network;
     volatile boolean hasQuorum = true;
     volatile boolean hasBus = true;
+    volatile Optional<ClusterId> cluster = Optional.empty();
     /** Calls to this node that fail before one is answered. */
     final AtomicInteger refusals = new AtomicInteger();
     /** The time that its last call was given. */
@@ -188,16 +190,7 @@ public final class SecurityNode implements AutoCloseable, NodeRpc, Membership, R
     private Member member() {
         HostPort nowhere = new HostPort("192.0.2.200", 1);
         NodeMetadata metadata = new NodeMetadata(
-                nowhere,
-                nowhere,
-                ReplicaKind.VOTER,
-                Optional.empty(),
-                new DataId(1, id.value()),
-                List.of(),
-                "",
-                1,
-                0,
-                0);
+                nowhere, nowhere, ReplicaKind.VOTER, cluster, new DataId(1, id.value()), List.of(), "", 1, 0, 0);
         return new Member(id, new BootId(1, id.value()), MemberState.ALIVE, metadata);
     }
 

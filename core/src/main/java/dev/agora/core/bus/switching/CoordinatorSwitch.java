@@ -140,6 +140,7 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
         Map<NodeId, CoordinatorReport> reports = new TreeMap<>();
         membership
                 .view()
+                .ownCluster()
                 .live()
                 .forEach(member -> reports.put(member.id(), member.metadata().coordinatorReport()));
         return reports;

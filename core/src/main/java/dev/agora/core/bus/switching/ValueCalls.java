@@ -2,6 +2,7 @@ package dev.agora.core.bus.switching;
 
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.Membership;
+import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.store.command.CoordinatorCodec;
@@ -10,16 +11,17 @@ import dev.agora.core.store.row.StoredCoordinator;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Asks peers for the stored coordinator, which a front end or a node that was down needs, and answers the same
- * question. Remembers the answer with the highest revision. Safe for all threads.
+ * question. Remembers the answer with the highest revision of each cluster. Safe for all threads.
  */
 final class ValueCalls {
     /** Node call that asks for the row; answered with no bytes where there is none. */
@@ -30,7 +32,8 @@ final class ValueCalls {
 
     private final Membership membership;
     private final NodeRpc rpc;
-    private final AtomicReference<Optional<StoredCoordinator>> latest = new AtomicReference<>(Optional.empty());
+    /** By the cluster of the node that told it: the revisions of two clusters do not compare. */
+    private final Map<Optional<ClusterId>, Optional<StoredCoordinator>> told = new ConcurrentHashMap<>();
 
     ValueCalls(
             Membership membership, NodeRpc rpc, CoordinatorFields fields, Supplier<Optional<StoredCoordinator>> own) {
@@ -38,15 +41,18 @@ final class ValueCalls {
         this.rpc = rpc;
         rpc.serve(
                 METHOD,
-                (caller, request) -> later(own.get(), latest.get())
+                (caller, request) -> later(own.get(), latest())
                         .map(fields::sealAnew)
                         .map(CoordinatorCodec::encode)
                         .orElse(new byte[0]));
     }
 
-    /** The latest that any peer told, without asking. */
+    /** The latest that a peer of this node's cluster told, or any peer while this node has no cluster. Does not ask. */
     Optional<StoredCoordinator> latest() {
-        return latest.get();
+        Optional<ClusterId> own = membership.view().self().metadata().cluster();
+        return own.isPresent()
+                ? told.getOrDefault(own, Optional.empty())
+                : told.values().stream().reduce(Optional.empty(), ValueCalls::later);
     }
 
     /** Asks all live peers that hold the row; the stage completes when each has answered or its time is over, and never fails. */
@@ -55,7 +61,7 @@ final class ValueCalls {
         for (Member member : membership.view().livePeers()) {
             if (member.metadata().replica() != ReplicaKind.NONE) {
                 calls.add(rpc.call(member.id(), METHOD, new byte[0], LIMIT)
-                        .thenAccept(this::learn)
+                        .thenAccept(answer -> learn(member, answer))
                         .exceptionally(failure -> {
                             log.debug("node {} did not tell its coordinator: {}", member.id(), failure.toString());
                             return null;
@@ -74,13 +80,12 @@ final class ValueCalls {
         return one.get().revision() >= other.get().revision() ? one : other;
     }
 
-    private void learn(byte[] answer) {
+    private void learn(Member from, byte[] answer) {
         if (answer.length == 0) {
             return;
         }
         try {
-            Optional<StoredCoordinator> told = Optional.of(CoordinatorCodec.decode(answer));
-            latest.updateAndGet(known -> later(known, told));
+            told.merge(from.metadata().cluster(), Optional.of(CoordinatorCodec.decode(answer)), ValueCalls::later);
         } catch (StoreFormatException newer) {
             log.warn("a peer told a coordinator that this node cannot read: {}", newer.getMessage());
         }

@@ -7,6 +7,8 @@ import static org.awaitility.Awaitility.await;
 import dev.agora.core.bus.switching.CoordinatorChange.Result;
 import dev.agora.core.config.CoordinatorConfig;
 import dev.agora.core.membership.CoordinatorReport.Stage;
+import dev.agora.core.membership.Member;
+import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Sources;
@@ -238,6 +240,18 @@ class LiveSwitchTest {
 
         awaitStable(2);
         assertThat(node(3).bus.health().words()).isEqualTo("Second up");
+    }
+
+    @Test
+    void switchesWithoutAMemberOfAnotherCluster() {
+        startThree();
+        cluster.members.keySet().forEach(id -> cluster.redescribe(id, now -> now.withCluster(new ClusterId(1, 1))));
+        Member other = Objects.requireNonNull(cluster.members.get(new NodeId(3)));
+        cluster.stop(3);
+        cluster.see(new Member(
+                other.id(), other.boot(), other.state(), other.metadata().withCluster(new ClusterId(2, 2))));
+
+        assertThat(set(1, "Second", Map.of())).isEqualTo(new Result.Switched(2));
     }
 
     @Test
