@@ -2,8 +2,6 @@ package dev.agora.core.event;
 
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
-import dev.agora.core.model.EmailId;
-import dev.agora.core.model.NodeId;
 import dev.agora.core.model.Position;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -43,12 +41,6 @@ public sealed interface ClusterEvent {
             return Collections.unmodifiableMap(copy);
         }
     }
-
-    /** A message came in from outside. */
-    record EmailDelivered(AccountId account, EmailId email, Position position) implements ClusterEvent {}
-
-    /** An account's push subscriptions changed. */
-    record PushSubscriptionChanged(AccountId account) implements ClusterEvent {}
 
     /**
      * Addresses may not connect until a time.
@@ -105,22 +97,6 @@ public sealed interface ClusterEvent {
         /** Checks the bounds and copies the list. */
         public SettingsChanged {
             objects = texts("objects", objects);
-        }
-    }
-
-    /** Caches of these names must be emptied. */
-    record CacheInvalidated(List<String> caches) implements ClusterEvent {
-        /** Checks the bounds and copies the list. */
-        public CacheInvalidated {
-            caches = texts("caches", caches);
-        }
-    }
-
-    /** A node runs a task from now on; a claim of a later term wins. */
-    record TaskClaimed(String task, NodeId node, long term) implements ClusterEvent {
-        /** Checks the length. */
-        public TaskClaimed {
-            requireText("task", task);
         }
     }
 

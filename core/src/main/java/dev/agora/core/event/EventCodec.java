@@ -6,14 +6,10 @@ import com.google.protobuf.MessageLite;
 import dev.agora.core.event.ClusterEvent.AddressBlocked;
 import dev.agora.core.event.ClusterEvent.AddressUnblocked;
 import dev.agora.core.event.ClusterEvent.AuthenticationFailures;
-import dev.agora.core.event.ClusterEvent.CacheInvalidated;
 import dev.agora.core.event.ClusterEvent.CertificateChanged;
 import dev.agora.core.event.ClusterEvent.CredentialRevoked;
-import dev.agora.core.event.ClusterEvent.EmailDelivered;
-import dev.agora.core.event.ClusterEvent.PushSubscriptionChanged;
 import dev.agora.core.event.ClusterEvent.SettingsChanged;
 import dev.agora.core.event.ClusterEvent.StateChanged;
-import dev.agora.core.event.ClusterEvent.TaskClaimed;
 import dev.agora.core.wireformat.event.AccountRecord;
 import dev.agora.core.wireformat.event.BatchRecord;
 import dev.agora.core.wireformat.event.EnvelopeRecord;
@@ -96,16 +92,12 @@ public final class EventCodec {
     private static EnvelopeRecord envelope(ClusterEvent event) {
         return switch (event) {
             case StateChanged changed -> envelope(1, EventRecords.stateChanged(changed));
-            case EmailDelivered delivered -> envelope(2, EventRecords.emailDelivered(delivered));
-            case PushSubscriptionChanged changed -> envelope(3, EventRecords.account(changed.account()));
             case AddressBlocked blocked -> envelope(4, EventRecords.addressBlocked(blocked));
             case AddressUnblocked unblocked -> envelope(5, EventRecords.addressUnblocked(unblocked));
             case AuthenticationFailures failures -> envelope(6, EventRecords.authenticationFailures(failures));
             case CredentialRevoked revoked -> envelope(7, EventRecords.account(revoked.account()));
             case CertificateChanged changed -> envelope(8, EventRecords.certificateChanged(changed));
             case SettingsChanged changed -> envelope(9, EventRecords.names(changed.objects()));
-            case CacheInvalidated invalidated -> envelope(10, EventRecords.names(invalidated.caches()));
-            case TaskClaimed claimed -> envelope(11, EventRecords.taskClaimed(claimed));
         };
     }
 
@@ -116,21 +108,17 @@ public final class EventCodec {
                 .build();
     }
 
-    /** The event of an envelope; empty when its kind is unknown here. */
+    /** The event of an envelope; empty when its kind is unknown here. Kinds 2, 3, 10 and 11 are retired. */
     private static Optional<ClusterEvent> event(int kind, ByteString body) throws InvalidProtocolBufferException {
         return Optional.ofNullable(
                 switch (kind) {
                     case 1 -> EventRecords.stateChanged(body);
-                    case 2 -> EventRecords.emailDelivered(body);
-                    case 3 -> new PushSubscriptionChanged(EventRecords.account(AccountRecord.parseFrom(body)));
                     case 4 -> EventRecords.addressBlocked(body);
                     case 5 -> EventRecords.addressUnblocked(body);
                     case 6 -> EventRecords.authenticationFailures(body);
                     case 7 -> new CredentialRevoked(EventRecords.account(AccountRecord.parseFrom(body)));
                     case 8 -> EventRecords.certificateChanged(body);
                     case 9 -> new SettingsChanged(NamesRecord.parseFrom(body).getNamesList());
-                    case 10 -> new CacheInvalidated(NamesRecord.parseFrom(body).getNamesList());
-                    case 11 -> EventRecords.taskClaimed(body);
                     default -> null;
                 });
     }

@@ -6,13 +6,9 @@ import dev.agora.core.event.ClusterEvent.AddressBlocked;
 import dev.agora.core.event.ClusterEvent.AddressUnblocked;
 import dev.agora.core.event.ClusterEvent.AuthenticationFailures;
 import dev.agora.core.event.ClusterEvent.CertificateChanged;
-import dev.agora.core.event.ClusterEvent.EmailDelivered;
 import dev.agora.core.event.ClusterEvent.StateChanged;
-import dev.agora.core.event.ClusterEvent.TaskClaimed;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
-import dev.agora.core.model.EmailId;
-import dev.agora.core.model.NodeId;
 import dev.agora.core.model.Position;
 import dev.agora.core.wireformat.event.AccountRecord;
 import dev.agora.core.wireformat.event.AddressBlockedRecord;
@@ -20,10 +16,8 @@ import dev.agora.core.wireformat.event.AddressCountRecord;
 import dev.agora.core.wireformat.event.AddressUnblockedRecord;
 import dev.agora.core.wireformat.event.AuthenticationFailuresRecord;
 import dev.agora.core.wireformat.event.CertificateChangedRecord;
-import dev.agora.core.wireformat.event.EmailDeliveredRecord;
 import dev.agora.core.wireformat.event.NamesRecord;
 import dev.agora.core.wireformat.event.StateChangedRecord;
-import dev.agora.core.wireformat.event.TaskClaimedRecord;
 import dev.agora.core.wireformat.event.TypePositionRecord;
 import java.time.Instant;
 import java.util.EnumMap;
@@ -70,20 +64,6 @@ final class EventRecords {
             }
         }
         return new StateChanged(new AccountId(record.getAccount()), positions);
-    }
-
-    static EmailDeliveredRecord emailDelivered(EmailDelivered event) {
-        return EmailDeliveredRecord.newBuilder()
-                .setAccount(event.account().value())
-                .setEmail(event.email().value())
-                .setPosition(event.position().value())
-                .build();
-    }
-
-    static EmailDelivered emailDelivered(ByteString body) throws InvalidProtocolBufferException {
-        EmailDeliveredRecord record = EmailDeliveredRecord.parseFrom(body);
-        return new EmailDelivered(
-                new AccountId(record.getAccount()), new EmailId(record.getEmail()), new Position(record.getPosition()));
     }
 
     static AccountRecord account(AccountId account) {
@@ -155,18 +135,5 @@ final class EventRecords {
 
     static NamesRecord names(List<String> names) {
         return NamesRecord.newBuilder().addAllNames(names).build();
-    }
-
-    static TaskClaimedRecord taskClaimed(TaskClaimed event) {
-        return TaskClaimedRecord.newBuilder()
-                .setTask(event.task())
-                .setNode(event.node().value())
-                .setTerm(event.term())
-                .build();
-    }
-
-    static TaskClaimed taskClaimed(ByteString body) throws InvalidProtocolBufferException {
-        TaskClaimedRecord record = TaskClaimedRecord.parseFrom(body);
-        return new TaskClaimed(record.getTask(), new NodeId(record.getNode()), record.getTerm());
     }
 }

@@ -55,7 +55,7 @@ class FrameSecurityTest {
         List<byte[]> corpus = List.of(
                 one.sealer.seal(EventCodec.encode(EventBatch.of(1, List.of(revoked(7))))),
                 one.sealer.seal(EventCodec.encode(
-                        EventBatch.of(2, List.of(new ClusterEvent.CacheInvalidated(List.of("accounts")))))));
+                        EventBatch.of(2, List.of(new ClusterEvent.SettingsChanged(List.of("accounts")))))));
         List<byte[]> forgeries = new ArrayList<>();
         for (byte[] frame : corpus) {
             for (int bit = 0; bit < frame.length * Byte.SIZE; bit++) {

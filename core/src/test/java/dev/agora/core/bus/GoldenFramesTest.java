@@ -2,7 +2,6 @@ package dev.agora.core.bus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.protobuf.ByteString;
 import dev.agora.core.crypto.ClusterKey;
 import dev.agora.core.crypto.DatagramSealer.Opened;
 import dev.agora.core.crypto.KeyRing;
@@ -11,14 +10,12 @@ import dev.agora.core.crypto.PlaneSealer;
 import dev.agora.core.event.ClusterEvent;
 import dev.agora.core.event.EventBatch;
 import dev.agora.core.event.EventCodec;
+import dev.agora.core.event.RetiredKinds;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BootId;
 import dev.agora.core.model.ChangeType;
-import dev.agora.core.model.EmailId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.Position;
-import dev.agora.core.wireformat.event.BatchRecord;
-import dev.agora.core.wireformat.event.EnvelopeRecord;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -41,18 +38,13 @@ class GoldenFramesTest {
     private static final List<EventBatch> BATCHES = List.of(
             batch(
                     1,
-                    List.of(
-                            new ClusterEvent.StateChanged(
-                                    ACCOUNT,
-                                    Map.of(
-                                            ChangeType.EMAIL,
-                                            new Position(8193),
-                                            ChangeType.MAILBOX,
-                                            new Position(4096))),
-                            new ClusterEvent.EmailDelivered(ACCOUNT, new EmailId(11), new Position(8193)),
-                            new ClusterEvent.PushSubscriptionChanged(ACCOUNT))),
+                    2,
+                    List.of(new ClusterEvent.StateChanged(
+                            ACCOUNT,
+                            Map.of(ChangeType.EMAIL, new Position(8193), ChangeType.MAILBOX, new Position(4096))))),
             batch(
                     2,
+                    0,
                     List.of(
                             new ClusterEvent.AddressBlocked(
                                     "192.0.2.0/24", Instant.parse("2026-01-02T03:04:05.678Z"), "failed logins", 3),
@@ -61,20 +53,31 @@ class GoldenFramesTest {
                             new ClusterEvent.CredentialRevoked(ACCOUNT))),
             batch(
                     3,
+                    2,
                     List.of(
                             new ClusterEvent.CertificateChanged(List.of("mail.example.org"), "ab12"),
-                            new ClusterEvent.SettingsChanged(List.of("Coordinator")),
-                            new ClusterEvent.CacheInvalidated(List.of("accounts")),
-                            new ClusterEvent.TaskClaimed("acme", new NodeId(2), 9))));
+                            new ClusterEvent.SettingsChanged(List.of("Coordinator")))));
+
+    private final PlaneSealer reader = new PlaneSealer(KeyRing.of(KEY), Plane.BUS, new NodeId(1), new BootId(1, 1));
 
     @Test
     void writesTheGoldenFrames() throws IOException {
-        assertThat(String.join("\n", generated())).isEqualTo(golden().strip());
+        PlaneSealer sealer = new PlaneSealer(KeyRing.of(KEY), Plane.BUS, NODE, BOOT);
+        List<byte[]> batches = new ArrayList<>();
+        for (String line : golden().strip().lines().toList()) {
+            byte[] batch =
+                    reader.open(HexFormat.of().parseHex(line)).orElseThrow().plaintext();
+            assertThat(HexFormat.of().formatHex(sealer.seal(batch))).isEqualTo(line);
+            batches.add(batch);
+        }
+
+        for (int index = 0; index < BATCHES.size(); index++) {
+            assertThat(EventCodec.encode(BATCHES.get(index))).isEqualTo(RetiredKinds.without(batches.get(index)));
+        }
     }
 
     @Test
     void readsTheGoldenFramesAndSkipsAndCountsTheUnknownKind() throws IOException {
-        PlaneSealer reader = new PlaneSealer(KeyRing.of(KEY), Plane.BUS, new NodeId(1), new BootId(1, 1));
         List<EventBatch> read = new ArrayList<>();
         for (String line : golden().strip().lines().toList()) {
             Opened opened = reader.open(HexFormat.of().parseHex(line)).orElseThrow();
@@ -89,24 +92,6 @@ class GoldenFramesTest {
         assertThat(last.events()).containsExactly(new ClusterEvent.CredentialRevoked(ACCOUNT));
     }
 
-    /** What goes into the file when a version adds frames; see the failing test for the content. */
-    private static List<String> generated() {
-        PlaneSealer sealer = new PlaneSealer(KeyRing.of(KEY), Plane.BUS, NODE, BOOT);
-        List<String> lines = new ArrayList<>();
-        BATCHES.forEach(batch -> lines.add(HexFormat.of().formatHex(sealer.seal(EventCodec.encode(batch)))));
-        lines.add(HexFormat.of().formatHex(sealer.seal(withUnknownKind())));
-        return lines;
-    }
-
-    private static byte[] withUnknownKind() {
-        byte[] known = EventCodec.encode(EventBatch.of(4, List.of(new ClusterEvent.CredentialRevoked(ACCOUNT))));
-        byte[] unknown = BatchRecord.newBuilder()
-                .addEvents(EnvelopeRecord.newBuilder().setKind(9999).setBody(ByteString.copyFromUtf8("tomorrow")))
-                .build()
-                .toByteArray();
-        return ByteString.copyFrom(known).concat(ByteString.copyFrom(unknown)).toByteArray();
-    }
-
     private static String golden() throws IOException {
         try (InputStream file = GoldenFramesTest.class.getResourceAsStream("frames-v1.hex")) {
             assertThat(file).isNotNull();
@@ -114,7 +99,7 @@ class GoldenFramesTest {
         }
     }
 
-    private static EventBatch batch(long sequence, List<ClusterEvent> events) {
-        return new EventBatch(sequence, 3, events, 0, 0);
+    private static EventBatch batch(long sequence, int retired, List<ClusterEvent> events) {
+        return new EventBatch(sequence, 3, events, retired, 0);
     }
 }

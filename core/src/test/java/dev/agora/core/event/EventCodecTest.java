@@ -7,8 +7,6 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnknownFieldSet;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
-import dev.agora.core.model.EmailId;
-import dev.agora.core.model.NodeId;
 import dev.agora.core.model.Position;
 import dev.agora.core.wireformat.event.BatchRecord;
 import dev.agora.core.wireformat.event.EnvelopeRecord;
@@ -33,30 +31,26 @@ class EventCodecTest {
     private static final List<ClusterEvent> ALL_KINDS = List.of(
             new ClusterEvent.StateChanged(
                     ACCOUNT, Map.of(ChangeType.MAILBOX, new Position(4096), ChangeType.EMAIL, new Position(8193))),
-            new ClusterEvent.EmailDelivered(ACCOUNT, new EmailId(11), new Position(8193)),
-            new ClusterEvent.PushSubscriptionChanged(ACCOUNT),
             new ClusterEvent.AddressBlocked(
                     "192.0.2.0/24", Instant.parse("2026-01-02T03:04:05.678Z"), "too many failed logins", 3),
             new ClusterEvent.AddressUnblocked("192.0.2.0/24", 4),
             new ClusterEvent.AuthenticationFailures(Map.of("192.0.2.1", 5L, "2001:db8::1", 300L)),
             new ClusterEvent.CredentialRevoked(ACCOUNT),
             new ClusterEvent.CertificateChanged(List.of("mail.example.org"), "ab12"),
-            new ClusterEvent.SettingsChanged(List.of("Coordinator")),
-            new ClusterEvent.CacheInvalidated(List.of("accounts")),
-            new ClusterEvent.TaskClaimed("acme", new NodeId(2), 9));
+            new ClusterEvent.SettingsChanged(List.of("Coordinator")));
 
     @Test
     void writesTheGoldenBatchOfVersionOne() throws IOException {
         byte[] encoded = EventCodec.encode(EventBatch.of(42, ALL_KINDS));
 
-        assertThat(HexFormat.of().formatHex(encoded)).isEqualTo(golden());
+        assertThat(encoded).isEqualTo(RetiredKinds.without(HexFormat.of().parseHex(golden())));
     }
 
     @Test
     void readsTheGoldenBatchOfVersionOne() throws IOException {
         Optional<EventBatch> batch = EventCodec.decode(HexFormat.of().parseHex(golden()));
 
-        assertThat(batch).contains(EventBatch.of(42, ALL_KINDS));
+        assertThat(batch).contains(new EventBatch(42, 0, ALL_KINDS, 4, 0));
     }
 
     @Test

@@ -19,12 +19,6 @@ final class EventWords {
                                 .map(entry -> entry.getKey() + " to "
                                         + entry.getValue().value())
                                 .collect(Collectors.joining(", "));
-            case ClusterEvent.EmailDelivered delivered ->
-                "account " + delivered.account().value() + ": email "
-                        + delivered.email().value() + " at "
-                        + delivered.position().value();
-            case ClusterEvent.PushSubscriptionChanged changed ->
-                "account " + changed.account().value();
             case ClusterEvent.AddressBlocked blocked ->
                 blocked.cidr() + " until " + blocked.until() + ": " + blocked.reason() + " (version "
                         + blocked.version() + ")";
@@ -38,9 +32,6 @@ final class EventWords {
             case ClusterEvent.CertificateChanged changed ->
                 String.join(", ", changed.names()) + ": " + changed.fingerprint();
             case ClusterEvent.SettingsChanged changed -> String.join(", ", changed.objects());
-            case ClusterEvent.CacheInvalidated invalidated -> String.join(", ", invalidated.caches());
-            case ClusterEvent.TaskClaimed claimed ->
-                claimed.task() + " by node " + claimed.node() + ", term " + claimed.term();
         };
     }
 }

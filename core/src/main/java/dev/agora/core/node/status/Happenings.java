@@ -100,7 +100,9 @@ public final class Happenings implements BusListener, AutoCloseable {
         Optional<NodeId> now = leads.get();
         if (!now.equals(leader)) {
             leader = now;
-            now.ifPresentOrElse(node -> add(Optional.of(node), "leads"), () -> add("No node leads: new mail waits."));
+            now.ifPresentOrElse(
+                    node -> add(Optional.of(node), "leads", Optional.empty()),
+                    () -> add("No node leads: new mail waits."));
         }
         BusHealth health = carries.get();
         String words = health.sentence();
@@ -122,15 +124,10 @@ public final class Happenings implements BusListener, AutoCloseable {
             case ClusterEvent.AddressUnblocked unblocked -> add(unblocked.cidr() + " is admitted again.");
             case ClusterEvent.CertificateChanged changed ->
                 add("The certificate for " + String.join(", ", changed.names()) + " is new.");
-            case ClusterEvent.TaskClaimed claimed ->
-                add(Optional.of(claimed.node()), "runs the task " + claimed.task());
             case ClusterEvent.StateChanged _,
-                    ClusterEvent.EmailDelivered _,
-                    ClusterEvent.PushSubscriptionChanged _,
                     ClusterEvent.AuthenticationFailures _,
                     ClusterEvent.CredentialRevoked _,
-                    ClusterEvent.SettingsChanged _,
-                    ClusterEvent.CacheInvalidated _ -> {
+                    ClusterEvent.SettingsChanged _ -> {
                 // Daily business.
             }
         }
@@ -147,10 +144,6 @@ public final class Happenings implements BusListener, AutoCloseable {
 
     private void add(String sentence) {
         add(Optional.empty(), sentence, Optional.empty());
-    }
-
-    private void add(Optional<NodeId> node, String text) {
-        add(node, text, Optional.empty());
     }
 
     private synchronized void add(Optional<NodeId> node, String text, Optional<String> reason) {
