@@ -195,8 +195,9 @@ final class Receiver {
         parts.counters().count(BusCounter.UNPROVEN);
         if (twins.next() > 0) {
             log.error(
-                    "bus: a frame of node {} with another boot id {} came; either a replay of an earlier start, or two nodes run with "
-                            + "one node id: give one of them another cluster.node-id",
+                    "bus: a frame of node {} with another boot id {} came: it is a replay of an earlier start; or two nodes run with "
+                            + "one node id: give one of them another cluster.node-id; or a cluster with the same key shares the "
+                            + "broker: give it a key of its own",
                     parts.settings().node(),
                     boot);
         }
