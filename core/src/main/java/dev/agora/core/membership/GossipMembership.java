@@ -36,7 +36,7 @@ public final class GossipMembership implements Membership, AutoCloseable {
     /**
      * Binds gossip's socket and begins to look for the seeds.
      *
-     * @throws IllegalStateException when the address cannot be bound; the message names it and the remedy
+     * @throws IllegalStateException when the address cannot be bound, or the seeds are too many; the message names it and the remedy
      */
     public GossipMembership(
             GossipSettings settings,
@@ -51,7 +51,7 @@ public final class GossipMembership implements Membership, AutoCloseable {
         this.view = new MembershipView(own, List.of(own));
         this.gossip = UdpGossip.start(
                 settings.withFrontEnds(GossipMembership::isFrontEnd),
-                MetadataCodec.encode(metadata),
+                MetadataCodec.encodeFirst(metadata),
                 sealer,
                 ticker,
                 random,

@@ -31,7 +31,21 @@ final class MetadataCodec {
     private static final int REPORT_OVERHEAD_BYTES = 24;
     private static final int ID_BYTES = 16;
 
+    /** What a running node adds: its cluster, positions, keys, and the state of its coordinator in plain letters. */
+    private static final int LATER_BYTES = 250;
+
     private MetadataCodec() {}
+
+    /** The bytes of a node that starts. @throws IllegalStateException when its seeds leave no room for what it must say later */
+    static ByteString encodeFirst(NodeMetadata metadata) {
+        ByteString bytes = encode(metadata);
+        int excess = bytes.size() + LATER_BYTES - Description.MAX_BYTES;
+        if (excess > 0) {
+            throw new IllegalStateException("the " + metadata.seeds().size() + " names in cluster.seed-nodes are "
+                    + excess + " bytes too long for gossip: name fewer, the voters are enough");
+        }
+        return bytes;
+    }
 
     /** The bytes; type and reason of the coordinator together are cut at {@value #MAX_WORDS} characters, its report's reason to what gossip has room for. */
     static ByteString encode(NodeMetadata metadata) {

@@ -180,10 +180,11 @@ final class NodeDriver implements Joining.Hears {
     void beat() {
         lane.requireOwner();
         if (settings.replica() == ReplicaKind.NONE) {
-            serving.cluster()
-                    .filter(_ -> !serving.cluster()
-                            .equals(membership.view().self().metadata().cluster()))
-                    .ifPresent(cluster -> membership.describe(metadata -> metadata.withCluster(cluster)));
+            Optional<ClusterId> shown = serving.cluster();
+            if (shown.isPresent()
+                    && !shown.equals(membership.view().self().metadata().cluster())) {
+                membership.describe(metadata -> metadata.withCluster(shown.get()));
+            }
             arrival.frontEnd(serving.refusal());
             return;
         }

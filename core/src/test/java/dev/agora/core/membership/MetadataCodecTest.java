@@ -1,6 +1,7 @@
 package dev.agora.core.membership;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import com.google.protobuf.ByteString;
 import dev.agora.core.crypto.KeyFingerprint;
@@ -9,6 +10,7 @@ import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.DataId;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.ReplicaKind;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -40,6 +42,37 @@ class MetadataCodecTest {
         assertThat(MetadataCodec.decode(MetadataCodec.encode(joined))).contains(joined);
         assertThat(MetadataCodec.decode(MetadataCodec.encode(joined.withShortOfSpace(true))))
                 .contains(joined.withShortOfSpace(true));
+    }
+
+    @Test
+    void refusesSeedsThatLeaveNoRoomForWhatTheNodeSaysLater() {
+        List<KeyFingerprint> keys = List.of(new KeyFingerprint(-1), new KeyFingerprint(-2));
+        NodeMetadata grown = withSeeds(10)
+                .withCluster(new ClusterId(1, 2))
+                .withKeys(new KeyReport(keys, Optional.of(new KeyFingerprint(-3))))
+                .withCoordinator(down("x".repeat(500)))
+                .withCoordinatorReport(new CoordinatorReport(8, CoordinatorReport.Stage.FAILED, "x".repeat(500)));
+
+        assertThat(MetadataCodec.encodeFirst(withSeeds(10))).isEqualTo(MetadataCodec.encode(withSeeds(10)));
+        assertThat(MetadataCodec.encode(grown).size()).isLessThanOrEqualTo(Description.MAX_BYTES);
+        assertThatIllegalStateException()
+                .isThrownBy(() -> MetadataCodec.encodeFirst(withSeeds(11)))
+                .withMessageStartingWith("the 11 names in cluster.seed-nodes are");
+    }
+
+    private static NodeMetadata withSeeds(int count) {
+        List<HostPort> seeds = Collections.nCopies(count, new HostPort("s".repeat(60), 7911));
+        return new NodeMetadata(
+                METADATA.rpc(),
+                METADATA.bus(),
+                ReplicaKind.VOTER,
+                Optional.empty(),
+                METADATA.data(),
+                seeds,
+                "1.0",
+                2,
+                0,
+                0);
     }
 
     @Test
