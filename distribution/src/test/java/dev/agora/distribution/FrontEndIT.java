@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -73,6 +74,7 @@ class FrontEndIT {
     }
 
     private static void turnsClientsAwayWithoutReplicas(ProcessCluster cluster, NodeProcess front) throws Exception {
+        URI web = URI.create(front.status().orElseThrow().path("webUrl").asText());
         try (LineConnection imap = front.site().imap(Duration.ofMinutes(1))) {
             imap.read();
             cluster.nodes().forEach(NodeProcess::kill);
@@ -81,6 +83,10 @@ class FrontEndIT {
 
             assertThatThrownBy(() -> new Jmap(front).close()).hasMessageContaining("status 503");
             assertThat(imap.read()).startsWith("* BYE [UNAVAILABLE] This node cannot reach the mail");
+        }
+        try (LineConnection prometheus = new LineConnection(web.getPort(), Duration.ofMinutes(1))) {
+            prometheus.write("GET /metrics HTTP/1.1\r\nHost: localhost\r\n");
+            assertThat(prometheus.read()).startsWith("HTTP/1.1 200");
         }
         assertThat(front.log()).content().doesNotContain(" ERROR ");
     }

@@ -16,22 +16,33 @@ import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.role.Roles;
 import dev.agora.core.role.TaskName;
+import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.store.write.OperationWriter;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Runs this node's share of the ACME renewal. Where {@code acme.names} is set the node may hold the task; an operator's
  * request for a new certificate is passed to the holder. Safe for all threads.
  */
-final class CertificateRenewal implements BusListener {
+final class CertificateRenewal implements BusListener, AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(CertificateRenewal.class);
+    private static final Duration LOOK = Duration.ofSeconds(5);
+
     private final AcmeConfig settings;
     private final AcmeRenewal.Parts parts;
     private final OperationWriter writer;
     private final Consumer<ClusterEvent> publish;
+    private final Lane lane = new Lane("certificate-orders");
     /** Published to those who hear of a wish. */
     private volatile Runnable run = () -> {};
+    /** Why orders failed, as of the last look. Published to those who ask what is wrong. */
+    private volatile Optional<String> problem = Optional.empty();
 
     /** @param publish tells the other nodes */
     CertificateRenewal(
@@ -47,6 +58,22 @@ final class CertificateRenewal implements BusListener {
         if (!settings.names().isEmpty()) {
             roles.add(AcmeRenewal.task(settings, parts));
             run = () -> roles.runSoon(TaskName.ACME_RENEW);
+            lane.execute(this::look);
+            var _ = lane.every(LOOK, this::look);
+        }
+    }
+
+    /** Why there is no new certificate, as of a few seconds ago. Reads nothing: on a front end a read waits for a replica. */
+    Optional<String> problem() {
+        return problem;
+    }
+
+    /** Reads whether orders fail. May block. */
+    void look() {
+        try {
+            problem = outlook().problem();
+        } catch (UnavailableException unreadable) {
+            log.debug("what is known of orders stays: {}", unreadable.getMessage());
         }
     }
 
@@ -93,5 +120,10 @@ final class CertificateRenewal implements BusListener {
     @Override
     public void resync(NodeId origin, String reason) {
         // A wish that was missed is found by the next run.
+    }
+
+    @Override
+    public void close() {
+        lane.close();
     }
 }

@@ -39,7 +39,6 @@ import dev.agora.core.security.StoredScram;
 import dev.agora.core.session.Sessions;
 import dev.agora.core.store.ChangeListener;
 import dev.agora.core.store.Store;
-import dev.agora.core.store.remote.StoreUnreachableException;
 import dev.agora.core.store.row.BlockChange;
 import dev.agora.core.store.write.OperationWriter;
 import dev.agora.core.wire.acme.ChallengeService;
@@ -144,7 +143,7 @@ public final class NodeSecurity implements ChangeListener {
         CertificateAdmin certificateAdmin = new CertificateAdmin(
                 certificates,
                 stored,
-                new CertificateRenewal(config.acme(), orders, parts.writer, relay::publish),
+                closing.add("orders", new CertificateRenewal(config.acme(), orders, parts.writer, relay::publish)),
                 shownByNodes(certificates, parts, sources),
                 sources.clock(),
                 config.cluster().key().isPresent());
@@ -258,17 +257,15 @@ public final class NodeSecurity implements ChangeListener {
         certificateAdmin.renewal().join(roles);
     }
 
-    /** What an operator should mend about certificates. */
+    /** What an operator should mend about certificates. Does no I/O. */
     public List<String> warnings() {
-        List<String> shown = Stream.concat(certificates.warnings().stream(), jmapCertificates.warnings().stream())
+        return Stream.of(
+                        certificates.warnings().stream(),
+                        jmapCertificates.warnings().stream(),
+                        certificateAdmin.renewal().problem().stream())
+                .flatMap(warnings -> warnings)
                 .distinct()
                 .toList();
-        try {
-            return Stream.concat(shown.stream(), certificateAdmin.renewal().outlook().problem().stream())
-                    .toList();
-        } catch (StoreUnreachableException cutOff) {
-            return shown;
-        }
     }
 
     /** What client listeners take their certificate from. */

@@ -18,14 +18,32 @@ class CertificateRenewalTest {
     @Test
     void stopsWarningOfAFailedOrderWhenNoNamesAreSet(@TempDir Path folder) {
         try (SingleNodeMail node = new SingleNodeMail(folder)) {
-            AcmeRow failed = AcmeRow.newBuilder()
-                    .setFailure(AcmeFailureRow.newBuilder().setCount(1))
-                    .build();
-            node.write(new Command.PutSetting("Acme", RowCodec.seal(failed)));
+            failOrder(node);
 
             assertThat(renewal(node, "mail.example.org").outlook().problem()).isPresent();
             assertThat(renewal(node).outlook().problem()).isEmpty();
         }
+    }
+
+    @Test
+    void tellsOfAFailedOrderWithoutReadingTheStore(@TempDir Path folder) {
+        CertificateRenewal renewal;
+        try (SingleNodeMail node = new SingleNodeMail(folder)) {
+            failOrder(node);
+            renewal = renewal(node, "mail.example.org");
+            renewal.look();
+        }
+
+        renewal.look();
+
+        assertThat(renewal.problem()).get().asString().contains("no new certificate");
+    }
+
+    private static void failOrder(SingleNodeMail node) {
+        AcmeRow failed = AcmeRow.newBuilder()
+                .setFailure(AcmeFailureRow.newBuilder().setCount(1))
+                .build();
+        node.write(new Command.PutSetting("Acme", RowCodec.seal(failed)));
     }
 
     private static CertificateRenewal renewal(SingleNodeMail node, String... names) {
