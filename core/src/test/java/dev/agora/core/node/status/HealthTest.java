@@ -8,11 +8,15 @@ import dev.agora.core.push.TestMembers;
 import dev.agora.core.raft.readiness.Hindrance;
 import dev.agora.core.raft.readiness.Readiness;
 import dev.agora.spi.CoordinatorHealth;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -103,6 +107,21 @@ final class HealthTest {
                     assertThat(found.isNeeded()).isEqualTo(stopsMail);
                     assertThat(found.trouble().orElseThrow()).contains(words);
                 });
+    }
+
+    /** A broker that is down, or a certificate that ends next week, troubles all nodes and stops no mail. */
+    @Test
+    void countsNodesOnTheDashboardByNeededChecksAlone() throws IOException {
+        String dashboard = Files.readString(Path.of("..", "distribution", "src", "main", "grafana", "agora.json"));
+        String needed = health.get().stream()
+                .filter(HealthCheck::isNeeded)
+                .map(HealthCheck::name)
+                .collect(Collectors.joining("|"));
+
+        assertThat(dashboard.lines().filter(line -> line.contains("agora_healthy")))
+                .singleElement()
+                .asString()
+                .contains("check=~\\\"" + needed + "\\\"");
     }
 
     @Test
