@@ -62,7 +62,10 @@ class WebIT {
 
                 page.go("Cluster › Coordinator");
                 page.awaitText("agora-coordinator-nats");
+                page.choose("Redis");
+                page.fill("Auth secret", "meant for Redis");
                 page.choose("NATS");
+                assertThat(page.values()).doesNotContain("meant for Redis");
                 page.fill("Addresses", "127.0.0.1:" + broker.port());
                 page.fill("Auth secret", "for this server alone");
                 page.press("Test connection");

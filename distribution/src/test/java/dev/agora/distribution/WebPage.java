@@ -106,6 +106,12 @@ public final class WebPage implements AutoCloseable {
         page.waitForCondition(() -> page.locator("main h1").count() == 1);
     }
 
+    /** What all fields hold. */
+    String values() {
+        return String.valueOf(
+                page.evaluate("[...document.querySelectorAll('input, textarea')].map(field => field.value)"));
+    }
+
     /** Waits until a text shows. */
     void awaitText(String text) {
         page.getByText(text)

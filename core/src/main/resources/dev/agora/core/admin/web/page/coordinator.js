@@ -150,8 +150,8 @@ export default {
     const type = usable.find(each => each.type === chosen) ?? usable[0];
     const fields = now['@type'] === type.type ? now.fields : {};
     const isMain = property => property.required || property.key in fields || property === type.properties[0] || property.key.startsWith('auth');
-    const main = type.properties.filter(isMain);
-    const more = type.properties.filter(property => !isMain(property));
+    // An input that is drawn again in the same place keeps what was typed. So each property of each kind has a place of its own.
+    const inputs = fits => usable.map(each => (each === type ? each.properties.map(property => (fits(property) ? field(property, fields) : nothing)) : nothing));
     const choose = event => {
       chosen = event.target.value;
       said = nothing;
@@ -172,8 +172,8 @@ export default {
           <small>${each.active ? 'in use' : KINDS[each.type]?.[1] ?? each.jar.split('/').at(-1)}</small></label>`)}</fieldset>
         ${types.list.filter(each => each.broken).map(each => html`<p class="notice">${each.broken}</p>`)}
         <fieldset class="plain" ?disabled=${!mayChange}>
-          ${main.map(property => field(property, fields))}
-          ${more.length === 0 ? nothing : html`<details><summary>More settings</summary><div class="more">${more.map(property => field(property, fields))}</div></details>`}
+          ${inputs(isMain)}
+          ${type.properties.every(isMain) ? nothing : html`<details><summary>More settings</summary><div class="more">${inputs(property => !isMain(property))}</div></details>`}
           <div class="row"><button name="do" value="test">Test connection</button><button class="go" name="do" value="set">Switch all nodes</button></div>
         </fieldset>
       </form>
