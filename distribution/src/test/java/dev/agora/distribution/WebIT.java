@@ -132,7 +132,7 @@ class WebIT {
     }
 
     private static void filtersEvents(WebPage page, ProcessCluster cluster) throws AdminException {
-        page.go("Events");
+        page.goToEventsWithoutAStream();
         page.await("td:nth-child(2):text-matches('^[0-9]+[.][0-9]$')");
         page.fill("Account or words", ProcessCluster.ADDRESS);
         ObjectNode account =

@@ -7,6 +7,7 @@ import com.microsoft.playwright.CDPSession;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Playwright;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.ViewportSize;
@@ -104,6 +105,16 @@ public final class WebPage implements AutoCloseable {
         page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName(name).setExact(true))
                 .click();
         page.waitForCondition(() -> page.locator("main h1").count() == 1);
+    }
+
+    /** Opens the page of events, answers its first request for the stream with none, and waits until it has one. */
+    void goToEventsWithoutAStream() {
+        page.route(
+                "**/events",
+                route -> route.fulfill(new Route.FulfillOptions().setStatus(204)),
+                new Page.RouteOptions().setTimes(1));
+        page.waitForResponse(
+                response -> response.url().endsWith("/events") && response.status() == 200, () -> go("Events"));
     }
 
     /** What all fields hold. */

@@ -44,7 +44,8 @@ const fits = event => [event.kind, ''].includes(wanted.kind) && [String(event.or
 
 /** Follows the events while the page is open. Those that fit the filter stay longer, so that the others do not push them out. */
 function follow(draw) {
-  source ??= new EventSource('events');
+  // A browser tries again when the connection breaks, but not after an answer such as a proxy's 502.
+  if (!source || source.readyState === EventSource.CLOSED) source = new EventSource('events');
   source.onmessage = message => {
     if (isPaused) return;
     const event = JSON.parse(message.data);
