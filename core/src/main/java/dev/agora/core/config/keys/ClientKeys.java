@@ -108,7 +108,7 @@ final class ClientKeys {
                         "smtp.smarthost",
                         KeyType.HOST_PORTS,
                         "",
-                        "Host that takes outgoing mail; without one, users can write to users of this cluster only."));
+                        "The one host that takes outgoing mail, on port 25 unless it names another; without a host, users can write to users of this cluster only."));
     }
 
     private static List<ConfigKey.Row> proxy() {

@@ -105,6 +105,7 @@ public final class ConfigLoader {
         CoordinatorConfig coordinator = coordinator(values, given);
         Optional<TlsFiles> clientTls = relations.clientTls(jmapTls);
         AcmeConfig acme = AcmeSettings.read(values, clientTls.isPresent(), warnings);
+        Optional<HostPort> smarthost = relations.smarthost();
         warnings.addAll(relations.warnings());
         warnings.addAll(WithoutEffect.warnings(given.values()));
         List<EffectiveSetting> effective = effective(
@@ -115,8 +116,6 @@ public final class ConfigLoader {
                         "cluster.bind-port", Integer.toString(cluster.bindPort().number()),
                         "cluster.bus-port", Integer.toString(cluster.busPort().number()),
                         "data.path", dataPath.toString()));
-        Optional<HostPort> smarthost =
-                values.list("smtp.smarthost", HostPort.class).stream().findFirst();
         return new AgoraConfig(
                 cluster,
                 raft(values),

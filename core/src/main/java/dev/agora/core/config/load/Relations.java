@@ -16,6 +16,7 @@ import java.util.Optional;
 /** Derives settings from other settings, and checks the constraints between them. Confined to one load. */
 final class Relations {
     private static final int BUS_PORT_DISTANCE = 1000;
+    private static final int SMTP_PORT = 25;
 
     private final Values values;
     private final List<ConfigProblem> warnings = new ArrayList<>();
@@ -164,6 +165,18 @@ final class Relations {
         return values.list("cluster.seed-nodes", HostPort.class).stream()
                 .distinct()
                 .toList();
+    }
+
+    /** The host that takes outgoing mail, with its port. */
+    Optional<HostPort> smarthost() {
+        List<HostPort> hosts = values.list("smtp.smarthost", HostPort.class);
+        if (hosts.size() > 1) {
+            warnings.add(ConfigProblem.of(
+                    values.raw("smtp.smarthost").orElseThrow(), "only the first host is used; leave the others out"));
+        }
+        return hosts.stream()
+                .findFirst()
+                .map(first -> first.port() == ValueParser.NO_PORT ? new HostPort(first.host(), SMTP_PORT) : first);
     }
 
     /** The data's directory, also when nobody set it. */

@@ -103,6 +103,23 @@ class ConfigLoaderTest {
     }
 
     @Test
+    void takesPort25ForASmarthostWithoutOne() {
+        assertThat(loaded("--smtp.smarthost=mta").smarthost()).hasValue(new HostPort("mta", 25));
+        assertThat(loaded("--smtp.smarthost=mta:587").smarthost()).hasValue(new HostPort("mta", 587));
+    }
+
+    @Test
+    void warnsOfASecondSmarthost() {
+        assertThat(load("--smtp.smarthost=a:25;b:25"))
+                .isInstanceOfSatisfying(
+                        LoadResult.Loaded.class,
+                        loaded -> assertThat(loaded.warnings())
+                                .singleElement()
+                                .asString()
+                                .contains("only the first"));
+    }
+
+    @Test
     void takesCommasInAList() {
         AgoraConfig config = loaded("--encryption-key=" + KEY, "--rpc-advertise-addr=c", "--seed-nodes=a:1, b:2");
 
