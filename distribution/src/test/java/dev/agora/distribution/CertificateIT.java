@@ -11,6 +11,7 @@ import dev.agora.core.runtime.WallClock;
 import dev.agora.spi.TlsMaterial;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -82,6 +83,7 @@ class CertificateIT {
         node.kill();
         node.environment("AGORA_TLS_CERT_PATH", chain.toString());
         node.environment("AGORA_TLS_KEY_PATH", key.toString());
+        Instant jmapEnds = giveJmapAnOlderCertificate(node, folder);
         node.start();
         cluster.awaitCaughtUp(node);
         awaitShown(node, stored);
@@ -90,6 +92,30 @@ class CertificateIT {
 
         for (NodeProcess each : cluster.nodes()) {
             awaitShown(each, renewed);
+        }
+        assertThat(firstEndInMetrics(node)).isEqualTo(jmapEnds);
+    }
+
+    /** Returns when that certificate ends. */
+    private static Instant giveJmapAnOlderCertificate(NodeProcess node, Path folder) throws IOException {
+        Path chain = folder.resolve("jmap-chain.pem");
+        Path key = folder.resolve("jmap-key.pem");
+        write(chain, key, () -> Instant.now().minus(Duration.ofDays(60)));
+        node.environment("AGORA_JMAP_CERT_PATH", chain.toString());
+        node.environment("AGORA_JMAP_KEY_PATH", key.toString());
+        return KeyedChain.of(Files.readString(chain), Files.readString(key)).ends();
+    }
+
+    private static Instant firstEndInMetrics(NodeProcess node) throws IOException {
+        String name = "agora_certificate_expiry_timestamp_seconds ";
+        URI web = URI.create(node.status().orElseThrow().path("webUrl").asText());
+        try (LineConnection prometheus = new LineConnection(web.getPort(), LIMIT)) {
+            prometheus.write("GET /metrics HTTP/1.1\r\nHost: localhost\r\n");
+            String line = prometheus.read();
+            while (!line.startsWith(name)) {
+                line = prometheus.read();
+            }
+            return Instant.ofEpochSecond((long) Double.parseDouble(line.substring(name.length())));
         }
     }
 

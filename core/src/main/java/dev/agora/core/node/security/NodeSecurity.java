@@ -282,10 +282,12 @@ public final class NodeSecurity implements ChangeListener {
 
     /** When the first of all certificates expires that clients may need. */
     public Optional<Instant> firstCertificateEnd() {
-        return certificates.firstEnd();
+        return Stream.of(certificates, jmapCertificates)
+                .flatMap(each -> each.firstEnd().stream())
+                .min(Instant::compareTo);
     }
 
-    /** The same for JMAP. */
+    /** What JMAP takes its certificate from. */
     public TlsContextSource jmapTls() {
         return jmapCertificates.context();
     }
