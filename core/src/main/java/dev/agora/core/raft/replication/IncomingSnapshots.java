@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.apache.ratis.proto.RaftProtos.FileChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
@@ -101,9 +102,13 @@ public final class IncomingSnapshots {
             throw new IOException("the transfer " + chunk.getRequestId() + " of a snapshot is over");
         }
         InstallSnapshotReplyProto reply = ratis.apply(request);
+        boolean isTaken = reply.getResult() == InstallSnapshotResult.SUCCESS;
         if (chunk.getDone()) {
+            if (isTaken) {
+                syncInstalled(folder.resolveSibling("sm").resolve(target.getFileName()), chunk);
+            }
             discard(folder);
-        } else if (reply.getResult() == InstallSnapshotResult.SUCCESS) {
+        } else if (isTaken) {
             for (FileChunkProto part : chunk.getFileChunksList()) {
                 if (part.getDone()) {
                     keep(target.resolve(Path.of(part.getFilename()).getFileName()), transfer);
@@ -164,6 +169,16 @@ public final class IncomingSnapshots {
         if (transfer.offer.containsStamps(name)) {
             Files.createLink(transfer.whole.resolve(stamped(transfer.offer, name)), file);
         }
+    }
+
+    /** Ratis has moved the snapshot into a new folder {@code sm}, and syncs nothing. The files of earlier chunks are on disk already. */
+    private static void syncInstalled(Path snapshot, SnapshotChunkProto last) throws IOException {
+        for (FileChunkProto part : last.getFileChunksList()) {
+            DurableFiles.sync(snapshot.resolve(Path.of(part.getFilename()).getFileName()));
+        }
+        DurableFiles.sync(snapshot);
+        DurableFiles.syncParent(snapshot);
+        DurableFiles.syncParent(Objects.requireNonNull(snapshot.getParent()));
     }
 
     private void discard(Path folder) throws IOException {
