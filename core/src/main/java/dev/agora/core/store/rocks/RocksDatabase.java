@@ -13,6 +13,8 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -46,6 +48,7 @@ import org.slf4j.LoggerFactory;
 final class RocksDatabase {
     private static final Logger log = LoggerFactory.getLogger(RocksDatabase.class);
     private static final int CLOSED = -1;
+    private static final int END_SECONDS = 5;
     private static final long BLOB_FILE_FROM_BYTES = 4096;
 
     /** The heap's limit follows the memory of the machine or container. On a small one the store takes less too, or the kernel would kill the node. */
@@ -273,6 +276,16 @@ final class RocksDatabase {
         }
     }
 
+    /** Waits a few seconds for the last user of a closed database, who writes its files once more. */
+    void awaitEnd() {
+        if (!ended.copy()
+                .completeOnTimeout(false, END_SECONDS, TimeUnit.SECONDS)
+                .join()) {
+            log.warn("the store is still read {} s after it was closed; it ends with its last reader", END_SECONDS);
+        }
+    }
+
+    private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
     private volatile boolean isClosing;
     private volatile boolean isCollecting;
     private volatile @Nullable String damage; // Set by whoever meets it.
@@ -294,6 +307,7 @@ final class RocksDatabase {
             owned.forEach(RocksDatabase::closeQuietly);
             db.close();
             options.close();
+            ended.complete(true);
         }
     }
 

@@ -382,7 +382,7 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
                 .forEach(at -> moved(at.getKey(), EnumSet.allOf(ChangeType.class), at.getValue()));
     }
 
-    /** Ends it when the last read has ended; idempotent. */
+    /** Ends it when the last read has ended, and waits a few seconds for that; idempotent. */
     @Override
     public void close() {
         if (isClosed) {
@@ -390,6 +390,7 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
         }
         isClosed = true;
         database.close();
+        database.awaitEnd(); // Whoever takes the lock next may move or open the files.
         try {
             directory.close();
         } catch (IOException failed) {

@@ -3,6 +3,7 @@ package dev.agora.core.store.rocks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BlobId;
@@ -29,6 +30,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -51,6 +53,21 @@ class RocksStoreTest {
 
             assertThat(rows(one)).isEqualTo(rows(other)).hasSizeGreaterThan(100);
         }
+    }
+
+    @Test
+    void keepsItsDirectoryUntilTheLastReadHasEnded() throws InterruptedException {
+        RocksStore store = open("store");
+        Thread closer = Thread.ofPlatform().unstarted(store::close);
+
+        Thread.State duringTheRead = store.read(_ -> {
+            closer.start();
+            return await().until(closer::getState, Set.of(Thread.State.WAITING, Thread.State.TERMINATED)::contains);
+        });
+
+        assertThat(duringTheRead).isEqualTo(Thread.State.WAITING);
+        closer.join();
+        assertThatCode(() -> open("store").close()).doesNotThrowAnyException();
     }
 
     @Test
