@@ -72,8 +72,9 @@ public final class Secrets {
     }
 
     private String fromEnvironment(String name) throws UnresolvedException {
-        String value = environment.get(name);
-        if (value == null || value.isEmpty()) {
+        // A secret of Kubernetes, or of an env file, often ends as the file did from which it was made.
+        String value = environment.getOrDefault(name, "").stripTrailing();
+        if (value.isEmpty()) {
             throw new UnresolvedException("the environment variable " + name
                     + " it refers to is not set; set it, or give the value another way");
         }

@@ -327,8 +327,8 @@ class ConfigLoaderTest {
     @Test
     void followsReferencesToSecretsAndNeverPrintsThem() throws IOException {
         file("key", KEY + "\n");
-        Map<String, String> environment = Map.of("THE_KEY", KEY);
-        for (String reference : List.of("env:THE_KEY", "file:key", "%{env:THE_KEY}%", KEY)) {
+        Map<String, String> environment = Map.of("THE_KEY", KEY, "A_LINE", KEY + "\r\n");
+        for (String reference : List.of("env:THE_KEY", "env:A_LINE", "file:key", "%{env:THE_KEY}%", KEY)) {
             LoadResult result = ConfigLoader.load(
                     List.of(
                             "--cluster.key=" + reference,
