@@ -3,6 +3,7 @@ package dev.agora.core.config.load;
 import dev.agora.core.config.Secrets;
 import dev.agora.core.config.keys.ConfigKey;
 import dev.agora.core.config.keys.ConfigKeys;
+import java.util.regex.Pattern;
 
 /**
  * One thing that is wrong or doubtful in the settings.
@@ -13,11 +14,14 @@ import dev.agora.core.config.keys.ConfigKeys;
  * @param message what is wrong and what is allowed
  */
 public record ConfigProblem(String where, String key, String value, String message) {
+    /** A user and a password in an address that may be malformed: it has no scheme, or a blank. */
+    private static final Pattern LOGIN = Pattern.compile("^(\\w+://)?+[^:@]*:.*@");
+
     static ConfigProblem of(RawSetting given, String message) {
         String shown = Secrets.looksSecret(given.name())
                         || ConfigKeys.find(given.name()).map(ConfigKey::secret).orElse(false)
                 ? Secrets.HIDDEN
-                : Secrets.withoutUserInfo(given.value());
+                : LOGIN.matcher(Secrets.withoutUserInfo(given.value())).replaceFirst("$1" + Secrets.HIDDEN + "@");
         return new ConfigProblem(given.origin().toString(), given.name(), shown, message);
     }
 

@@ -57,6 +57,17 @@ final class Relations {
         mailNeedsTrust();
         proxiesAreNamed();
         clusterNeedsKey();
+        urlHasNoLogin("metrics.otlp-url", "; give a login by the variable OTEL_EXPORTER_OTLP_HEADERS");
+        urlHasNoLogin("jmap.url", "");
+        urlHasNoLogin("acme.directory", "");
+    }
+
+    private void urlHasNoLogin(String name, String remedy) {
+        values.raw(name)
+                .filter(raw -> values.find(name, URI.class).isPresent()
+                        && ValueParser.LOGIN.matcher(raw.value()).find())
+                .ifPresent(raw -> warnings.add(
+                        ConfigProblem.of(raw, "its user and password are not used; leave them out" + remedy)));
     }
 
     /** Whoever may speak LMTP puts mail into mailboxes in any name. */

@@ -23,6 +23,8 @@ final class ValueParser {
     private static final int MAX_ENTRIES = 256;
     /** Port of an entry that names none. */
     static final int NO_PORT = 0;
+    /** The scheme of a URL as group 1, and the user and password behind it. */
+    static final Pattern LOGIN = Pattern.compile("^(https?://)[^/?#\\s]*@");
 
     private ValueParser() {}
 
@@ -171,9 +173,10 @@ final class ValueParser {
         return list.isEmpty() || list.size() > MAX_ENTRIES ? Optional.empty() : Optional.of(List.copyOf(list));
     }
 
+    /** Without user and password: no client here sends them, and URLs go into logs and to mail programs. */
     private static Optional<URI> url(String text) {
         try {
-            URI uri = URI.create(text);
+            URI uri = URI.create(LOGIN.matcher(text).replaceFirst("$1"));
             boolean web = "https".equals(uri.getScheme()) || "http".equals(uri.getScheme());
             return web && uri.getHost() != null ? Optional.of(uri) : Optional.empty();
         } catch (IllegalArgumentException malformed) {
