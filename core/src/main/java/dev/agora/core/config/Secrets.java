@@ -89,6 +89,8 @@ public final class Secrets {
                         "the file " + file + " it refers to is larger than " + MAX_SECRET_BYTES + " bytes");
             }
             return EditedFile.read(file).stripTrailing();
+        } catch (EditedFile.NotUtf8Exception other) {
+            throw new UnresolvedException("the file " + file + " it refers to cannot be read: " + other.getMessage());
         } catch (IOException unreadable) {
             throw new UnresolvedException("the file " + file + " it refers to cannot be read ("
                     + unreadable.getClass().getSimpleName() + "); create it, or make it readable for this user");

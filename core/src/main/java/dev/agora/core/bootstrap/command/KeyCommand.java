@@ -6,12 +6,12 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.bootstrap.terminal.CommandFailure;
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.bootstrap.terminal.TextTable;
+import dev.agora.core.config.EditedFile;
 import dev.agora.core.crypto.ClusterKey;
 import dev.agora.core.crypto.KeyFingerprint;
 import dev.agora.core.runtime.RandomSource;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.util.ArrayList;
@@ -93,7 +93,9 @@ final class KeyCommand extends CommandGroup {
             if (key.length > MOST_BYTES) {
                 throw new CommandFailure("a key has at most " + MOST_BYTES + " bytes", ExitCode.USAGE);
             }
-            return new String(key, StandardCharsets.UTF_8).strip();
+            return EditedFile.text(key).strip();
+        } catch (EditedFile.NotUtf8Exception other) {
+            throw new CommandFailure("the key cannot be read: " + other.getMessage(), ExitCode.USAGE);
         } catch (IOException | InvalidPathException unreadable) {
             // Without its name: it may be the key itself.
             throw new CommandFailure(

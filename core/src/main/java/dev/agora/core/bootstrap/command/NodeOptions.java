@@ -10,7 +10,6 @@ import dev.agora.core.admin.PartChannel;
 import dev.agora.core.bootstrap.terminal.CommandFailure;
 import dev.agora.core.bootstrap.terminal.Environment;
 import dev.agora.core.bootstrap.terminal.Settings;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
@@ -122,7 +121,6 @@ class NodeOptions {
             case NoSuchFileException _ -> "there is no file or directory " + message;
             case AccessDeniedException _ -> "this user may not use " + message;
             case FileSystemException _ -> failure.getClass().getSimpleName() + ": " + message;
-            case CharacterCodingException _ -> "it is not in UTF-8";
             default -> message;
         };
     }

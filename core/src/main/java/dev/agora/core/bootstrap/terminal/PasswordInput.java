@@ -1,9 +1,9 @@
 package dev.agora.core.bootstrap.terminal;
 
+import dev.agora.core.config.EditedFile;
 import java.io.ByteArrayOutputStream;
 import java.io.Console;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -34,11 +34,11 @@ public final class PasswordInput {
                 }
                 line.write(next);
             }
+            String text = EditedFile.text(line.toByteArray());
+            return text.endsWith("\r") ? text.substring(0, text.length() - 1) : text;
         } catch (IOException unreadable) {
-            throw new CommandFailure("standard input cannot be read: " + unreadable);
+            throw new CommandFailure("standard input cannot be read: " + unreadable.getMessage());
         }
-        String text = line.toString(StandardCharsets.UTF_8);
-        return text.endsWith("\r") ? text.substring(0, text.length() - 1) : text;
     }
 
     private static String asked() {

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.agora.core.config.EditedFile;
 import dev.agora.core.config.Origin;
 import java.io.IOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -47,7 +46,7 @@ final class FileSource {
                     "cannot be read as " + (toml ? "TOML" : "YAML")
                             + "; check the quotes, brackets and indentation here"
                             + (toml ? ", and that no key is given twice" : "")));
-        } catch (CharacterCodingException encoded) {
+        } catch (EditedFile.NotUtf8Exception encoded) {
             reading.problems.add(problem(shownName, 0, "is not in UTF-8; save it in that encoding"));
         } catch (IOException unreadable) {
             reading.problems.add(problem(
