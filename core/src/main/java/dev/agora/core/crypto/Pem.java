@@ -17,6 +17,8 @@ public final class Pem {
     private static final Pattern KEY_BLOCK = Pattern.compile(
             "-----BEGIN ([A-Z ]*(?:PRIVATE KEY|PARAMETERS))-----.*?-----END \\1-----\\s*", Pattern.DOTALL);
 
+    private static final Pattern BOUNDARY = Pattern.compile("-----(?:BEGIN|END) [A-Z0-9 ]+-----");
+
     private Pem() {}
 
     /** A block with that label, such as {@code CERTIFICATE}. */
@@ -32,7 +34,7 @@ public final class Pem {
      * @throws IllegalArgumentException when there is none, or it is encrypted or damaged; the message says the remedy
      */
     public static byte[] privateKey(String text) {
-        try (PEMParser blocks = new PEMParser(new StringReader(text))) {
+        try (PEMParser blocks = new PEMParser(new StringReader(tidy(text)))) {
             for (Object block = blocks.readObject(); block != null; block = blocks.readObject()) {
                 if ((block instanceof PEMKeyPair pair ? pair.getPrivateKeyInfo() : block)
                         instanceof PrivateKeyInfo key) {
@@ -49,6 +51,11 @@ public final class Pem {
 
     /** A text without the blocks of private keys and their parameters. */
     public static String withoutKeys(String text) {
-        return KEY_BLOCK.matcher(text).replaceAll("");
+        return tidy(KEY_BLOCK.matcher(text).replaceAll(""));
+    }
+
+    /** Gives each boundary a line of its own, as the parsers need it. Files that were joined may lack a line end, or have a byte order mark between them. */
+    private static String tidy(String text) {
+        return BOUNDARY.matcher(text).replaceAll("\n$0\n");
     }
 }

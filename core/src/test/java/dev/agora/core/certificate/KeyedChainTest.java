@@ -139,6 +139,17 @@ class KeyedChainTest {
         assertThat(chain.chainPem()).isEqualTo(made.own() + made.middle() + made.root());
     }
 
+    /** Files that were joined by {@code cat}: with byte order marks, without a last line end, or pasted with blanks. */
+    @ParameterizedTest
+    @ValueSource(strings = {"\r\n\uFEFF", "", " \n", "\n  "})
+    void readsEachBlockWhateverStandsBetweenThem(String between) throws Exception {
+        TestChain made = TestChain.of("EC", NOW);
+        String all = String.join(between, made.own().strip(), made.middle().strip(), made.key());
+
+        assertThat(KeyedChain.of(all, made.key()).chainPem()).isEqualTo(made.own() + made.middle());
+        assertThat(KeyedChain.of(all, all).keyPem()).isEqualTo(made.key());
+    }
+
     @Test
     void namesTheIssuerThatAChainLacks() throws Exception {
         TestChain made = TestChain.of("EC", NOW);
