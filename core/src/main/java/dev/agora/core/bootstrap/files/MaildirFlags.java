@@ -11,11 +11,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Flags in a Maildir's file names: capitals for those that all know, {@code a} to {@code z} for the folder's keywords in {@code dovecot-keywords}. */
 final class MaildirFlags {
     private static final String FILE = "dovecot-keywords";
     private static final int LETTERS = 26;
+    /** Windows allows no colon: mail programs write {@code ;} or {@code !} for it, and programs that copy files one of the others. */
+    private static final Pattern INFO = Pattern.compile(".+(?:[:;!\\uF022\\uF03A]|%3A|_(?=2,[A-Za-z]*$))2,(.*)");
+
     private static final Map<Character, String> CAPITALS = new TreeMap<>(Map.of(
             'D', "\\Draft", 'F', "\\Flagged", 'P', "$Forwarded", 'R', "\\Answered", 'S', "\\Seen", 'T', "\\Deleted"));
 
@@ -62,12 +67,11 @@ final class MaildirFlags {
         return new MaildirFlags(keywords);
     }
 
-    /** The flags that a file name has behind {@code :2,}; other software writes {@code ;} or {@code !} for the colon. */
+    /** The flags that a file name has behind {@code :2,}. */
     List<String> of(String fileName) {
         List<String> flags = new ArrayList<>();
-        int info = fileName.lastIndexOf("2,");
-        boolean hasInfo = info > 0 && ":;!".indexOf(fileName.charAt(info - 1)) >= 0;
-        for (char letter : (hasInfo ? fileName.substring(info + 2) : "").toCharArray()) {
+        Matcher info = INFO.matcher(fileName);
+        for (char letter : (info.matches() ? info.group(1) : "").toCharArray()) {
             int number = letter - 'a';
             if (number >= 0 && number < keywords.size() && !keywords.get(number).isEmpty()) {
                 flags.add(keywords.get(number));

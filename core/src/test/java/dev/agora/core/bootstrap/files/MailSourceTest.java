@@ -210,6 +210,17 @@ class MailSourceTest {
                 .containsExactlyInAnyOrder("[INBOX]", "[Büro+1]", "[Entwürfe]", "[Café]");
     }
 
+    /** Windows allows no colon, so programs that copy files put something else in its place. */
+    @Test
+    void readsFlagsWhateverStandsForTheColon() {
+        for (String colon : List.of(":", ";", "_", "%3A", "\uF022", "\uF03A")) {
+            assertThat(MaildirFlags.none().of("1.host,S=12,W=14" + colon + "2,FS"))
+                    .as(colon)
+                    .containsExactly("\\Flagged", "\\Seen");
+        }
+        assertThat(MaildirFlags.none().of("1.mail_2,S=12")).isEmpty();
+    }
+
     @Test
     void unpacksGzipAndTellsOfEachFileThatIsNoMail() throws IOException {
         put("M/cur/1,S=5,W=6!2,S", gzip("A: b\n"));
