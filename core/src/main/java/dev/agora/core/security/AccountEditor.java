@@ -27,6 +27,6 @@ public interface AccountEditor {
     /** Gives the account a role in the administration, or takes it away. */
     WriteResult<AccountId> setRole(AdminRole role);
 
-    /** Deletes the account with its mail. Its sessions end on all nodes. Refused when the account was named by an alias. */
+    /** Deletes the account with its mail. Its sessions end on all nodes. */
     WriteResult<AccountId> delete();
 }

@@ -3,6 +3,7 @@ package dev.agora.core.security;
 import dev.agora.core.mail.WriteResult;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Listing;
+import dev.agora.core.store.row.StoredAccount;
 import java.util.List;
 import java.util.Optional;
 
@@ -11,10 +12,13 @@ public interface AccountService {
     /** Creates an account with an INBOX; {@code address} is {@code user@domain}. */
     WriteResult<AccountId> add(String address, String password);
 
-    /** Changes the account that has this address or alias. */
+    /** The account with this address. An alias is refused, here and by {@link #edit} and {@link #share}: see {@link NamedAccounts}. */
+    WriteResult<StoredAccount> find(String address);
+
+    /** Changes the account that has this address. */
     AccountEditor edit(String address);
 
-    /** Lets the user {@code with} use the account too, or ends that. An account that is named by an alias is not shared. */
+    /** Lets the user {@code with} use the account too, or ends that. */
     WriteResult<AccountId> share(String address, String with, Sharing sharing);
 
     /** The access that another user has to an account. */

@@ -14,7 +14,6 @@ import dev.agora.core.store.row.StoredObject;
 import dev.agora.core.store.write.OperationWriter;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -66,15 +65,9 @@ public record AppPasswords(Store store, OperationWriter writer, Sources sources)
     }
 
     private <T> WriteResult<T> withAccount(String address, Function<AccountId, WriteResult<T>> work) {
-        if (!writer.catchUp()) {
-            return new WriteResult.Unavailable<>(
-                    "this node cannot confirm with the others which app passwords there are: try again");
-        }
-        return store.read(reads -> reads.account(address.toLowerCase(Locale.ROOT)))
-                .map(account -> work.apply(account.id()))
-                .orElseGet(() -> new WriteResult.Refused<>(
-                        WriteResult.Reason.NOT_FOUND,
-                        "there is no account '" + address + "'; 'agora account list' shows all"));
+        return new NamedAccounts(store, writer)
+                .find(address)
+                .then(found -> work.apply(found.value().id()));
     }
 
     private List<StoredObject> objects(AccountId account) {

@@ -123,9 +123,12 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
 
     @Override
     public WriteResult<AccountId> share(String address, String with, Sharing sharing) {
-        return writer.catchUp()
-                ? new Shares(store, writer).set(lower(address), lower(with), sharing)
-                : accountsUnconfirmed();
+        return find(address).then(owner -> new Shares(store, writer).set(owner.value(), lower(with), sharing));
+    }
+
+    @Override
+    public WriteResult<StoredAccount> find(String address) {
+        return new NamedAccounts(store, writer).find(address);
     }
 
     @Override
@@ -341,10 +344,6 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
                 : hash;
     }
 
-    private static WriteResult<AccountId> accountsUnconfirmed() {
-        return new WriteResult.Unavailable<>("this node cannot confirm with the others which accounts there are");
-    }
-
     private static WriteResult<AccountId> answer(CommitOutcome<Applied> outcome) {
         return Writes.answer(outcome, result -> ((OperationResult.AccountChanged) result).account());
     }
@@ -413,58 +412,47 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
 
         @Override
         public WriteResult<AccountId> setPassword(String password) {
-            return withHash(address, password, hash -> answer(write(new Command.SetPassword(address, hash))));
+            return withHash(address, password, hash -> change(_ -> new Command.SetPassword(address, hash)));
         }
 
         @Override
         public WriteResult<AccountId> setEnabled(boolean isEnabled) {
-            return answer(write(new Command.SetEnabled(address, isEnabled)));
+            return change(_ -> new Command.SetEnabled(address, isEnabled));
         }
 
         @Override
         public WriteResult<AccountId> setQuota(long octets) {
-            return answer(write(new Command.SetQuota(address, octets)));
+            return change(_ -> new Command.SetQuota(address, octets));
         }
 
         @Override
         public WriteResult<AccountId> setAlias(String alias, boolean isPresent) {
             return isPresent && !isAddress(alias)
                     ? new WriteResult.Refused<>(WriteResult.Reason.INVALID, notAnAddress(alias))
-                    : answer(write(new Command.SetAlias(address, lower(alias), isPresent)));
+                    : change(_ -> new Command.SetAlias(address, lower(alias), isPresent));
         }
 
         @Override
         public WriteResult<AccountId> setRole(AdminRole role) {
-            if (!writer.catchUp()) {
-                return accountsUnconfirmed();
-            }
-            Optional<StoredAccount> account = store.read(reads -> reads.account(address));
-            if (account.isEmpty()) {
-                return new WriteResult.Refused<>(
-                        expected == null ? WriteResult.Reason.NOT_FOUND : WriteResult.Reason.OTHER_STATE,
-                        "there is no account '" + address + "'");
-            }
-            AccountId id = account.get().id();
-            ObjectChange change = new ObjectChange(ObjectChange.ONLY, Optional.of(role.encode()));
-            return Writes.answer(write(new Command.SetObjects(id, ObjectKind.ADMIN_ROLE, List.of(change))), _ -> id);
+            ObjectChange object = new ObjectChange(ObjectChange.ONLY, Optional.of(role.encode()));
+            return change(id -> new Command.SetObjects(id, ObjectKind.ADMIN_ROLE, List.of(object)));
         }
 
         @Override
         public WriteResult<AccountId> delete() {
-            if (!writer.catchUp()) {
-                return accountsUnconfirmed();
-            }
-            String own = store.read(reads -> reads.account(address))
-                    .map(StoredAccount::address)
-                    .orElse(address);
-            if (!own.equals(address)) {
+            return change(_ -> new Command.DeleteAccount(address));
+        }
+
+        private WriteResult<AccountId> change(Function<AccountId, Command> command) {
+            WriteResult<AccountId> found = find(address).map(StoredAccount::id);
+            if (expected != null
+                    && found instanceof WriteResult.Refused<AccountId> refused
+                    && refused.reason() == WriteResult.Reason.NOT_FOUND) {
                 return new WriteResult.Refused<>(
-                        WriteResult.Reason.INVALID,
-                        address + " is an alias of " + own + ", so nothing was deleted: name the account itself,"
-                                + " or take the alias away with 'agora account alias " + own + " " + address
-                                + " --remove'");
+                        WriteResult.Reason.OTHER_STATE,
+                        "somebody else has deleted the account " + address + " meanwhile");
             }
-            return answer(write(new Command.DeleteAccount(address)));
+            return found.then(id -> Writes.answer(write(command.apply(id.value())), _ -> id.value()));
         }
 
         private CommitOutcome<Applied> write(Command command) {

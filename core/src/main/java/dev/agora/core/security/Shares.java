@@ -19,24 +19,15 @@ import java.util.Optional;
 
 /** Lets users use the accounts of others. May block. Safe for all threads. */
 record Shares(Store store, OperationWriter writer) {
-    /** Sets what {@code with} may do with {@code address}. Both are in lower case, and the store has caught up. */
-    WriteResult<AccountId> set(String address, String with, Sharing sharing) {
-        Optional<StoredAccount> owner = store.read(reads -> reads.account(address));
+    /** Sets what the user who logs in as {@code with}, in lower case, may do with an account. The store has caught up. */
+    WriteResult<AccountId> set(StoredAccount owner, String with, Sharing sharing) {
+        String address = owner.address();
+        AccountId shared = owner.id();
         Optional<StoredAccount> user = store.read(reads -> reads.account(with));
-        if (owner.isEmpty()
-                || user.isEmpty()
-                || owner.get().id().equals(user.get().id())) {
+        if (user.isEmpty() || shared.equals(user.get().id())) {
             return new WriteResult.Refused<>(
                     WriteResult.Reason.NOT_FOUND, "there are no two accounts " + address + " and " + with);
         }
-        String own = owner.get().address();
-        if (sharing != Sharing.NONE && !own.equals(address)) {
-            return new WriteResult.Refused<>(
-                    WriteResult.Reason.INVALID,
-                    address + " is an alias of " + own + ", so nothing was shared: name the account itself if " + with
-                            + " may read all its mail");
-        }
-        AccountId shared = owner.get().id();
         List<Long> present = store.read(reads -> reads.objects(user.get().id(), ObjectKind.SHARED_ACCOUNT)).stream()
                 .filter(object -> SharedAccount.decode(object.value()).owner().equals(shared))
                 .map(StoredObject::id)

@@ -25,6 +25,11 @@ final class AdminWrites {
         };
     }
 
+    /** The value of a result for which nothing was written. */
+    static <T> T found(WriteResult<T> result) throws AdminException {
+        return done(result, "try again").value();
+    }
+
     /** Changes the Raft group; the reason of a failure becomes the error. */
     static void changeGroup(GroupChange change) throws AdminException {
         try {

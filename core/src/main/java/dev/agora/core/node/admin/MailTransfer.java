@@ -16,6 +16,7 @@ import dev.agora.core.mail.importing.MessageImport.Incoming;
 import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.UidSet;
+import dev.agora.core.security.NamedAccounts;
 import dev.agora.core.store.row.StoredAccount;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -25,7 +26,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -156,14 +156,7 @@ final class MailTransfer {
     }
 
     private StoredAccount account(JsonNode arguments) throws AdminException {
-        String address = AdminHandler.required(arguments, "address").toLowerCase(Locale.ROOT);
-        if (!target.writer().catchUp()) {
-            throw new AdminException("this node cannot confirm with the others that it has all mail;"
-                    + " 'agora cluster status' says why");
-        }
-        return target.store()
-                .read(reads -> reads.account(address))
-                .orElseThrow(() -> new AdminException(
-                        "there is no account '" + address + "'; make it with 'agora account add " + address + "'"));
+        String address = AdminHandler.required(arguments, "address");
+        return AdminWrites.found(new NamedAccounts(target.store(), target.writer()).find(address));
     }
 }

@@ -69,7 +69,7 @@ public record TokenAdmin(
     }
 
     private LoginOutcome.Accepted vouch(String address) throws AdminException {
-        return switch (accounts.vouch(address)) {
+        return switch (accounts.vouch(AdminWrites.found(accounts.find(address)).address())) {
             case LoginOutcome.Accepted accepted -> accepted;
             case LoginOutcome.Denied _ ->
                 throw new AdminException("there is no account " + address

@@ -15,9 +15,11 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Listing;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
+import dev.agora.core.runtime.Sources;
 import dev.agora.core.security.AccountEditor;
 import dev.agora.core.security.AccountService;
 import dev.agora.core.security.AdminRole;
+import dev.agora.core.security.AppPasswords;
 import dev.agora.core.store.command.Command;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -77,7 +79,7 @@ class AccountAdminTest {
         node.accounts.add("bob@example.org", "a good password");
 
         call("setAlias", first);
-        call("setRole", read().put("address", "Info@example.org"));
+        call("setRole", read().put("address", "Ada@example.org"));
         call("setQuota", first.putNull("ifInState"));
 
         assertThat(ada())
@@ -94,6 +96,22 @@ class AccountAdminTest {
                 .hasMessageContainingAll("is an alias of " + ADA, "--remove");
 
         assertThat(ada().aliases()).containsExactly("info@example.org");
+    }
+
+    @Test
+    void changesNoAccountThatIsNamedByItsAlias() throws AdminException {
+        call("setAlias", read());
+        AccountService.Account before = ada();
+
+        for (String method : List.of("setPassword", "disable", "enable", "setQuota", "setAlias", "setRole")) {
+            assertThatThrownBy(() -> call(method, read().put("address", "Info@example.org")), method)
+                    .hasMessageContaining("is an alias of " + ADA);
+        }
+        assertThat(new AppPasswords(node.store, node.writer, Sources.system()).add("info@example.org", "phone"))
+                .asString()
+                .contains("is an alias of " + ADA);
+
+        assertThat(ada()).isEqualTo(before);
     }
 
     @Test

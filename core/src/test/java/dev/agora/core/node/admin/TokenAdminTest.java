@@ -59,7 +59,18 @@ final class TokenAdminTest {
         assertThatThrownBy(() -> issue(true)).hasMessageContaining("agora account role " + ADA);
     }
 
+    @Test
+    void refusesATokenForAnAlias() {
+        node.accounts.edit(ADA).setAlias("info@example.org", true);
+
+        assertThatThrownBy(() -> issue("info@example.org", false)).hasMessageContaining("is an alias of " + ADA);
+    }
+
     private String issue(boolean isForAdministration) throws AdminException {
+        return issue(ADA, isForAdministration);
+    }
+
+    private String issue(String address, boolean isForAdministration) throws AdminException {
         SignIn signIn = new SignIn(
                 node.accounts,
                 tokens,
@@ -69,7 +80,7 @@ final class TokenAdminTest {
         return new TokenAdmin(node.accounts, tokens, signIn, Optional::empty)
                 .token(JsonNodeFactory.instance
                         .objectNode()
-                        .put("address", ADA)
+                        .put("address", address)
                         .put("days", 1)
                         .put("admin", isForAdministration))
                 .asText();
