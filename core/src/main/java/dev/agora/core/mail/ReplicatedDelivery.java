@@ -4,6 +4,7 @@ import dev.agora.core.mime.HeaderBlock;
 import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.CommitOutcome;
+import dev.agora.core.model.DomainSpelling;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.Store;
@@ -195,7 +196,9 @@ public final class ReplicatedDelivery implements DeliveryService {
     }
 
     private Optional<AccountId> account(String name) {
-        return store.read(reads -> reads.account(name).map(StoredAccount::id));
+        return store.read(reads -> reads.account(name)
+                .or(() -> DomainSpelling.other(name).flatMap(reads::account))
+                .map(StoredAccount::id));
     }
 
     private static boolean hasControl(String text) {

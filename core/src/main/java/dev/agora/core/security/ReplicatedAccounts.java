@@ -6,6 +6,7 @@ import dev.agora.core.mail.WriteResult;
 import dev.agora.core.mail.Writes;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.CommitOutcome;
+import dev.agora.core.model.DomainSpelling;
 import dev.agora.core.model.Freshness;
 import dev.agora.core.model.Listing;
 import dev.agora.core.model.ObjectChange;
@@ -112,8 +113,20 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
 
     @Override
     public WriteResult<AccountId> add(String address, String password) {
-        return withHash(
-                address, password, hash -> answer(writer.write(new Command.CreateAccount(lower(address), hash))));
+        Function<String, WriteResult<AccountId>> create =
+                hash -> answer(writer.write(new Command.CreateAccount(lower(address), hash)));
+        return takenSpelling(address, "").orElseGet(() -> withHash(address, password, create));
+    }
+
+    /** Refuses an address whose mail goes to another account than {@code owner}, because that one has it in the other spelling of its domain. */
+    private Optional<WriteResult<AccountId>> takenSpelling(String address, String owner) {
+        return DomainSpelling.other(lower(address))
+                .filter(other -> store.read(reads -> reads.account(other))
+                        .filter(account -> !account.address().equals(owner))
+                        .isPresent())
+                .map(other -> new WriteResult.Refused<>(
+                        WriteResult.Reason.EXISTS,
+                        "'" + address + "' is another spelling of '" + other + "', which an account has already"));
     }
 
     @Override
@@ -427,9 +440,12 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
 
         @Override
         public WriteResult<AccountId> setAlias(String alias, boolean isPresent) {
-            return isPresent && !isAddress(alias)
-                    ? new WriteResult.Refused<>(WriteResult.Reason.INVALID, notAnAddress(alias))
-                    : change(_ -> new Command.SetAlias(address, lower(alias), isPresent));
+            if (isPresent && !isAddress(alias)) {
+                return new WriteResult.Refused<>(WriteResult.Reason.INVALID, notAnAddress(alias));
+            }
+            return takenSpelling(alias, address)
+                    .filter(_ -> isPresent)
+                    .orElseGet(() -> change(_ -> new Command.SetAlias(address, lower(alias), isPresent)));
         }
 
         @Override

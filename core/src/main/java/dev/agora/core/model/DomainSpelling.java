@@ -1,0 +1,33 @@
+package dev.agora.core.model;
+
+import java.net.IDN;
+import java.util.Optional;
+
+/** Turns the domain of an address from Unicode into ASCII ({@code xn--}), or back. Pure. Source: RFC 5890 §2.3.2.1. */
+public final class DomainSpelling {
+    private DomainSpelling() {}
+
+    /**
+     * The same address with the other spelling of its domain. Empty when there is none, and when that spelling does not lead back: the JDK's rules of
+     * 2003 turn faß.example into fass.example, which is another domain today.
+     *
+     * @param address in lower case
+     */
+    public static Optional<String> other(String address) {
+        int begin = address.lastIndexOf('@') + 1;
+        String domain = address.substring(begin);
+        try {
+            String other = turn(domain);
+            return !other.equals(domain) && turn(other).equals(domain)
+                    ? Optional.of(address.substring(0, begin) + other)
+                    : Optional.empty();
+        } catch (IllegalArgumentException noDomain) {
+            return Optional.empty();
+        }
+    }
+
+    private static String turn(String domain) {
+        String ascii = IDN.toASCII(domain, IDN.ALLOW_UNASSIGNED);
+        return ascii.equals(domain) ? IDN.toUnicode(domain, IDN.ALLOW_UNASSIGNED) : ascii;
+    }
+}

@@ -1,0 +1,71 @@
+package dev.agora.core.mail;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.agora.core.mail.DeliveryService.Resolution;
+import dev.agora.core.model.AccountId;
+import dev.agora.core.store.command.Command;
+import dev.agora.core.store.command.OperationResult;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A domain has one spelling in Unicode and one in ASCII (RFC 5890 §2.3.2.1), and an MTA may send either. */
+class InternationalDomainTest {
+    private SingleNodeMail node;
+
+    @BeforeEach
+    void start(@TempDir Path folder) {
+        node = new SingleNodeMail(folder);
+    }
+
+    @AfterEach
+    void stop() {
+        node.close();
+    }
+
+    @Test
+    void deliversToEitherSpellingAndPrefersTheExactOne() {
+        AccountId ann = create("ann@bücher.example");
+        AccountId bob = create("bob@xn--bcher-kva.example");
+
+        assertThat(owner("Ann+shop@XN--bcher-kva.example")).isEqualTo(ann);
+        assertThat(owner("bob@BÜCHER.example")).isEqualTo(bob);
+
+        AccountId twin = create("ann@xn--bcher-kva.example"); // As an earlier version allowed.
+        assertThat(owner("ann@xn--bcher-kva.example")).isEqualTo(twin);
+        assertThat(owner("ann@bücher.example")).isEqualTo(ann);
+    }
+
+    @Test
+    void takesNoOtherDomainForASpelling() {
+        create("ann@fass.example");
+
+        assertThat(node.delivery.resolve("ann@faß.example")).isInstanceOf(Resolution.NoSuchUser.class);
+        assertThat(node.delivery.resolve("ann@ü..example")).isInstanceOf(Resolution.NoSuchUser.class);
+    }
+
+    @Test
+    void givesTheOtherSpellingToNoOtherAccount() {
+        String other = "ann@xn--bcher-kva.example";
+        create("ann@bücher.example");
+        create("bob@example.org");
+
+        assertThat(node.accounts.add(other, "a password")).asString().contains("Refused", "ann@bücher.example");
+        assertThat(node.accounts.edit("bob@example.org").setAlias(other, true)).isInstanceOf(WriteResult.Refused.class);
+        assertThat(node.accounts.edit("ann@bücher.example").setAlias(other, true))
+                .isInstanceOf(WriteResult.Done.class);
+    }
+
+    private AccountId create(String address) {
+        return ((OperationResult.AccountChanged) node.write(new Command.CreateAccount(address, "hash"))).account();
+    }
+
+    private AccountId owner(String address) {
+        Resolution resolution = node.delivery.resolve(address);
+        assertThat(resolution).isInstanceOf(Resolution.Found.class);
+        return ((Resolution.Found) resolution).recipient().account();
+    }
+}
