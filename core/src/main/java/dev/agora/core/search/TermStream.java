@@ -56,7 +56,8 @@ final class TermStream extends TokenStream {
         if (text.length < length + 2 || text.length > USUAL_CHARACTERS) {
             text = new char[Math.max(length + 2, Math.min(2 * length, USUAL_CHARACTERS))];
         }
-        next.getChars(0, length, text, 0);
+        // A capital sigma becomes σ also at the end of a word.
+        next.replace('ς', 'σ').getChars(0, length, text, 0);
         Arrays.fill(text, length, length + 2, ' ');
         at = 0;
         foreign = null;

@@ -57,6 +57,12 @@ final class TermStreamTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"ΤΗΣ, της", "ΤΗΣ数, της数"})
+    void makesOneTermOfAGreekWordInEitherCase(String capitals, String small) {
+        assertThat(Terms.of(capitals)).isEqualTo(Terms.of(small));
+    }
+
     @Test
     void cutsRunsOfLettersThatAreTooLong() {
         String letters = "a".repeat(2 * TermStream.LONGEST + 5);
@@ -70,7 +76,8 @@ final class TermStreamTest {
         List<Terms.Term> terms = new ArrayList<>();
         StandardTokenizer words = new StandardTokenizer();
         words.setMaxTokenLength(TermStream.LONGEST);
-        words.setReader(new StringReader(text + " ")); // It drops a text that ends in half a character.
+        // Lucene drops a text that ends in half a character, and keeps the two small sigmas apart.
+        words.setReader(new StringReader(text.replace('ς', 'σ') + " "));
         try (TokenStream stream = new ASCIIFoldingFilter(new LowerCaseFilter(words))) {
             CharTermAttribute term = stream.addAttribute(CharTermAttribute.class);
             OffsetAttribute place = stream.addAttribute(OffsetAttribute.class);

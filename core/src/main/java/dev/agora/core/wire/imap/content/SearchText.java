@@ -96,7 +96,8 @@ final class SearchText {
         return BLANKS.matcher(folded(text)).replaceAll(" ");
     }
 
+    /** A capital sigma has another small form at the end of a word, and a search text may end within a word. */
     private static String folded(String text) {
-        return text.toLowerCase(Locale.ROOT);
+        return text.toLowerCase(Locale.ROOT).replace('ς', 'σ');
     }
 }

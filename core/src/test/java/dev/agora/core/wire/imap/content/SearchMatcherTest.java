@@ -186,6 +186,16 @@ class SearchMatcherTest {
         assertThat(matches(keys)).as(keys).isFalse();
     }
 
+    /** The small form of a capital sigma depends on whether a word ends there. */
+    @ParameterizedTest
+    @ValueSource(strings = {"SUBJECT \"ΛΟΓΑΡΙΑΣ\"", "SUBJECT \"τησ\"", "BODY \"ΛΟΓΑΡΙΑΣ\""})
+    void takesBothSmallSigmasForOneLetter(String keys) {
+        byte[] greek = "Subject: ΛΟΓΑΡΙΑΣΜΟΣ της\r\n\r\nΛΟΓΑΡΙΑΣΜΟΣ".getBytes(StandardCharsets.UTF_8);
+
+        assertThat(matches(keys, () -> MessageContent.of(MessageBytes.of(greek))))
+                .isTrue();
+    }
+
     @Test
     void loadsTheMessageOnlyWhenAKeyNeedsIt() {
         matches("UNSEEN FROM bob");
