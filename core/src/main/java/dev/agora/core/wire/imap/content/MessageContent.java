@@ -23,6 +23,11 @@ public final class MessageContent {
     private @Nullable MessageBytes bytes;
     private @Nullable MimePart root;
 
+    /** The part that was decoded last. A client may fetch it in pieces, and its decoder then goes on where it stopped. */
+    private List<Integer> decodedPath = List.of();
+
+    private Optional<Slice> decoded = Optional.empty();
+
     private MessageContent(@Nullable Summary summary, Supplier<MessageBytes> source) {
         this.summary = summary;
         this.source = source;
@@ -116,9 +121,14 @@ public final class MessageContent {
 
     /** The octets of a part that is decodable without its transfer encoding; of the message as it is when no part is named (RFC 3516). */
     public Optional<Slice> binary(List<Integer> path) {
-        return path.isEmpty()
-                ? Optional.of(Slice.of(message()))
-                : part(path).flatMap(part -> view(part).decoded());
+        if (path.isEmpty()) {
+            return Optional.of(Slice.of(message()));
+        }
+        if (!path.equals(decodedPath)) {
+            decoded = part(path).flatMap(part -> view(part).decoded());
+            decodedPath = path;
+        }
+        return decoded;
     }
 
     /** Number of octets that {@link #binary} gives; 0 when there is no such part. */

@@ -11,6 +11,7 @@ import dev.agora.core.wire.imap.decode.RawCommand;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -75,6 +76,19 @@ class StreamedFetchTest {
 
         assertThat(out.size()).isLessThan(300_000);
         assertThat(sent[0] + out.size()).isGreaterThan(256 * 20_000);
+    }
+
+    /** The first line is wiped out between two pieces: a decoder that began anew would count other offsets. */
+    @Test
+    void decodesOnwardsWhenAPartIsFetchedInPieces() {
+        String header = "Content-Transfer-Encoding: base64\r\n\r\n";
+        byte[] message = Samples.bytes(header + "QUJD\r\n" + "REVGR0hJ\r\n".repeat(30_000));
+        MessageContent content = MessageContent.of(MessageBytes.of(message));
+
+        assertThat(content.binary(List.of(1)).orElseThrow().range(0, 3)).hasToString("ABC");
+        Arrays.fill(message, header.length(), header.length() + 4, (byte) ' ');
+
+        assertThat(content.binary(List.of(1)).orElseThrow().range(3, 3)).hasToString("DEF");
     }
 
     private static byte[] fetched(String items, int octets, MessageBytes bytes) {
