@@ -11,6 +11,7 @@ import java.text.Normalizer;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * The fields of a message that THREAD and SORT compare (RFC 5256 §2). Texts are in upper case with decomposed accents,
@@ -33,15 +34,24 @@ public record SortFields(String subject, boolean isReply, Instant sent, String m
     public static SortFields of(Summary summary, Instant arrived) {
         Envelope envelope = summary.envelope();
         BaseSubject subject = baseSubject(envelope);
-        List<String> answered = MessageIds.of(envelope.inReplyTo().orElse(""));
+        List<String> references = summary.references().isEmpty()
+                ? firstId(envelope.inReplyTo()).stream().toList()
+                : summary.references();
         return new SortFields(
                 ordered(subject.text()),
                 subject.isReply(),
                 sent(envelope, arrived),
-                MessageIds.of(envelope.messageId().orElse("")).stream()
-                        .findFirst()
-                        .orElse(""),
-                summary.references().isEmpty() ? answered.stream().limit(1).toList() : summary.references());
+                unquoted(firstId(envelope.messageId()).orElse("")),
+                references.stream().map(SortFields::unquoted).toList());
+    }
+
+    private static Optional<String> firstId(Optional<String> field) {
+        return MessageIds.of(field.orElse("")).stream().findFirst();
+    }
+
+    /** RFC 5256 §3: ids that differ only in their quotes are the same. */
+    private static String unquoted(String id) {
+        return id.replace("\"", "");
     }
 
     /** The base subject. */

@@ -63,6 +63,17 @@ class ThreadingTest {
         assertThat(threads).isEqualTo("((1)(2))(3)");
     }
 
+    /** RFC 5256 §3: quotes in a message-id do not count. */
+    @Test
+    void linksIdsThatDifferOnlyInTheirQuotes() {
+        String threads = threads(List.of(
+                message(1, "one", "<\"1\"@x>", ""),
+                message(2, "two", "<2@x>", "<1@x>"),
+                message(3, "three", "<3@x>", "<\"2\"@x>")));
+
+        assertThat(threads).isEqualTo("(1 2 3)");
+    }
+
     /** RFC 5256 §3, step 1.B: what a later message says of the one without references does not count. */
     @Test
     void putsAMessageWithoutReferencesUnderNone() {
