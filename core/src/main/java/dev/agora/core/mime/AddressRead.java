@@ -3,14 +3,10 @@ package dev.agora.core.mime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 
 /** Reads address lists leniently and at most {@value #MOST} of them (RFC 5322 §3.4). */
 final class AddressRead {
     static final int MOST = 4096;
-
-    /** RFC 5322 §4.4: blanks may stand around the dots of an address. */
-    private static final Pattern AROUND_DOT = Pattern.compile(" ?\\. ?");
 
     private final FieldReader reader;
     private final List<Address> addresses = new ArrayList<>();
@@ -40,21 +36,21 @@ final class AddressRead {
 
     /** Reads to the next separator: words gather until a special character says what they were. */
     private void one() {
-        StringBuilder words = new StringBuilder();
+        List<String> words = new ArrayList<>();
         String comment = "";
         hasQuotes = false;
         while (true) {
             String seen = reader.blanks();
             comment = seen.isEmpty() ? comment : seen;
             if (reader.atEnd()) {
-                bare(words.toString(), comment);
+                bare(words, comment);
                 return;
             }
             char next = reader.peek();
             switch (next) {
                 case ',', ';' -> {
                     reader.take();
-                    bare(words.toString(), comment);
+                    bare(words, comment);
                     if (next == ';' && inGroup) {
                         addresses.add(Address.groupEnd());
                         inGroup = false;
@@ -64,14 +60,14 @@ final class AddressRead {
                 case ':' -> {
                     reader.take();
                     if (!inGroup) {
-                        addresses.add(Address.groupStart(words.toString()));
+                        addresses.add(Address.groupStart(String.join(" ", words)));
                         inGroup = true;
                     }
                     return;
                 }
                 case '<' -> {
                     reader.take();
-                    angle(words.toString());
+                    angle(String.join(" ", words));
                     return;
                 }
                 default -> word(words, next);
@@ -79,18 +75,23 @@ final class AddressRead {
         }
     }
 
-    private void word(StringBuilder words, char next) {
+    private void word(List<String> words, char next) {
         hasQuotes |= next == '"';
         String word = next == '"' ? reader.quoted() : atom();
-        boolean isGlued = words.isEmpty() || word.startsWith("@") || words.charAt(words.length() - 1) == '@';
-        words.append(isGlued ? "" : " ").append(word);
+        if (!word.isEmpty()) {
+            words.add(word);
+        }
     }
 
     private String atom() {
         StringBuilder out = new StringBuilder();
         out.append(reader.take());
-        while (!reader.atEnd() && " \t\"(),:;<".indexOf(reader.peek()) < 0) {
-            out.append(reader.take());
+        // RFC 5322 §3.4.1: a domain in brackets may have colons.
+        boolean inBrackets = false;
+        while (!reader.atEnd() && " \t\"(),;<".indexOf(reader.peek()) < 0 && (inBrackets || reader.peek() != ':')) {
+            char next = reader.take();
+            inBrackets = inBrackets ? next != ']' : next == '[' && out.charAt(out.length() - 1) == '@';
+            out.append(next);
         }
         return out.toString();
     }
@@ -115,15 +116,27 @@ final class AddressRead {
         }
     }
 
-    private void bare(String words, String comment) {
+    private void bare(List<String> words, String comment) {
         if (words.isEmpty()) {
             return;
         }
-        String text = AROUND_DOT.matcher(words).replaceAll(".");
+        String text = glued(words);
         List<String> apart = List.of(text.split(" ", MOST - addresses.size()));
         // Some senders put only a blank between addresses.
         boolean isList = !hasQuotes && apart.stream().allMatch(word -> word.contains("@"));
         (isList ? apart : List.of(text)).forEach(address -> add("", address, comment));
+    }
+
+    /** RFC 5322 §4.4: blanks may stand around the dots and the at sign of an address. */
+    private static String glued(List<String> words) {
+        StringBuilder text = new StringBuilder();
+        boolean isOpen = true;
+        for (String word : words) {
+            boolean isGlued = isOpen || word.startsWith(".") || word.startsWith("@");
+            text.append(isGlued ? "" : " ").append(word);
+            isOpen = word.endsWith(".") || word.endsWith("@");
+        }
+        return text.toString();
     }
 
     private void add(String route, String address, String name) {

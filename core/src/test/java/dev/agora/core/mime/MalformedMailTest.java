@@ -43,11 +43,31 @@ class MalformedMailTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             ann@x.org bob@y.org   | ann@x.org,bob@y.org
             ann @ x.org           | ann@x.org
+            ann . lee @ x . org   | ann.lee@x.org
+            "a. lee"@x.org        | "a. lee"@x.org
             ann lee@x.org         | "ann lee"@x.org
             "ann@x.org bob"@y.org | "ann@x.org bob"@y.org
             """)
     void partsAddressesThatLackTheirComma(String field, String addresses) {
         assertThat(Address.list(field)).map(Address::addrSpec).containsExactly(addresses.split(",", -1));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            Support @ Acme <a@x.org> | Support @ Acme
+            Ann "@ann" <a@x.org>     | Ann @ann
+            ann@x.org <a@x.org>      | ann@x.org
+            """)
+    void keepsTheBlanksAroundAnAtSignInAName(String field, String name) {
+        assertThat(Address.list(field).getFirst().name()).contains(name);
+    }
+
+    /** RFC 5322 §3.4.1. */
+    @Test
+    void beginsNoGroupWithinADomainLiteral() {
+        assertThat(Address.list("ann@[IPv6:2001:db8::1], bob@y.org"))
+                .map(Address::addrSpec)
+                .containsExactly("ann@[IPv6:2001:db8::1]", "bob@y.org");
     }
 
     @ParameterizedTest
