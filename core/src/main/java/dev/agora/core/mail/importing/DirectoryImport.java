@@ -28,6 +28,7 @@ import dev.agora.core.store.write.OperationWriter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -44,8 +45,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Imports accounts, mailboxes, messages with flags and dates, and blocked addresses from an unused data directory into the cluster. Of the
- * cluster's own history only what came after the two parted is taken, so that deleted mail stays deleted. Each message carries a fingerprint, so
- * an import that was interrupted is run again from the start and stores nothing twice. What the cluster has already stays as it is. Blocks;
+ * cluster's own history only what came after the two parted is taken, so that deleted mail stays deleted. A message that its account has is passed over,
+ * and each carries a fingerprint, so an import that was interrupted is run again from the start and stores nothing twice.
+ * What the cluster has already stays as it is. Blocks;
  * confined to its thread.
  */
 public final class DirectoryImport {
@@ -54,6 +56,9 @@ public final class DirectoryImport {
             Pattern.compile("Return-Path: <(.*)>\r\nDelivered-To: (.*)\r\n(?:Received: .*\r\n)?");
 
     private static final int PORTION = 500;
+
+    /** Each message is compared with those that have its bytes, so their number is bounded. Beyond it only the fingerprint tells a repeat. */
+    private static final int MOST_COMPARED = 100;
 
     /** Begins the name of a setting that exists from before an import makes an account until it has copied the account's details. */
     private static final String UNFINISHED = "Importing/";
@@ -255,6 +260,10 @@ public final class DirectoryImport {
 
         @Override
         public Optional<Command.Append.Arrival> arrival() throws IOException {
+            if (isPresent()) {
+                counts.done(0, 1);
+                return Optional.empty();
+            }
             Optional<NewMessage> message = message(origin, email.content().blob());
             if (message.isEmpty()) {
                 counts.leftOut(source(), "its bytes are lost or damaged");
@@ -268,6 +277,32 @@ public final class DirectoryImport {
                     email.content().received(),
                     email.content().header(),
                     isAgain ? newFingerprint() : fingerprint(origin, account, email)));
+        }
+
+        /** Whether the account has this message as often as the directory has it, in whichever mailboxes. With fewer, nobody knows which copy is missing. */
+        private boolean isPresent() {
+            List<StoredEmail> here = sameBytes(target, into);
+            if (here.isEmpty()) {
+                return false;
+            }
+            List<StoredEmail> there = sameBytes(origin.store, account.id());
+            return there.size() < MOST_COMPARED
+                    && here.stream().filter(this::isCopy).count()
+                            >= there.stream().filter(this::isCopy).count();
+        }
+
+        private List<StoredEmail> sameBytes(Store store, AccountId owner) {
+            List<StoredEmail> all = new ArrayList<>();
+            var _ = store.read(reads -> reads.messages(owner)
+                    .firstOf(email.content().blob(), other -> all.add(other) && all.size() == MOST_COMPARED));
+            return all;
+        }
+
+        /** A copy that waits to be expunged must not stand in for one that is to stay. */
+        private boolean isCopy(StoredEmail other) {
+            return (email.isVisible() ? other.isVisible() : !other.mailboxes().isEmpty())
+                    && other.content().received().equals(email.content().received())
+                    && Arrays.equals(other.content().header(), email.content().header());
         }
 
         /** One that no deleted account had, for ids of accounts are not given twice. */

@@ -1,0 +1,80 @@
+package dev.agora.core.mail.importing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.agora.core.mail.DeliveryService.Resolution;
+import dev.agora.core.mail.SingleNodeMail;
+import dev.agora.core.mail.Spool;
+import dev.agora.core.model.AccountId;
+import dev.agora.core.model.ClusterId;
+import dev.agora.core.model.MailboxId;
+import dev.agora.core.model.OperationId;
+import dev.agora.core.model.UidSet;
+import dev.agora.core.raft.log.UnusedReplica;
+import dev.agora.core.runtime.WallClock;
+import dev.agora.core.store.command.Command;
+import dev.agora.core.store.command.CommandCodec;
+import dev.agora.core.store.command.Entry;
+import dev.agora.core.store.command.Operation;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An import that is run again when the cluster has forgotten the fingerprints of the first one. */
+class LateImportTest {
+    private static final String ANN = "ann@example.org";
+
+    @TempDir
+    private Path home = Path.of("");
+
+    @Test
+    void storesOnlyWhatTheAccountLacksAWeekLater() throws IOException {
+        try (SingleNodeMail old = new SingleNodeMail(home.resolve("old"))) {
+            old.write(new Command.CreateAccount(ANN, "hash"));
+            List.of("copied", "moved", "marked as deleted").forEach(text -> deliver(old, text));
+            change(old, 1, new Command.Change.CopyTo(mailbox(old, "INBOX")));
+        }
+        try (SingleNodeMail kept = new SingleNodeMail(home.resolve("kept"))) {
+            assertThat(run(kept)).contains("4 messages stored");
+            change(kept, 2, new Command.Change.MoveTo(mailbox(kept, "Archive")));
+            change(kept, 3, new Command.Change.SetFlags(Command.FlagMode.ADD, List.of("\\Deleted"), Optional.empty()));
+            Instant later = WallClock.system().instant().plus(Duration.ofDays(7));
+            Operation any = new Operation(new OperationId(1, 1), later, new Command.SetQuota(ANN, 0));
+            assertThat(kept.log.submit(CommandCodec.encode(new Entry(later, List.of(any)))))
+                    .isCompleted();
+
+            assertThat(run(kept)).contains("1 messages stored, 3 were there");
+        }
+    }
+
+    private String run(SingleNodeMail kept) throws IOException {
+        return new DirectoryImport(new MessageImport.Target(kept.store, kept.writer, kept.bodies), Progress.NONE)
+                .run(new UnusedReplica(home.resolve("old"), new ClusterId(1, 2), Optional.empty()), Optional.empty());
+    }
+
+    private static void deliver(SingleNodeMail node, String text) {
+        var recipient = ((Resolution.Found) node.delivery.resolve(ANN)).recipient();
+        try (Spool spool = node.spool(("Received: from mta\r\n\r\n" + text).getBytes(StandardCharsets.UTF_8))) {
+            assertThat(node.delivery.deliver("bob@example.net", List.of(recipient), spool))
+                    .hasSize(1);
+        }
+    }
+
+    private static void change(SingleNodeMail node, int uid, Command.Change change) {
+        node.write(new Command.ChangeMessages(ann(node), mailbox(node, "INBOX"), UidSet.of(uid), change));
+    }
+
+    private static MailboxId mailbox(SingleNodeMail node, String name) {
+        return node.mail.mailbox(ann(node), name).orElseThrow().id();
+    }
+
+    private static AccountId ann(SingleNodeMail node) {
+        return node.store.read(reads -> reads.account(ANN)).orElseThrow().id();
+    }
+}
