@@ -31,7 +31,7 @@ final class MemberFacts {
 
     /** One fact for each other member of this node's cluster. */
     List<MemberFact> of(MembershipView view) {
-        return view.ownCluster().members().stream()
+        return view.members().stream()
                 .filter(member -> !member.id().equals(self))
                 .map(this::fact)
                 .toList();

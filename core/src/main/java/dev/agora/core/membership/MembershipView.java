@@ -5,11 +5,28 @@ import dev.agora.core.model.NodeId;
 import java.util.List;
 import java.util.Optional;
 
-/** All members known, this node included, in ascending order of node id. */
-public record MembershipView(Member self, List<Member> members) {
-    /** Copies the list. */
+/**
+ * The members that gossip knows, this node included, in ascending order of node id. Gossip also shows the nodes of other clusters with the same key. They are
+ * no members here, and count only for those who ask for {@link #withOtherClusters}.
+ *
+ * @param members those of this node's cluster and those that name no cluster yet; all while this node has none
+ * @param inSight those of any cluster
+ */
+public record MembershipView(Member self, List<Member> members, List<Member> inSight) {
+    /** Copies the lists. */
     public MembershipView {
         members = List.copyOf(members);
+        inSight = List.copyOf(inSight);
+    }
+
+    /** The view of a node that sees these nodes. */
+    public MembershipView(Member self, List<Member> inSight) {
+        this(
+                self,
+                inSight.stream()
+                        .filter(member -> mayBelongTogether(self, member))
+                        .toList(),
+                inSight);
     }
 
     /** One member by id. */
@@ -27,23 +44,19 @@ public record MembershipView(Member self, List<Member> members) {
         return live().stream().filter(member -> !member.id().equals(self.id())).toList();
     }
 
-    /** The same without the members of other clusters, which gossip shows when they have the same key. Who names no cluster yet stays. */
-    public MembershipView ownCluster() {
-        Optional<ClusterId> own = self.metadata().cluster();
-        return own.isEmpty()
-                ? this
-                : new MembershipView(
-                        self,
-                        members.stream()
-                                .filter(member -> member.metadata()
-                                        .cluster()
-                                        .or(() -> own)
-                                        .equals(own))
-                                .toList());
+    /** The same with the nodes of other clusters as members, for those who must reach them or tell clusters apart. */
+    public MembershipView withOtherClusters() {
+        return new MembershipView(self, inSight, inSight);
     }
 
     /** Those of these nodes that are no members. Membership is not stored, so a node that was down when all others started is among them. */
     public List<NodeId> unseen(List<NodeId> nodes) {
         return nodes.stream().filter(node -> member(node).isEmpty()).toList();
+    }
+
+    private static boolean mayBelongTogether(Member one, Member other) {
+        Optional<ClusterId> own = one.metadata().cluster();
+        Optional<ClusterId> theirs = other.metadata().cluster();
+        return own.isEmpty() || theirs.isEmpty() || own.equals(theirs);
     }
 }

@@ -75,7 +75,7 @@ final class StartGate {
         if (!hasSeeds) {
             return Verdict.PASS;
         }
-        if (view.live().size() < 2) {
+        if (view.withOtherClusters().live().size() < 2) {
             return waited.compareTo(NOBODY_LIMIT) < 0 ? Verdict.WAIT : Verdict.PASS;
         }
         boolean known = established && (!fit.isOpen(view) || waited.compareTo(NOBODY_LIMIT) >= 0);

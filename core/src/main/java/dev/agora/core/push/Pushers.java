@@ -93,7 +93,7 @@ public final class Pushers implements ChangeListener, AutoCloseable {
     }
 
     private Set<NodeId> members() {
-        return parts.membership.view().ownCluster().live().stream()
+        return parts.membership.view().live().stream()
                 .filter(member -> member.metadata().replica() != ReplicaKind.NONE)
                 .map(Member::id)
                 .collect(Collectors.toSet());

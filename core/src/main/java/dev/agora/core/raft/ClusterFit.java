@@ -50,7 +50,7 @@ public final class ClusterFit {
     }
 
     private static List<Member> clusterMembers(MembershipView view) {
-        return view.livePeers().stream()
+        return view.withOtherClusters().livePeers().stream()
                 .filter(member -> member.metadata().replica() != ReplicaKind.NONE)
                 .filter(member -> member.metadata().cluster().isPresent())
                 .toList();

@@ -211,6 +211,7 @@ final class GroupKeeper {
     private Optional<String> namesake(Founder joiner, JoinRequest request) {
         return membership
                 .view()
+                .withOtherClusters()
                 .member(joiner.node())
                 .filter(member -> request.hasBoot()
                         && member.state().isLive()

@@ -30,7 +30,7 @@ final class OtherReplicas {
     }
 
     List<Member> in(MembershipView view) {
-        return view.livePeers().stream()
+        return view.withOtherClusters().livePeers().stream()
                 .filter(member -> member.metadata().replica() != ReplicaKind.NONE)
                 .filter(this::isOurs)
                 .toList();

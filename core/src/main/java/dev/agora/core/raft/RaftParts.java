@@ -37,6 +37,7 @@ record RaftParts(GrpcNodeRpc rpc, PeerTls tls, NextEntry next, IncomingSnapshots
                 around.tls(),
                 node -> around.membership()
                         .view()
+                        .withOtherClusters()
                         .member(node)
                         .map(member -> member.metadata().rpc()),
                 dispatcher,

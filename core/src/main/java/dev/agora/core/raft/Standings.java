@@ -86,7 +86,7 @@ final class Standings {
         return answer.build();
     }
 
-    /** Asks each live node with a replica; calls {@code then} on the lane after each answer. */
+    /** Asks each live node with a replica, of whatever cluster; calls {@code then} on the lane after each answer. */
     void ask(MembershipView view, Runnable then) {
         History history = applier.history();
         byte[] request = StandingRequest.newBuilder()
@@ -95,7 +95,7 @@ final class Standings {
                 .build()
                 .toByteArray();
         long now = ticker.nanos();
-        for (Member member : view.live()) {
+        for (Member member : view.withOtherClusters().live()) {
             NodeId node = member.id();
             boolean holdsReplica = member.metadata().replica() != ReplicaKind.NONE;
             if (!node.equals(view.self().id()) && holdsReplica && asked.add(node)) {

@@ -33,10 +33,10 @@ final class Universe {
     FormationView view(MembershipView members) {
         List<Acquaintance> known = new ArrayList<>();
         Map<HostPort, UnmetSeed> unmet = new LinkedHashMap<>();
-        for (Member member : members.members()) {
+        for (Member member : members.inSight()) {
             Set<NodeId> names = new HashSet<>();
             for (HostPort seed : member.metadata().seeds()) {
-                SeedMatch.Found found = seeds.find(seed, member, members.members());
+                SeedMatch.Found found = seeds.find(seed, member, members.inSight());
                 found.members().forEach(named -> names.add(named.id()));
                 found.unmet()
                         .forEach(address -> unmet.putIfAbsent(address, new UnmetSeed(inWords(address), member.id())));

@@ -68,7 +68,7 @@ public final class PeerWords {
      * to its end and then begins once more; one that pauses after a failure gives way to the new one. Pauses are waited for on {@code lane}.
      */
     void ask(BiConsumer<NodeId, ClusterEvent> told, Lane lane) {
-        for (Member member : membership.view().ownCluster().livePeers()) {
+        for (Member member : membership.view().livePeers()) {
             PeerReading reading = new PeerReading(member.id(), this, told, lane);
             if (reading.equals(readings.merge(member.id(), reading, (old, fresh) -> old.repeat() ? old : fresh))) {
                 reading.next();

@@ -3,6 +3,7 @@ package dev.agora.core.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.model.BootId;
+import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.DataId;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.MemberState;
@@ -90,6 +91,16 @@ class ClusterClockTest {
                 .until(() -> nodes.getFirst().clock.confirmed().isPresent());
     }
 
+    @Test
+    void blamesNoClockForThoseOfAnotherCluster() {
+        start(1, Duration.ZERO, HOUR, HOUR);
+        awaitTrouble(1, "the clock is 3600 s behind node 2; set NTP");
+
+        nodes.forEach(node -> node.cluster = new ClusterId(1, node.ahead.toHours()));
+
+        awaitTrouble(1, "");
+    }
+
     /** The right time. */
     private Instant now() {
         return START.plusNanos(ticker.nanos() - startNanos);
@@ -118,6 +129,7 @@ class ClusterClockTest {
     private final class Node implements Membership, NodeRpc {
         final ClusterClock clock;
         volatile Duration ahead;
+        volatile ClusterId cluster = new ClusterId(1, 0);
 
         private final NodeId id;
         private final AtomicLong looks = new AtomicLong();
@@ -143,7 +155,7 @@ class ClusterClockTest {
                     nowhere,
                     nowhere,
                     ReplicaKind.VOTER,
-                    Optional.empty(),
+                    Optional.of(cluster),
                     new DataId(1, id.value()),
                     List.of(),
                     "",

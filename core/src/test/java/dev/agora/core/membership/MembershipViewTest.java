@@ -3,6 +3,7 @@ package dev.agora.core.membership;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.model.BootId;
+import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.DataId;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.MemberState;
@@ -23,6 +24,26 @@ class MembershipViewTest {
         MembershipView view = new MembershipView(self, List.of(self, alive, suspected, member(4, MemberState.DOWN)));
 
         assertThat(view.livePeers()).containsExactly(alive, suspected);
+    }
+
+    @Test
+    void countsOtherClustersOnlyForThoseWhoAsk() {
+        Member self = of(1, new ClusterId(1, 1));
+        Member joining = member(2, MemberState.ALIVE);
+        Member foreign = of(3, new ClusterId(2, 2));
+        List<Member> all = List.of(self, joining, foreign);
+
+        MembershipView view = new MembershipView(self, all);
+
+        assertThat(view.members()).containsExactly(self, joining);
+        assertThat(view.withOtherClusters().members()).isEqualTo(all);
+        assertThat(new MembershipView(joining, all).members()).isEqualTo(all);
+    }
+
+    private static Member of(int id, ClusterId cluster) {
+        Member plain = member(id, MemberState.ALIVE);
+        return new Member(
+                plain.id(), plain.boot(), plain.state(), plain.metadata().withCluster(cluster));
     }
 
     private static Member member(int id, MemberState state) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.model.BootId;
+import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.push.TestMembers;
 import dev.agora.core.runtime.RandomSource;
@@ -34,6 +35,7 @@ class RolesTest {
     Path folder;
 
     private final AtomicLong seconds = new AtomicLong();
+    private final TestMembers members = new TestMembers(1, 2);
     private SingleNodeMail node;
     private Roles roles;
 
@@ -51,7 +53,7 @@ class RolesTest {
 
     private Roles roles(Map<String, List<NodeId>> listed) {
         Roles.Parts parts = new Roles.Parts(
-                new TestMembers(1, 2),
+                members,
                 node.store,
                 node.writer,
                 new Sources(
@@ -122,6 +124,14 @@ class RolesTest {
         roles.add(new Task(TaskName.METRICS_PUSH, PERIOD, Task.Runners.ONE_NODE, _ -> "nowhere"));
 
         assertThat(roles.warnings()).singleElement().asString().contains("nobody runs task metrics.push");
+    }
+
+    @Test
+    void warnsOfATaskWhoseNodeIsOfAnotherCluster() {
+        members.belongTo(new ClusterId(1, 1), new ClusterId(2, 2));
+        roles.add(new Task(TaskName.PURGE_ACCOUNTS, PERIOD, Task.Runners.ONE_REPLICA, _ -> "not here"));
+
+        assertThat(roles.warnings()).singleElement().asString().contains("nobody runs task purge.accounts");
     }
 
     private Optional<byte[]> colour() {

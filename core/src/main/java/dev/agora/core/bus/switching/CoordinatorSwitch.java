@@ -140,7 +140,6 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
         Map<NodeId, CoordinatorReport> reports = new TreeMap<>();
         membership
                 .view()
-                .ownCluster()
                 .live()
                 .forEach(member -> reports.put(member.id(), member.metadata().coordinatorReport()));
         return reports;

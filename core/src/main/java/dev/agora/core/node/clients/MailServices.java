@@ -80,7 +80,7 @@ public record MailServices(
         PushClient client = new PushClient(
                 new PushClient.Reach(
                         AddressRanges.parse(config.jmap().push().allow()),
-                        () -> membership.view().members().stream()
+                        () -> membership.view().inSight().stream()
                                 .map(member -> member.metadata().rpc().host())
                                 .collect(Collectors.toSet()),
                         config.jmap().push().trust()),

@@ -178,7 +178,7 @@ public final class ServingReplica {
 
     /** Settles which cluster may serve, and returns its live replicas. Another one with the same key would bounce the mail of this node's users. */
     private List<NodeId> replicas(MembershipView view) {
-        List<Member> live = view.live().stream()
+        List<Member> live = view.withOtherClusters().live().stream()
                 .filter(member -> member.metadata().replica() != ReplicaKind.NONE)
                 .toList();
         List<ClusterId> inSight = live.stream()

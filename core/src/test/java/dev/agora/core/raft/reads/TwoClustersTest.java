@@ -34,7 +34,6 @@ import org.junit.jupiter.api.Test;
 class TwoClustersTest implements NodeRpc {
     private static final ClusterId OWN = new ClusterId(1, 1);
     private static final ClusterId OTHER = new ClusterId(2, 2);
-    private static final Member SELF = member(9, ReplicaKind.NONE, MemberState.ALIVE, Optional.empty());
 
     private final Lane lane = new Lane("raft");
     private final ServingReplica serving = new ServingReplica(this, lane, Ticker.system(), Duration.ofSeconds(1));
@@ -90,7 +89,9 @@ class TwoClustersTest implements NodeRpc {
 
     /** Looks, and waits until the answers are heard. */
     private void look(Member... members) {
-        MembershipView view = new MembershipView(SELF, List.of(members));
+        Member self =
+                member(9, ReplicaKind.NONE, MemberState.ALIVE, serving.status().cluster());
+        MembershipView view = new MembershipView(self, List.of(members));
         CompletableFuture.runAsync(() -> serving.look(view), lane::execute).join();
         CompletableFuture.runAsync(() -> {}, lane::execute).join();
     }
