@@ -15,6 +15,7 @@ import dev.agora.core.model.ObjectKind;
 import dev.agora.core.model.OperationId;
 import dev.agora.core.model.Sha256;
 import dev.agora.core.runtime.Sources;
+import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.RequestError;
 import java.io.IOException;
@@ -26,21 +27,31 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Carries out requests that are named by an Idempotency-Key: a repeat within ten minutes, on whatever node, gets the first answer. Each has an object of the
  * account, which is created once: whoever created it carries the request out, and the others read there what came of it. Safe for all threads; blocks.
  */
 record KeyedRequests(MailObjects mail, Sources sources) {
+    private static final Logger log = LoggerFactory.getLogger(KeyedRequests.class);
+
     /** Longer than operations are remembered, by which a repeat finds the object. */
     private static final Duration KEPT = Duration.ofMinutes(30);
 
+    /** For how long a repeat may come. */
+    private static final Duration REPEATED = Duration.ofMinutes(10);
+
+    private static final Duration PAUSE = Duration.ofMillis(250);
     private static final int NONCE_BYTES = 16;
     private static final String NONCE = "nonce";
     private static final String REQUEST = "request";
     private static final String UNTIL = "until";
     private static final String ANSWER = "answer";
+    private static final String WITHDRAWN = "withdrawn";
 
     /** The answer of {@code carryOut}, or the one it gave before. */
     Answer answer(Errand errand, Function<Errand, Answer> carryOut) {
@@ -50,20 +61,22 @@ record KeyedRequests(MailObjects mail, Sources sources) {
                 .put(NONCE, base64(sources.random().bytes(NONCE_BYTES)))
                 .put(REQUEST, request)
                 .put(UNTIL, sources.clock().instant().plus(KEPT).getEpochSecond());
-        OperationId once = operation(account, errand.key().orElseThrow());
-        WriteResult<List<Outcome>> claimed =
-                mail.setObjectsOnce(once, account, ObjectKind.KEYED_REQUEST, claim(account, mine));
-        if (!(claimed instanceof WriteResult.Done<List<Outcome>>(List<Outcome> outcomes, var _))) {
-            return problem(503, "the cluster did not take the request, and nothing was done: try again");
+        Optional<SmallObject> found =
+                claim(account, "request of " + account + " " + errand.key().orElseThrow(), 0, mine);
+        if (found.isPresent() && read(found.get()).has(WITHDRAWN)) {
+            found = claim(
+                    account,
+                    "successor of " + read(found.get()).path(NONCE),
+                    found.get().id(),
+                    mine);
         }
-        long id = outcomes.getFirst().id();
-        JsonNode first = mail.read(account, view -> view.object(ObjectKind.KEYED_REQUEST, id))
-                .flatMap(Function.identity())
-                .map(KeyedRequests::read)
-                .orElseGet(Json::object);
+        if (found.isEmpty()) {
+            return problem(503, "the cluster did not take the request, and this attempt did nothing: try again");
+        }
+        JsonNode first = read(found.get());
         if (first.path(NONCE).equals(mine.path(NONCE))) {
             Answer answer = carryOut.apply(errand);
-            keep(account, id, mine, answer);
+            keep(account, found.get().id(), mine, answer);
             return answer;
         }
         if (!first.path(REQUEST).asText().equals(request)) {
@@ -75,15 +88,58 @@ record KeyedRequests(MailObjects mail, Sources sources) {
                         409, "a request with this Idempotency-Key is under way, or its node died: look what was done");
     }
 
-    /** Creates the object, and removes those that are too old. */
-    private List<ObjectChange> claim(AccountId account, ObjectNode mine) {
+    /** Writes the object {@code id}, a new one for 0, unless somebody did so under this name; returns it as it is then, empty when that is not known. */
+    private Optional<SmallObject> claim(AccountId account, String name, long id, ObjectNode mine) {
+        WriteResult<List<Outcome>> written = write(account, name, id, mine);
+        if (written instanceof WriteResult.Unknown) {
+            Thread.ofVirtual().name("keyed-request").start(() -> withdraw(account, name, id, mine));
+        }
+        return object(account, written);
+    }
+
+    /** Marks a claim that may still commit although its request was refused, as soon as the cluster takes changes: a repeat may take its place then. */
+    private void withdraw(AccountId account, String name, long id, ObjectNode mine) {
+        ObjectNode withdrawn = mine.deepCopy().put(WITHDRAWN, true);
+        long end = sources.ticker().nanos() + REPEATED.toNanos();
+        try {
+            while (sources.ticker().nanos() < end && !isWithdrawn(account, name, id, withdrawn)) {
+                LockSupport.parkNanos(PAUSE.toNanos());
+            }
+        } catch (UnavailableException away) {
+            log.debug("a claim of account {} stays, and a repeat is told to look: {}", account, away.getMessage());
+        }
+    }
+
+    /** The first write settles whether the claim is in the log: it has the claim's name, so only one of the two counts. */
+    private boolean isWithdrawn(AccountId account, String name, long id, ObjectNode withdrawn) {
+        JsonNode nonce = withdrawn.path(NONCE);
+        return object(account, write(account, name, id, withdrawn))
+                .filter(found -> !read(found).path(NONCE).equals(nonce)
+                        || read(found).has(WITHDRAWN)
+                        || write(account, "withdrawal of " + nonce, found.id(), withdrawn) instanceof WriteResult.Done)
+                .isPresent();
+    }
+
+    private Optional<SmallObject> object(AccountId account, WriteResult<List<Outcome>> written) {
+        return written instanceof WriteResult.Done<List<Outcome>>(List<Outcome> outcomes, var _)
+                ? mail.read(
+                                account,
+                                view -> view.object(
+                                        ObjectKind.KEYED_REQUEST,
+                                        outcomes.getFirst().id()))
+                        .flatMap(Function.identity())
+                : Optional.empty();
+    }
+
+    /** Writes an object once under a name, and removes those that are too old. */
+    private WriteResult<List<Outcome>> write(AccountId account, String name, long id, ObjectNode value) {
         List<ObjectChange> changes = new ArrayList<>();
-        changes.add(new ObjectChange(0, Optional.of(Json.write(mine))));
+        changes.add(new ObjectChange(id, Optional.of(Json.write(value))));
         long now = sources.clock().instant().getEpochSecond();
         mail.read(account, view -> view.objects(ObjectKind.KEYED_REQUEST)).orElse(List.of()).stream()
                 .filter(object -> read(object).path(UNTIL).asLong() < now)
                 .forEach(old -> changes.add(new ObjectChange(old.id(), Optional.empty())));
-        return changes;
+        return mail.setObjectsOnce(operation(name), account, ObjectKind.KEYED_REQUEST, changes);
     }
 
     private void keep(AccountId account, long id, ObjectNode mine, Answer answer) {
@@ -128,10 +184,9 @@ record KeyedRequests(MailObjects mail, Sources sources) {
         }
     }
 
-    private static OperationId operation(AccountId account, String key) {
-        ByteBuffer name =
-                ByteBuffer.wrap(Sha256.of(("request of " + account + " " + key).getBytes(StandardCharsets.UTF_8)));
-        return new OperationId(name.getLong(), name.getLong());
+    private static OperationId operation(String name) {
+        ByteBuffer digest = ByteBuffer.wrap(Sha256.of(name.getBytes(StandardCharsets.UTF_8)));
+        return new OperationId(digest.getLong(), digest.getLong());
     }
 
     private static String base64(byte[] bytes) {

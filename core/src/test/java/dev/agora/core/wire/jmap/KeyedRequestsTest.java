@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.model.ObjectKind;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Ticker;
+import dev.agora.core.store.MailReads;
+import dev.agora.core.store.command.Command;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.RequestError;
 import dev.agora.core.wire.jmap.call.User;
@@ -16,12 +19,16 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Requests that clients repeat because they did not see the answer (draft-ietf-httpapi-idempotency-key-header). */
 final class KeyedRequestsTest extends OnJmapNode {
@@ -55,8 +62,13 @@ final class KeyedRequestsTest extends OnJmapNode {
     }
 
     private Answer answer(String key, Function<Errand, Answer> carryOut) throws IOException, RequestError {
+        return answer(node.node, key, carryOut);
+    }
+
+    private Answer answer(SingleNodeMail on, String key, Function<Errand, Answer> carryOut)
+            throws IOException, RequestError {
         KeyedRequests requests =
-                new KeyedRequests(node.node.objects, new Sources(now::get, Ticker.system(), RandomSource.secure()));
+                new KeyedRequests(on.objects, new Sources(now::get, Ticker.system(), RandomSource.secure()));
         User anna = new User(node.account, "anna@example.org", "first");
         JsonNode request = Json.read(create("One").getBytes(StandardCharsets.UTF_8));
         return requests.answer(Errand.of(anna, Optional.of(key), request), carryOut);
@@ -83,6 +95,28 @@ final class KeyedRequestsTest extends OnJmapNode {
                 .hasMessage("the node dies");
 
         assertThat(answer("one", _ -> done("late")).status()).isEqualTo(409);
+    }
+
+    @Test
+    void carriesOutARepeatWhenTheFirstClaimCommittedTooLate(@TempDir Path other) throws IOException, RequestError {
+        try (SingleNodeMail hasty = new SingleNodeMail(other, Duration.ofMillis(20))) {
+            Awaitility.await().until(() -> {
+                var _ = hasty.writer.write(new Command.CreateAccount("anna@example.org", "hash"));
+                return hasty.store.read(MailReads::hasAccounts);
+            });
+            AtomicInteger runs = new AtomicInteger();
+            Function<Errand, Answer> run = _ -> done("run " + runs.incrementAndGet());
+            hasty.log.isStalled = true;
+            assertThat(answer(hasty, "one", run).status()).isEqualTo(503);
+
+            hasty.log.isStalled = false;
+
+            Awaitility.await()
+                    .atMost(Duration.ofSeconds(30))
+                    .untilAsserted(() -> assertThat(answer(hasty, "one", run)).isEqualTo(done("run 1")));
+            var _ = answer(hasty, "one", run);
+            assertThat(runs).hasValue(1);
+        }
     }
 
     @Test
