@@ -151,7 +151,7 @@ final class NodeDriver implements Joining.Hears {
         return warning;
     }
 
-    /** Completed with the reason when the replica was ordered aside: then the node must start again. */
+    /** Completed with the reason when the replica was ordered aside, or a front end's cluster was replaced: then the node must start again. */
     CompletableFuture<String> setAside() {
         return setAside;
     }
@@ -186,6 +186,7 @@ final class NodeDriver implements Joining.Hears {
                 membership.describe(metadata -> metadata.withCluster(shown.get()));
             }
             arrival.frontEnd(serving.refusal());
+            serving.replacement().ifPresent(setAside::complete);
             return;
         }
         if (setAside.isDone()) {

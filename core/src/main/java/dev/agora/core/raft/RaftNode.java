@@ -171,7 +171,7 @@ public final class RaftNode implements AutoCloseable {
         var _ = lane.every(settings.electionTimeout(), () -> group.resignWithoutMajority(silence));
     }
 
-    /** Completed, with the reason, when the replica was ordered aside: the node must close and start again to join with an empty one. */
+    /** Completed, with the reason, when the replica was ordered aside or a front end's cluster was replaced: the node must close and start again, empty. */
     public CompletionStage<String> setAside() {
         return driver.setAside();
     }

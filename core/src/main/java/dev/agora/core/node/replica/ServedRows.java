@@ -5,7 +5,6 @@ import dev.agora.core.admin.AdminHandler;
 import dev.agora.core.admin.AdminTransfer;
 import dev.agora.core.config.AgoraConfig;
 import dev.agora.core.disk.DiskGauge;
-import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.ReplicaKind;
@@ -74,11 +73,6 @@ public record ServedRows(
             }
 
             @Override
-            public Optional<ClusterId> cluster() {
-                return serving.cluster();
-            }
-
-            @Override
             public void failed(NodeId replica) {
                 serving.failed(replica);
             }
@@ -112,7 +106,6 @@ public record ServedRows(
         if (remote.isEmpty()) {
             return;
         }
-        remote.get().onOtherCluster(relay::replaced);
         AtomicBoolean wasServed = new AtomicBoolean();
         raft.readiness().listen((Readiness now) -> {
             boolean isServed = now.isolation().isEmpty();

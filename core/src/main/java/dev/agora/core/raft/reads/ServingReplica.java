@@ -49,10 +49,12 @@ public final class ServingReplica {
     private final Map<NodeId, Heard> heard = new HashMap<>();
     private int looks;
     private int ownFormat;
-    /** The cluster whose replicas may serve; empty while none may. */
+    /** The cluster whose replicas may serve; empty while none may. It never changes once one has served. */
     private Optional<ClusterId> wanted = Optional.empty();
     /** Why none may although replicas are in sight. */
     private Optional<String> doubt = Optional.empty();
+
+    private Optional<String> replacement = Optional.empty();
 
     /** Published to those who read; null while no replica answers. */
     private volatile @Nullable Heard chosen;
@@ -176,6 +178,14 @@ public final class ServingReplica {
                 .or(() -> doubt);
     }
 
+    /**
+     * Why this node must start again: another cluster has taken the place of its own. The ids that its sessions and caches hold name other
+     * accounts and mail there. Empty while its cluster may go on. For the raft lane.
+     */
+    public Optional<String> replacement() {
+        return replacement;
+    }
+
     /** Settles which cluster may serve, and returns its live replicas. Another one with the same key would bounce the mail of this node's users. */
     private List<NodeId> replicas(MembershipView view) {
         List<Member> live = view.withOtherClusters().live().stream()
@@ -186,12 +196,13 @@ public final class ServingReplica {
                 .distinct()
                 .toList();
         LogStatus before = status();
+        Optional<ClusterId> own = before.cluster();
         // A voter that is down may come back with its data; one that came back without it is of another cluster now.
-        Optional<ClusterId> own = before.cluster()
-                .filter(cluster -> inSight.contains(cluster)
-                        || before.voters().stream()
-                                .flatMap(voter -> view.member(voter).stream())
-                                .anyMatch(voter -> voter.metadata().cluster().equals(before.cluster())));
+        boolean mayReturn = before.voters().stream()
+                .flatMap(voter -> view.member(voter).stream())
+                .anyMatch(voter -> voter.metadata().cluster().equals(own));
+        replacement = own.filter(cluster -> !mayReturn && !inSight.isEmpty() && !inSight.contains(cluster))
+                .map(cluster -> "its cluster " + cluster + " is gone, and it sees " + inSight);
         wanted = own.or(() -> inSight.stream().findFirst().filter(_ -> inSight.size() == 1));
         doubt = inSight.isEmpty() || wanted.filter(inSight::contains).isPresent()
                 ? Optional.empty()

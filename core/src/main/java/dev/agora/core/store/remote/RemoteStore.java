@@ -2,7 +2,6 @@ package dev.agora.core.store.remote;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.agora.core.model.AccountId;
-import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.Position;
 import dev.agora.core.rpc.NodeRpc;
@@ -28,7 +27,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -46,7 +44,10 @@ public final class RemoteStore implements Store, AutoCloseable {
     private final NodeRpc rpc;
     private final Duration timeout;
     private final Ticker ticker;
-    private final AtomicReference<Seen> seen = new AtomicReference<>(new Seen(null));
+    /** The latest place that this node has seen. */
+    private final AtomicReference<Place> least = new AtomicReference<>(Place.NONE);
+
+    private final RowCache cache = new RowCache();
     private final AtomicLong names;
     /** Reads that are over, to be told with the next call. */
     private final Map<NodeId, Queue<Long>> ended = new ConcurrentHashMap<>();
@@ -54,16 +55,10 @@ public final class RemoteStore implements Store, AutoCloseable {
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("replica-wait-", 0).factory());
 
-    /** Published to the reading threads. */
-    private volatile Runnable replaced = () -> {};
-
-    /** Chooses the replica that serves this node, and is told when a replica fails. */
+    /** Chooses the replica that serves this node, always of the same cluster, and is told when a replica fails. */
     public interface Replicas {
         /** The node to ask now; empty when none is in reach. */
         Optional<NodeId> node();
-
-        /** The cluster of that node; it changes when all replicas of the one before are gone. */
-        Optional<ClusterId> cluster();
 
         /** Says that a replica did not answer. */
         void failed(NodeId replica);
@@ -88,19 +83,14 @@ public final class RemoteStore implements Store, AutoCloseable {
         this.names = new AtomicLong(firstName);
     }
 
-    /** Calls {@code listener} when another cluster begins to serve this node; on a reading thread, must not block. */
-    public void onOtherCluster(Runnable listener) {
-        replaced = listener;
-    }
-
     @Override
     public <T> T read(Function<MailReads, T> read) {
-        return seen().least.get().equals(Place.NONE) && replicas.node().isEmpty()
+        return least.get().equals(Place.NONE) && replicas.node().isEmpty()
                 ? own.read(read)
                 : onReplica(node -> {
                     Snapshot snapshot = new Snapshot(node, names.incrementAndGet());
                     try {
-                        return read.apply(new MailReads(new RemoteReader(snapshot::call, snapshot.of.cache)));
+                        return read.apply(new MailReads(new RemoteReader(snapshot::call, cache)));
                     } finally {
                         snapshot.end();
                     }
@@ -144,13 +134,13 @@ public final class RemoteStore implements Store, AutoCloseable {
 
     @Override
     public long appliedIndex() {
-        return seen().least.get().index();
+        return least.get().index();
     }
 
     /** Sees to it that reads from now on show the entry, which the replica waits for then; returns at once. */
     @Override
     public boolean awaitApplied(long index, Duration most) {
-        seen().least.updateAndGet(now -> now.orLater(new Place(now.epoch(), index)));
+        least.updateAndGet(now -> now.orLater(new Place(now.epoch(), index)));
         return true;
     }
 
@@ -180,10 +170,9 @@ public final class RemoteStore implements Store, AutoCloseable {
                 .setPosition(position.value())
                 .setMillis((int) timeout.dividedBy(2).toMillis())
                 .build();
-        Seen asked = seen();
         AwaitAnswer answer = AwaitAnswer.parseFrom(ask(ReadServer.AWAIT, request.toByteArray(), timeout));
         if (answer.hasPlace()) {
-            asked.saw(Place.of(answer.getPlace()));
+            saw(Place.of(answer.getPlace()));
         }
         return answer.hasPlace();
     }
@@ -198,15 +187,10 @@ public final class RemoteStore implements Store, AutoCloseable {
         return committed.isPresent();
     }
 
-    /** What this node has seen of the cluster that serves it now. Another cluster has another log, and the same ids for other mail. */
-    private Seen seen() {
-        Seen before = seen.get();
-        Optional<ClusterId> other = replicas.cluster().filter(cluster -> !cluster.equals(before.cluster));
-        if (other.isPresent() && seen.compareAndSet(before, new Seen(other.get())) && before.cluster != null) {
-            log.warn("cluster {} is gone, and cluster {} serves this node from now on", before.cluster, other.get());
-            replaced.run();
+    private void saw(Place place) {
+        if (least.getAndUpdate(place::orLater).epoch() < place.epoch()) {
+            cache.clear();
         }
-        return seen.get();
     }
 
     /** Ends what is waited for. Idempotent. */
@@ -215,30 +199,10 @@ public final class RemoteStore implements Store, AutoCloseable {
         threads.shutdownNow();
     }
 
-    /** The latest place and the rows that this node has seen of one cluster. */
-    private static final class Seen {
-        /** Null until a replica is found. */
-        private final @Nullable ClusterId cluster;
-
-        private final AtomicReference<Place> least = new AtomicReference<>(Place.NONE);
-        private final RowCache cache = new RowCache();
-
-        Seen(@Nullable ClusterId cluster) {
-            this.cluster = cluster;
-        }
-
-        void saw(Place place) {
-            if (least.getAndUpdate(place::orLater).epoch() < place.epoch()) {
-                cache.clear();
-            }
-        }
-    }
-
     /** A snapshot that a replica holds for one read; for one thread. */
     private final class Snapshot {
         private final NodeId node;
         private final long name;
-        private final Seen of = seen();
         private boolean isBegun;
 
         Snapshot(NodeId node, long name) {
@@ -249,7 +213,7 @@ public final class RemoteStore implements Store, AutoCloseable {
         ReadAnswer call(ReadRequest.Builder request) {
             request.setRead(name);
             if (!isBegun) {
-                request.setLeast(of.least.get().toRecord());
+                request.setLeast(least.get().toRecord());
                 isBegun = true;
             }
             Queue<Long> over = ended.getOrDefault(node, new ConcurrentLinkedQueue<>());
@@ -263,7 +227,7 @@ public final class RemoteStore implements Store, AutoCloseable {
             if (answer.getKind() != ReadAnswer.Kind.ROWS) {
                 throw new ReplicaLostException("node " + node + " is " + answer.getKind(), null);
             }
-            of.saw(Place.of(answer.getPlace()));
+            saw(Place.of(answer.getPlace()));
             return answer;
         }
 

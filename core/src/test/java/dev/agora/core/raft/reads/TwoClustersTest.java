@@ -52,6 +52,7 @@ class TwoClustersTest implements NodeRpc {
 
         assertThat(serving.node()).isEmpty();
         assertThat(serving.refusal().orElseThrow()).contains(OWN.toString(), OTHER.toString(), "restart");
+        assertThat(serving.replacement()).isEmpty();
         look(up(1, OWN), up(2, OTHER));
         assertThat(serving.cluster()).contains(OWN);
         assertThat(serving.refusal()).isEmpty();
@@ -69,12 +70,14 @@ class TwoClustersTest implements NodeRpc {
     }
 
     @Test
-    void followsItsOnlyVoterIntoANewCluster() {
+    void asksToStartAgainWhenItsOnlyVoterIsOfANewCluster() {
         look(up(1, OWN));
 
         look(up(1, OTHER), down(3, OWN));
 
-        assertThat(serving.cluster()).contains(OTHER);
+        assertThat(serving.node()).isEmpty();
+        assertThat(serving.status().leader()).isEmpty();
+        assertThat(serving.replacement().orElseThrow()).contains(OWN.toString(), OTHER.toString());
     }
 
     @Test

@@ -5,27 +5,20 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.model.AccountId;
-import dev.agora.core.model.BlobId;
-import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.CommitOutcome;
-import dev.agora.core.model.EmailId;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.Position;
-import dev.agora.core.model.Sha256;
 import dev.agora.core.rpc.InProcessNodes;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.store.MailReads;
-import dev.agora.core.store.command.Body;
 import dev.agora.core.store.command.Command;
-import dev.agora.core.store.command.NewMessage;
 import dev.agora.core.store.rocks.RocksStore;
 import dev.agora.core.store.row.StoredAccount;
 import dev.agora.core.store.row.StoredMailbox;
 import dev.agora.core.store.write.OperationWriter;
 import dev.agora.core.wireformat.read.AwaitRequest;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
@@ -35,7 +28,6 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -130,37 +122,6 @@ class RemoteStoreTest {
 
         assertThat(remote.read(MailReads::hasAccounts)).isTrue();
         assertThat(choice.failed).contains(new NodeId(2));
-    }
-
-    @Test
-    void forgetsPlacesAndRowsWhenAnotherClusterServes() {
-        AtomicInteger changes = new AtomicInteger();
-        remote.onOtherCluster(changes::incrementAndGet);
-        deliver(first, "ada's");
-        first.write(new Command.CreateMailbox(ADA, "Further"));
-        deliver(second, "bob's");
-        assertThat(summaries()).containsExactly("ada's");
-
-        choice.now = new NodeId(2);
-        choice.cluster = new ClusterId(2, 2);
-
-        assertThat(summaries()).containsExactly("bob's");
-        assertThat(changes).hasValue(1);
-        assertThat(choice.failed).isEmpty();
-    }
-
-    private static void deliver(SingleNodeMail cluster, String summary) {
-        cluster.write(new Command.CreateAccount("user@example.org", "hash"));
-        byte[] bytes = summary.getBytes(StandardCharsets.UTF_8);
-        Body body = new Body.Inline(BlobId.of(Sha256.begin().digest(bytes)), bytes);
-        var target = new Command.Deliver.Target(ADA, Optional.empty(), new byte[0], new byte[0]);
-        cluster.write(new Command.Deliver(new NewMessage(body, bytes, List.of()), List.of(target)));
-    }
-
-    private List<String> summaries() {
-        return remote.read(reads -> reads.messages(ADA).summaries(List.of(new EmailId(1)))).stream()
-                .map(row -> row == null ? "none" : new String(row, StandardCharsets.UTF_8))
-                .toList();
     }
 
     @Test
@@ -269,13 +230,6 @@ class RemoteStoreTest {
         private final List<NodeId> failed = new CopyOnWriteArrayList<>();
         private volatile @Nullable NodeId now = new NodeId(1);
         private volatile OptionalLong committed = OptionalLong.empty();
-
-        private volatile ClusterId cluster = new ClusterId(1, 1);
-
-        @Override
-        public Optional<ClusterId> cluster() {
-            return node().map(_ -> cluster);
-        }
 
         @Override
         public OptionalLong committed() {
