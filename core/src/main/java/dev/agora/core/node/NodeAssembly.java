@@ -224,9 +224,7 @@ public final class NodeAssembly {
         OperationWriter writer = writer(replication);
         replication.raft().keepRemovalsIn(new StoredRemovals(replication.store(), writer));
         closing.add("kept key", KeptKey.start(replication, writer));
-        ExecutorService tellers = closing.add("notifier", Executors.newVirtualThreadPerTaskExecutor());
-        PositionNotifier notifier = new PositionNotifier(replication.served(), tellers);
-        cutFeed(notifier);
+        PositionNotifier notifier = notifier(replication);
         ReplicatedAccounts accounts =
                 new ReplicatedAccounts(replication.served(), writer, random, NodeSecurity.policy(config));
         relay.connect(notifier, bus, accounts);
@@ -275,6 +273,17 @@ public final class NodeAssembly {
                         node::ends),
                 sources);
         return listeners;
+    }
+
+    private PositionNotifier notifier(Replication replication) {
+        ExecutorService tellers = Executors.newVirtualThreadPerTaskExecutor();
+        // On a front end they may be waiting for a replica that is gone.
+        closing.add(
+                "notifier",
+                () -> Closing.stop("notifications", tellers, config.rpc().timeout()));
+        PositionNotifier notifier = new PositionNotifier(replication.served(), tellers);
+        cutFeed(notifier);
+        return notifier;
     }
 
     private Listeners listeners(
