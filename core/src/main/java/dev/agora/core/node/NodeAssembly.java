@@ -179,6 +179,7 @@ public final class NodeAssembly {
             throw new IllegalStateException(reason);
         });
         rows.standInForLog(relay);
+        rows.remote().ifPresent(remote -> remote.wentBack().thenAccept(node::startsAgain));
         raft.readiness().listen(reception::changed);
         return node;
     }

@@ -18,6 +18,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
@@ -55,6 +57,8 @@ public final class RemoteStore implements Store, AutoCloseable {
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("replica-wait-", 0).factory());
 
+    private final CompletableFuture<String> wentBack = new CompletableFuture<>();
+
     /** Chooses the replica that serves this node, always of the same cluster, and is told when a replica fails. */
     public interface Replicas {
         /** The node to ask now; empty when none is in reach. */
@@ -81,6 +85,14 @@ public final class RemoteStore implements Store, AutoCloseable {
         this.timeout = timeout;
         this.ticker = ticker;
         this.names = new AtomicLong(firstName);
+    }
+
+    /**
+     * Completed, with the reason, when the cluster lacks entries that this node has seen, as after a disk was set back to a snapshot. The node must
+     * start again then: no replica would serve it, and later its cache would show the lost mail in place of the new one.
+     */
+    public CompletionStage<String> wentBack() {
+        return wentBack;
     }
 
     @Override
@@ -187,6 +199,15 @@ public final class RemoteStore implements Store, AutoCloseable {
         return committed.isPresent();
     }
 
+    private void compareWithCluster() {
+        long seen = appliedIndex(); // Taken first, so that a sound cluster confirms at least as much.
+        long committed = replicas.committed().orElse(seen);
+        if (committed < seen) {
+            wentBack.complete(
+                    "the cluster's log went back from entry " + seen + " to " + committed + ": was a disk restored?");
+        }
+    }
+
     private void saw(Place place) {
         if (least.getAndUpdate(place::orLater).epoch() < place.epoch()) {
             cache.clear();
@@ -224,6 +245,9 @@ public final class RemoteStore implements Store, AutoCloseable {
             }
             ReadAnswer answer = parse(
                     RemoteStore.this.call(node, ReadServer.READ, request.build().toByteArray(), timeout));
+            if (answer.getKind() == ReadAnswer.Kind.BEHIND) {
+                compareWithCluster();
+            }
             if (answer.getKind() != ReadAnswer.Kind.ROWS) {
                 throw new ReplicaLostException("node " + node + " is " + answer.getKind(), null);
             }

@@ -119,9 +119,23 @@ class RemoteStoreTest {
         assertThat(remote.read(MailReads::hasAccounts)).isTrue();
 
         choice.now = new NodeId(2);
+        choice.committed = OptionalLong.of(first.store.appliedIndex());
 
         assertThat(remote.read(MailReads::hasAccounts)).isTrue();
         assertThat(choice.failed).contains(new NodeId(2));
+        assertThat(remote.wentBack()).isNotDone();
+    }
+
+    @Test
+    void asksToStartAgainWhenTheClusterLacksWhatItSaw() {
+        first.write(new Command.CreateAccount("ada@example.org", "hash"));
+        assertThat(remote.read(MailReads::hasAccounts)).isTrue();
+        choice.now = new NodeId(2);
+        choice.committed = OptionalLong.of(second.store.appliedIndex());
+
+        var _ = remote.read(MailReads::hasAccounts);
+
+        assertThat(remote.wentBack()).succeedsWithin(LONG).asString().contains("went back");
     }
 
     @Test
