@@ -53,7 +53,7 @@ public final class PushClient implements AutoCloseable {
 
     private static final Duration SIGNED_FOR = Duration.ofHours(12);
     private static final int MOST_CONNECTIONS = 256;
-    private static final int MOST_FOR_ONE = 32;
+    static final int MOST_FOR_ONE = 32;
     /** A user chooses who answers, and the library's default keeps a header of any size in memory. */
     private static final Http1Config ANSWER_BOUNDS = Http1Config.custom()
             .setMaxLineLength(8 * 1024)
@@ -97,6 +97,8 @@ public final class PushClient implements AutoCloseable {
                 .disableRedirectHandling()
                 .disableAutomaticRetries()
                 .disableCookieManagement()
+                // No body is read. The library would refuse an unknown encoding, and keep that connection for ever.
+                .disableContentCompression()
                 .build();
     }
 

@@ -214,6 +214,24 @@ class PushersTest {
     }
 
     @Test
+    void keepsNoConnectionOfAnAnswerInAnUnknownEncoding() throws IOException {
+        receiver.answerBy(exchange -> {
+            exchange.getResponseHeaders().set("Content-Encoding", "unknown");
+            exchange.sendResponseHeaders(201, 1);
+            exchange.getResponseBody().write(0);
+            exchange.close();
+        });
+        Subscription subscription = new Subscription(
+                "device", receiver.url(), Optional.empty(), "code", true, Instant.now(), Set.of(), "first");
+
+        try (PushClient client = client()) {
+            for (int post = 0; post <= PushClient.MOST_FOR_ONE; post++) {
+                assertThat(client.post("", subscription, words(Map.of()))).isEqualTo(201);
+            }
+        }
+    }
+
+    @Test
     void endsWithTheServiceThatForgotItAndWithItsCredential() {
         subscribe(EnumSet.allOf(ChangeType.class), Optional.empty());
         receiver.answerWith(410);
