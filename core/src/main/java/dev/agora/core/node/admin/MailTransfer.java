@@ -62,6 +62,8 @@ final class MailTransfer {
                 }
             }
             running.finish();
+        } catch (UncheckedIOException gone) {
+            throw new IOException(gone.getMessage(), gone);
         }
         return JSON.nullNode();
     }

@@ -3,7 +3,6 @@ package dev.agora.core.node.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.admin.AdminServer;
-import dev.agora.core.admin.AdminServers;
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.mail.DeliveryService.Resolution;
 import dev.agora.core.mail.MailService.NewMail;
@@ -23,11 +22,15 @@ import dev.agora.core.node.CommandLine;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.row.StoredEmail;
+import dev.agora.core.wire.net.LocalSocket;
 import java.io.IOException;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -37,6 +40,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -56,6 +60,7 @@ class MailTransferTest {
     private Path home = Path.of("");
 
     private final CommandLine command = new CommandLine();
+    private final CompletableFuture<String> refusal = new CompletableFuture<>();
     private SingleNodeMail node;
     private AdminServer server;
 
@@ -69,7 +74,7 @@ class MailTransferTest {
                 data,
                 new AdminServer.Commands(
                         Map.of(), Map.of(), Map.of("x:Mail/import", transfer::take, "x:Mail/export", transfer::give)),
-                AdminServers.NO_TRAIL);
+                (_, _, _, reason) -> reason.ifPresent(refusal::complete));
         node.write(new Command.CreateAccount(ANN, "hash"));
         node.write(new Command.CreateAccount(BOB, "hash"));
     }
@@ -153,6 +158,18 @@ class MailTransferTest {
             assertThat(content(BOB)).isEqualTo(content(ANN));
             assertThat(Files.getPosixFilePermissions(home.resolve("out" + form)))
                     .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+        }
+    }
+
+    @Test
+    void reportsNoFaultWhenTheCommandLineLeavesAnImport() throws IOException {
+        String request = "{\"command\":\"x:Mail/import\",\"arguments\":{\"address\":\"" + ANN + "\"}}\n";
+        String leftOut = "{\"mailboxes\":[\"" + "x".repeat(3000) + "\"]}\n\0\0\0\0";
+
+        try (SocketChannel client = SocketChannel.open(UnixDomainSocketAddress.of(server.socket()))) {
+            LocalSocket.write(client.shutdownInput(), request + leftOut);
+
+            assertThat(refusal).succeedsWithin(Duration.ofSeconds(60)).isEqualTo("the command line is gone");
         }
     }
 
