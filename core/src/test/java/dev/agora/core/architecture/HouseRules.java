@@ -14,6 +14,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.CompositeArchRule;
 import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
+import java.net.IDN;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -184,6 +185,7 @@ final class HouseRules {
 
     private static DescribedPredicate<JavaClass> impure() {
         return resideInAnyPackage("java.net..", "java.nio.channels..", "java.nio.file..", "io.netty..", "org.slf4j..")
+                .and(DescribedPredicate.not(JavaClass.Predicates.equivalentTo(IDN.class))) // It only turns strings.
                 .or(DescribedPredicate.describe(
                         "threads, clocks, files and randomness",
                         type -> Set.of(
