@@ -5,6 +5,7 @@ import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.DomainSpelling;
+import dev.agora.core.model.LinearText;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.Store;
@@ -21,7 +22,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -71,7 +71,7 @@ public final class ReplicatedDelivery implements DeliveryService {
         String user = plus < 0 ? local : local.substring(0, plus);
         Optional<String> folder =
                 plus < 0 || plus == local.length() - 1 ? Optional.empty() : Optional.of(local.substring(plus + 1));
-        String name = (user + address.substring(at)).toLowerCase(Locale.ROOT);
+        String name = LinearText.lower(user + address.substring(at));
         return find(
                 name,
                 account -> new Resolution.Found(

@@ -4,6 +4,7 @@ import dev.agora.core.mime.EncodedSummary;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.EmailId;
 import dev.agora.core.model.Freshness;
+import dev.agora.core.model.LinearText;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.PositionRange;
@@ -26,7 +27,6 @@ import dev.agora.core.store.row.StoredEmail;
 import dev.agora.core.store.row.StoredMailbox;
 import dev.agora.core.store.row.UidBlock.Bit;
 import dev.agora.core.store.write.OperationWriter;
-import java.text.Normalizer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -464,6 +464,6 @@ public final class ReplicatedMail implements MailService {
 
     /** Net-Unicode (RFC 5198), so that equal names have equal bytes. */
     private static String canonical(String name) {
-        return MailboxName.canonical(Normalizer.normalize(name, Normalizer.Form.NFC));
+        return MailboxName.canonical(LinearText.composed(name));
     }
 }

@@ -3,6 +3,7 @@ package dev.agora.core.mail;
 import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.mime.Slice;
 import dev.agora.core.model.BlobId;
+import dev.agora.core.model.LinearText;
 import dev.agora.core.model.Sha256;
 import dev.agora.core.store.command.Body;
 import java.io.IOException;
@@ -15,7 +16,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
 import java.util.Arrays;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -120,9 +120,7 @@ public final class Spool implements AutoCloseable {
     /** Whether it begins with ASCII {@code text} of at most {@value #HEAD_BYTES} characters, whatever the case. */
     public boolean startsWith(String text) {
         byte[] first = flushed > 0 ? head : Arrays.copyOf(buffer, Math.min(used, HEAD_BYTES));
-        return new String(first, StandardCharsets.ISO_8859_1)
-                .toLowerCase(Locale.ROOT)
-                .startsWith(text.toLowerCase(Locale.ROOT));
+        return LinearText.lower(new String(first, StandardCharsets.ISO_8859_1)).startsWith(LinearText.lower(text));
     }
 
     /** Moves the bytes from memory into the file, which is closed; nothing may be added afterwards. */

@@ -1,6 +1,6 @@
 package dev.agora.core.mime;
 
-import java.util.Locale;
+import dev.agora.core.model.LinearText;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -22,7 +22,7 @@ public record BaseSubject(String text, boolean isReply) {
     /** Of a Subject field with its encoded words decoded. */
     public static BaseSubject of(String subject) {
         String text = subject.length() > MOST_CHARACTERS ? subject.substring(0, MOST_CHARACTERS) : subject;
-        text = BLANKS.matcher(text).replaceAll(" ").toLowerCase(Locale.ROOT);
+        text = LinearText.lower(BLANKS.matcher(text).replaceAll(" "));
         boolean isReply = false;
         while (true) {
             Matcher trailer = TRAILER.matcher(text);

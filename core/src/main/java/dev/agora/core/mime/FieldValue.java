@@ -1,9 +1,9 @@
 package dev.agora.core.mime;
 
+import dev.agora.core.model.LinearText;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -77,7 +77,7 @@ public record FieldValue(String value, Map<String, String> parameters) {
             String name = reader.untilAny("=;").strip();
             if (reader.skip('=')) {
                 String parameter = reader.parameterValue();
-                if (!name.isEmpty() && seen.add(name.toLowerCase(Locale.ROOT))) {
+                if (!name.isEmpty() && seen.add(LinearText.lower(name))) {
                     parameters.put(name, parameter);
                 }
             }

@@ -1,9 +1,9 @@
 package dev.agora.core.mime;
 
+import dev.agora.core.model.LinearText;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -46,7 +46,7 @@ final class MailCharsets {
     static Optional<Charset> named(String name) {
         return name.isEmpty()
                 ? Optional.of(StandardCharsets.UTF_8)
-                : Optional.ofNullable(ALL.get(name.toLowerCase(Locale.ROOT)));
+                : Optional.ofNullable(ALL.get(LinearText.lower(name)));
     }
 
     private static Map<String, Charset> all() {
@@ -54,8 +54,8 @@ final class MailCharsets {
         Map<String, Charset> all = new HashMap<>();
         known.forEach((name, charset) -> {
             Charset meant = known.getOrDefault(SUPERSETS.getOrDefault(name, name), charset);
-            all.put(name.toLowerCase(Locale.ROOT), meant);
-            charset.aliases().forEach(alias -> all.put(alias.toLowerCase(Locale.ROOT), meant));
+            all.put(LinearText.lower(name), meant);
+            charset.aliases().forEach(alias -> all.put(LinearText.lower(alias), meant));
         });
         OTHER_NAMES.forEach((name, meant) -> all.compute(name, (_, before) -> known.getOrDefault(meant, before)));
         return Map.copyOf(all);

@@ -1,5 +1,6 @@
 package dev.agora.core.mime;
 
+import dev.agora.core.model.LinearText;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -7,7 +8,6 @@ import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -40,7 +40,7 @@ public final class SentDate {
         if (!matcher.find()) {
             return Optional.empty();
         }
-        int month = MONTHS.indexOf(matcher.group(2).toLowerCase(Locale.ROOT)) + 1;
+        int month = MONTHS.indexOf(LinearText.lower(matcher.group(2))) + 1;
         int year = Integer.parseInt(matcher.group(3));
         // RFC 5322 §4.3: two digits below 50 are of this century, others up to three of the last.
         int full = year >= 1000 ? year : year < 50 ? year + 2000 : year + 1900;
@@ -73,7 +73,7 @@ public final class SentDate {
         try {
             return Optional.of(OffsetDateTime.of(
                             digits(rest, 5, 9),
-                            MONTHS.indexOf(rest.substring(1, 4).toLowerCase(Locale.ROOT)) + 1,
+                            MONTHS.indexOf(LinearText.lower(rest.substring(1, 4))) + 1,
                             digits(field, start, dayEnd),
                             digits(rest, 10, 12),
                             digits(rest, 13, 15),
@@ -138,7 +138,7 @@ public final class SentDate {
         String offset = time.group("offset");
         if (offset == null) {
             String name = time.group("zone");
-            int behind = name == null ? 0 : ZONES.getOrDefault(name.toUpperCase(Locale.ROOT), 0);
+            int behind = name == null ? 0 : ZONES.getOrDefault(LinearText.upper(name), 0);
             return ZoneOffset.ofHours(-behind);
         }
         try {

@@ -1,7 +1,7 @@
 package dev.agora.core.mime;
 
+import dev.agora.core.model.LinearText;
 import java.nio.charset.StandardCharsets;
-import java.util.Locale;
 import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -18,7 +18,7 @@ public final class Utf7 {
 
     /** Whether the name of a charset means UTF-7. */
     public static boolean isNamed(String charset) {
-        return NAMES.contains(charset.toLowerCase(Locale.ROOT));
+        return NAMES.contains(LinearText.lower(charset));
     }
 
     /** The text with its runs decoded; half a character becomes U+FFFD. */

@@ -1,7 +1,7 @@
 package dev.agora.core.mime;
 
+import dev.agora.core.model.LinearText;
 import java.nio.charset.Charset;
-import java.util.Locale;
 import java.util.Set;
 import org.jsoup.nodes.Entities;
 
@@ -73,7 +73,7 @@ public final class VisibleText {
         while (isLetter(letterAt(at)) || isDigit(letterAt(at))) {
             at++;
         }
-        String name = html.substring(begin, at).toLowerCase(Locale.ROOT);
+        String name = LinearText.lower(html.substring(begin, at));
         attributes();
         if (!isEnd && HIDDEN.contains(name)) {
             hide(name);

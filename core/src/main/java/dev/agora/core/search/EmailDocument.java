@@ -2,6 +2,7 @@ package dev.agora.core.search;
 
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.EmailId;
+import dev.agora.core.model.LinearText;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.Map;
@@ -65,7 +66,8 @@ final class EmailDocument {
         account.setStringValue(owner.toString());
         email.setLongValue(id.value());
         received.setLongValue(at.toEpochMilli());
-        texts.forEach((field, terms) -> text.ifPresentOrElse(known -> terms.over(known.of(field)), terms::overUnknown));
+        texts.forEach((field, terms) ->
+                text.ifPresentOrElse(known -> terms.over(LinearText.composed(known.of(field))), terms::overUnknown));
         return document;
     }
 

@@ -1,5 +1,6 @@
 package dev.agora.core.search;
 
+import dev.agora.core.model.LinearText;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,14 +15,15 @@ public final class Snippet {
     private Snippet() {}
 
     /** The whole text, for a subject; empty when none of the words is in it. */
-    public static Optional<String> whole(String text, List<Words> wanted) {
+    public static Optional<String> whole(String subject, List<Words> wanted) {
+        String text = LinearText.composed(subject);
         List<int[]> marks = marks(text, wanted);
         return marks.isEmpty() ? Optional.empty() : Optional.of(html(text, 0, text.length(), marks));
     }
 
     /** At most {@value #MOST_OCTETS} octets around the first of the words; empty when none is in the text. */
     public static Optional<String> around(String text, List<Words> wanted) {
-        String flat = text.replaceAll("\\s+", " ").strip();
+        String flat = LinearText.composed(text).replaceAll("\\s+", " ").strip();
         List<int[]> marks = marks(flat, wanted);
         if (marks.isEmpty()) {
             return Optional.empty();

@@ -1,7 +1,7 @@
 package dev.agora.core.search;
 
+import dev.agora.core.model.LinearText;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import org.apache.lucene.index.Term;
 import org.apache.lucene.search.BooleanClause.Occur;
@@ -25,7 +25,7 @@ final class WordQueries {
 
     /** Whether a text with these terms is one word of US-ASCII. Such a text is in each message with the word, unless the word has other letters there. */
     static boolean isPlainWord(String text, List<String> terms) {
-        return terms.equals(List.of(text.toLowerCase(Locale.ROOT)))
+        return terms.equals(List.of(LinearText.lower(text)))
                 && text.length() <= LONGEST_PART
                 && text.chars().allMatch(letter -> letter < ASCII);
     }

@@ -1,5 +1,6 @@
 package dev.agora.core.search;
 
+import dev.agora.core.model.LinearText;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -7,6 +8,11 @@ import java.util.List;
 public record Words(Field field, String text) {
     /** Words and phrases of one search. Each is looked for in up to six fields, and Lucene takes 1,024 clauses. */
     public static final int MOST = 170;
+
+    /** Composes the text, as the index has all texts. */
+    public Words {
+        text = LinearText.composed(text);
+    }
 
     /** The field to search. */
     public enum Field {

@@ -2,13 +2,13 @@ package dev.agora.core.security;
 
 import dev.agora.core.crypto.SecretSealer;
 import dev.agora.core.model.AccountId;
+import dev.agora.core.model.LinearText;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.security.Authenticator.LoginOutcome;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Base64;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -33,7 +33,7 @@ public record AccessTokens(SecretSealer sealer, Authenticator accounts, WallCloc
         SOCKET;
 
         private String purpose() {
-            return "access token, " + name().toLowerCase(Locale.ROOT);
+            return "access token, " + LinearText.lower(name());
         }
     }
 

@@ -8,6 +8,7 @@ import dev.agora.core.event.ClusterEvent;
 import dev.agora.core.event.ClusterEvent.AddressBlocked;
 import dev.agora.core.event.ClusterEvent.AddressUnblocked;
 import dev.agora.core.event.ClusterEvent.AuthenticationFailures;
+import dev.agora.core.model.LinearText;
 import dev.agora.core.model.Listing;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.runtime.Lane;
@@ -24,7 +25,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -210,7 +210,7 @@ public final class AddressBlocking implements BusListener, AutoCloseable {
     }
 
     private static String place(InetAddress peer, String name) {
-        return AddressRange.ofClient(peer) + " " + name.toLowerCase(Locale.ROOT);
+        return AddressRange.ofClient(peer) + " " + LinearText.lower(name);
     }
 
     /** An address broke a protocol on this node: tells the others, and blocks when the limit is crossed. Never blocks the caller. */

@@ -1,6 +1,6 @@
 package dev.agora.core.security;
 
-import java.util.Locale;
+import dev.agora.core.model.LinearText;
 import java.util.Optional;
 
 /**
@@ -16,7 +16,7 @@ public enum AdminRole {
 
     /** The name in JSON and on the command line. */
     public String word() {
-        return name().toLowerCase(Locale.ROOT);
+        return LinearText.lower(name());
     }
 
     /** The role with that word; empty when there is none. */

@@ -1,6 +1,7 @@
 package dev.agora.core.security;
 
 import dev.agora.core.model.AccountId;
+import dev.agora.core.model.LinearText;
 import dev.agora.core.model.ObjectKind;
 import dev.agora.core.model.Sha256;
 import dev.agora.core.runtime.RandomSource;
@@ -8,7 +9,6 @@ import dev.agora.core.store.MailReads;
 import dev.agora.core.store.row.StoredAppPassword;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -69,7 +69,7 @@ public final class AppSecret {
     }
 
     private static String letters(String password) {
-        return SEPARATORS.matcher(password).replaceAll("").toLowerCase(Locale.ROOT);
+        return LinearText.lower(SEPARATORS.matcher(password).replaceAll(""));
     }
 
     private static String sha256(String text) {

@@ -1,11 +1,11 @@
 package dev.agora.core.security;
 
 import dev.agora.core.mail.WriteResult;
+import dev.agora.core.model.LinearText;
 import dev.agora.core.model.Position;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.row.StoredAccount;
 import dev.agora.core.store.write.OperationWriter;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -19,7 +19,7 @@ public record NamedAccounts(Store store, OperationWriter writer) {
             return new WriteResult.Unavailable<>("this node cannot confirm with the others which accounts there are;"
                     + " 'agora cluster status' says why");
         }
-        String address = named.toLowerCase(Locale.ROOT);
+        String address = LinearText.lower(named);
         Optional<StoredAccount> account = store.read(reads -> reads.account(address));
         if (account.isEmpty()) {
             return new WriteResult.Refused<>(

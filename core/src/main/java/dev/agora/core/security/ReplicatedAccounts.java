@@ -8,6 +8,7 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.DomainSpelling;
 import dev.agora.core.model.Freshness;
+import dev.agora.core.model.LinearText;
 import dev.agora.core.model.Listing;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
@@ -28,7 +29,6 @@ import java.text.Normalizer;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -405,7 +405,7 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
     }
 
     private static String lower(String address) {
-        return address.toLowerCase(Locale.ROOT);
+        return LinearText.lower(address);
     }
 
     private final class Editor implements AccountEditor {

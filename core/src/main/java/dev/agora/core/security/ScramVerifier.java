@@ -1,5 +1,6 @@
 package dev.agora.core.security;
 
+import dev.agora.core.model.LinearText;
 import dev.agora.core.model.Sha256;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -39,7 +40,7 @@ final class ScramVerifier {
 
     /** The verifier of a password; takes some tenths of a second. Of SASLprep (RFC 4013) it does the normalization. */
     static ScramVerifier of(String password, ScramLogins.Salting salting) {
-        char[] prepared = Normalizer.normalize(password, Normalizer.Form.NFKC).toCharArray();
+        char[] prepared = LinearText.normalized(password, Normalizer.Form.NFKC).toCharArray();
         try {
             byte[] salted = SecretKeyFactory.getInstance("PBKDF2WithHmacSHA256")
                     .generateSecret(new PBEKeySpec(prepared, decode(salting.salt()), salting.rounds(), KEY_BITS))

@@ -2,11 +2,11 @@ package dev.agora.core.security;
 
 import dev.agora.core.crypto.ClusterKey;
 import dev.agora.core.model.Freshness;
+import dev.agora.core.model.LinearText;
 import dev.agora.core.security.Authenticator.LoginOutcome;
 import dev.agora.core.store.row.StoredAccount;
 import java.net.InetAddress;
 import java.util.Arrays;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -20,8 +20,7 @@ public record StoredScram(ReplicatedAccounts accounts, Supplier<ClusterKey> key)
     @Override
     public Salting salting(String name) {
         var _ = accounts.freshness(); // Should this fail, the salt may be old, and verify says so.
-        byte[] invented =
-                ScramVerifier.hmac(key.get().derive("SCRAM salts", ClusterKey.BYTES), name.toLowerCase(Locale.ROOT));
+        byte[] invented = ScramVerifier.hmac(key.get().derive("SCRAM salts", ClusterKey.BYTES), LinearText.lower(name));
         return verifier(accounts.usable(name))
                 .map(ScramVerifier::salting)
                 .orElseGet(() -> Salting.of(Arrays.copyOf(invented, PasswordHash.SALT_BYTES)));

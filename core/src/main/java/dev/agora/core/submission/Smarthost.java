@@ -3,6 +3,7 @@ package dev.agora.core.submission;
 import dev.agora.core.mime.Slice;
 import dev.agora.core.model.AddressLiteral;
 import dev.agora.core.model.HostPort;
+import dev.agora.core.model.LinearText;
 import dev.agora.core.runtime.Deadline;
 import java.io.IOException;
 import java.io.Writer;
@@ -10,7 +11,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.apache.commons.net.smtp.SMTPReply;
 import org.apache.commons.net.smtp.SMTPSClient;
@@ -134,10 +134,7 @@ public final class Smarthost implements Outgoing {
         private boolean offers(String extension) {
             for (String line : client.getReplyStrings()) {
                 if (line.length() > 4
-                        && line.substring(4)
-                                .toUpperCase(Locale.ROOT)
-                                .split(" ", 2)[0]
-                                .equals(extension)) {
+                        && LinearText.upper(line.substring(4)).split(" ", 2)[0].equals(extension)) {
                     return true;
                 }
             }

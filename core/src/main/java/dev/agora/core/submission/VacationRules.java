@@ -3,8 +3,8 @@ package dev.agora.core.submission;
 import dev.agora.core.mail.objects.AccountView;
 import dev.agora.core.mime.Address;
 import dev.agora.core.mime.HeaderBlock;
+import dev.agora.core.model.LinearText;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -21,7 +21,7 @@ final class VacationRules {
 
     /** Whether {@code sender} gets an answer, who wrote to a user with these addresses. */
     static boolean answers(String sender, List<String> own, HeaderBlock header) {
-        String from = sender.toLowerCase(Locale.ROOT);
+        String from = LinearText.lower(sender);
         return from.contains("@")
                 && !own.contains(from)
                 && !ROBOT.matcher(from).matches()
@@ -37,7 +37,7 @@ final class VacationRules {
     }
 
     private static Optional<String> value(HeaderBlock header, String name) {
-        return header.value(name).map(value -> value.toLowerCase(Locale.ROOT));
+        return header.value(name).map(LinearText::lower);
     }
 
     /** Who was reached as a hidden recipient, or by a list, would tell strangers of an address. */

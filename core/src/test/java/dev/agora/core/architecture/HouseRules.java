@@ -18,9 +18,10 @@ import java.net.IDN;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
- * The rules R1 to R8 and the names of R10 as functions of the base package, so that the same rule judges the house and a planted violation.
+ * The rules R1 to R8, the names of R10, and R11 as functions of the base package, so that the same rule judges the house and a planted violation.
  */
 final class HouseRules {
     /** Packages whose classes are steps without a thread, a clock or a socket (R7). */
@@ -157,6 +158,21 @@ final class HouseRules {
                 .resideOutsideOfPackage(base + ".wireformat..")
                 .should()
                 .haveNameMatching(".*\\.[^.]*(Util|Helper|Manager)[^.]*|.*Impl");
+    }
+
+    /** R11: where strangers' texts come by, case and normal form change through {@code LinearText} (ADR 80). */
+    static ArchRule r11LinearText(String base) {
+        return noClasses()
+                .that()
+                .resideInAnyPackage(Stream.of("wire", "mail", "mime", "search", "security", "submission", "push")
+                        .map(name -> base + "." + name + "..")
+                        .toArray(String[]::new))
+                .should()
+                .accessTargetWhere(DescribedPredicate.describe(
+                        "the JDK may take quadratic time",
+                        access -> access.getTarget()
+                                .getFullName()
+                                .matches("java\\.(lang\\.String\\.to(Lower|Upper)Case|text\\.Normalizer\\.).*")));
     }
 
     /** R9: the packages of {@code classes} that lack a {@code package-info} marked {@code @NullMarked}. */

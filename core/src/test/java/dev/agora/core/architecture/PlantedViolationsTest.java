@@ -37,6 +37,7 @@ class PlantedViolationsTest {
                 fails("R8 clock", HouseRules.r8ClockAndRandomness(PLANTED + ".r8")),
                 fails("R8 sleep", HouseRules.r8NoSleep(PLANTED + ".r8")),
                 fails("R10", HouseRules.r10Names(PLANTED + ".r10")),
+                fails("R11", HouseRules.r11LinearText(PLANTED + ".r11")),
                 fails("a rule without classes", HouseRules.r5Wire("dev.agora.nowhere")));
     }
 

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.text.Normalizer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -42,6 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Words are found in what the replica applied, with an index that may be lost. */
 final class MailSearchTest {
@@ -94,6 +96,18 @@ final class MailSearchTest {
     private List<Long> find(Words.Field field, String words) {
         Optional<FoundEmails> found = search.find(account, new Words(field, words), Duration.ofSeconds(30));
         return LongStream.range(1, 20).filter(found.orElseThrow()).boxed().toList();
+    }
+
+    /** macOS keeps letters and accents apart in the names of files. */
+    @ParameterizedTest
+    @ValueSource(strings = {"Kündigung", "계약서", "ガイド"})
+    void findsAWordInEitherNormalForm(String word) {
+        String apart = Normalizer.normalize(word, Normalizer.Form.NFD);
+        store("Subject: one\n\n" + word);
+        store("Subject: two\n\n" + apart);
+
+        assertThat(find(Words.Field.BODY, word)).containsExactly(1L, 2L);
+        assertThat(find(Words.Field.BODY, apart)).containsExactly(1L, 2L);
     }
 
     @ParameterizedTest

@@ -4,11 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The piece of a text that a search shows. */
 final class SnippetTest {
+    @Test
+    void marksAWordWhoseAccentsStandApart() {
+        List<Words> wanted = List.of(new Words(Words.Field.TEXT, "Kündigung"));
+
+        assertThat(Snippet.whole("Ku\u0308ndigung", wanted)).contains("<mark>Kündigung</mark>");
+        assertThat(Snippet.around("fu\u0308r Ku\u0308ndigung", wanted)).contains("für <mark>Kündigung</mark>");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"文。", "<", "😀"})
     void showsTheWordBehindCharactersOfManyOctets(String filling) {

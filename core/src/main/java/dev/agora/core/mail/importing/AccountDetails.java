@@ -2,6 +2,7 @@ package dev.agora.core.mail.importing;
 
 import dev.agora.core.mail.objects.SharedAccount;
 import dev.agora.core.model.AccountId;
+import dev.agora.core.model.LinearText;
 import dev.agora.core.model.MailboxFields;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.ObjectChange;
@@ -19,7 +20,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -157,7 +157,7 @@ final class AccountDetails {
                 present.remove(same.get());
             } else {
                 write(
-                        "one " + kind.name().toLowerCase(Locale.ROOT).replace('_', ' '),
+                        "one " + LinearText.lower(kind.name()).replace('_', ' '),
                         new Command.SetObjects(account, kind, List.of(object)));
             }
         }

@@ -2,6 +2,7 @@ package dev.agora.core.mail.importing;
 
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.CommitOutcome;
+import dev.agora.core.model.LinearText;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.command.Applied;
@@ -11,7 +12,6 @@ import dev.agora.core.store.row.MailboxName;
 import dev.agora.core.store.row.StoredMailbox;
 import dev.agora.core.store.write.OperationWriter;
 import java.io.IOException;
-import java.text.Normalizer;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -28,7 +28,7 @@ final class MailboxMaker {
 
     /** A name that is allowed, or almost: what it must not have becomes {@code _}. Accents are composed, as in every name that a client asks for. */
     static String allowed(String name) {
-        return Stream.of(MailboxName.levels(Normalizer.normalize(name, Normalizer.Form.NFC)))
+        return Stream.of(MailboxName.levels(LinearText.composed(name)))
                 .filter(level -> !level.isBlank())
                 .map(level -> level.replaceAll("[\\x00-\\x1F*%\\x7F-\\x9F\\uFFFD\\u2028\\u2029]", "_"))
                 .collect(Collectors.joining(String.valueOf(MailboxName.SEPARATOR)));

@@ -5,6 +5,7 @@ import dev.agora.core.mime.Summary;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.EmailId;
+import dev.agora.core.model.LinearText;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
@@ -20,7 +21,6 @@ import dev.agora.core.store.row.StoredMailbox;
 import dev.agora.core.store.row.StoredObject;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -63,7 +63,7 @@ public final class AccountView {
 
     /** Whether mail may be sent from an address: one of its own, with or without a sub-address. */
     public boolean owns(String address) {
-        return addresses().contains(address.toLowerCase(Locale.ROOT))
+        return addresses().contains(LinearText.lower(address))
                 || (addresses().contains(plain(address))
                         && PLAIN_ADDRESS.matcher(address).matches());
     }
@@ -73,7 +73,7 @@ public final class AccountView {
         int at = address.lastIndexOf('@');
         int plus = address.indexOf('+');
         String whole = plus > 0 && plus < at ? address.substring(0, plus) + address.substring(at) : address;
-        return whole.toLowerCase(Locale.ROOT);
+        return LinearText.lower(whole);
     }
 
     /** Octets of its messages. */

@@ -13,6 +13,7 @@ import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.EmailChange;
 import dev.agora.core.model.EmailId;
 import dev.agora.core.model.Freshness;
+import dev.agora.core.model.LinearText;
 import dev.agora.core.model.MailboxFields;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.ObjectChange;
@@ -27,7 +28,6 @@ import dev.agora.core.store.command.NewMessage;
 import dev.agora.core.store.command.OperationResult;
 import dev.agora.core.store.row.StoredObject;
 import dev.agora.core.store.write.OperationWriter;
-import java.text.Normalizer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -193,7 +193,7 @@ public final class MailObjects {
             AccountId account, Optional<MailboxId> mailbox, MailboxFields fields, Optional<Position> ifInState) {
         MailboxFields normal = new MailboxFields(
                 fields.parent(),
-                fields.name().map(name -> Normalizer.normalize(name, Normalizer.Form.NFC)),
+                fields.name().map(LinearText::composed),
                 fields.role(),
                 fields.sortOrder(),
                 fields.isSubscribed());

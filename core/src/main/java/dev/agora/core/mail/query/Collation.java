@@ -1,7 +1,7 @@
 package dev.agora.core.mail.query;
 
+import dev.agora.core.model.LinearText;
 import java.text.Normalizer;
-import java.util.Locale;
 
 /** The collation {@code i;unicode-casemap} (RFC 5051): letters of either case are equal, and accents come after their letter. Pure. */
 public final class Collation {
@@ -12,6 +12,6 @@ public final class Collation {
 
     /** A text whose order, character by character, is that of the collation. */
     public static String key(String text) {
-        return Normalizer.normalize(text.toUpperCase(Locale.ROOT), Normalizer.Form.NFKD);
+        return LinearText.normalized(LinearText.upper(text), Normalizer.Form.NFKD);
     }
 }

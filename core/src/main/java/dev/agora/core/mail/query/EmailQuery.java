@@ -12,6 +12,7 @@ import dev.agora.core.mime.Summary;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.EmailId;
+import dev.agora.core.model.LinearText;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
 import dev.agora.core.runtime.Longs;
@@ -26,7 +27,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -322,12 +322,12 @@ public final class EmailQuery {
             if (!(read instanceof MessageRead.Found(var bytes))) {
                 return false;
             }
-            String text = wanted.text().orElse("").toLowerCase(Locale.ROOT);
+            String text = LinearText.folded(wanted.text().orElse(""));
             return HeaderBlock.of(bytes).fields().stream()
                     .filter(field -> field.name().equalsIgnoreCase(wanted.name()))
                     .map(HeaderField::value)
                     .map(DecodedText::ofHeader)
-                    .anyMatch(value -> value.toLowerCase(Locale.ROOT).contains(text));
+                    .anyMatch(value -> LinearText.contains(LinearText.folded(value), text));
         }
 
         /** Takes one message; returns whether to go on. */

@@ -1,6 +1,7 @@
 package dev.agora.core.wire.http;
 
 import dev.agora.core.model.AccountId;
+import dev.agora.core.model.LinearText;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.wire.net.Connection;
 import io.netty.handler.codec.DateFormatter;
@@ -10,7 +11,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Date;
-import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -48,7 +48,7 @@ public final class HttpExchange {
         this.request = request;
         this.clock = clock;
         this.isOldClient = isOldClient;
-        String wish = request.field("Connection").orElse("").toLowerCase(Locale.ROOT);
+        String wish = LinearText.lower(request.field("Connection").orElse(""));
         this.keepsConnection = isOldClient ? wish.contains("keep-alive") : !wish.contains("close");
         this.isBodyHeldBack = !isOldClient && request.field("Expect").orElse("").equalsIgnoreCase("100-continue");
     }

@@ -1,8 +1,8 @@
 package dev.agora.core.wire.http;
 
+import dev.agora.core.model.LinearText;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -61,6 +61,6 @@ public record HttpRequest(
     public String contentType() {
         String value = field("Content-Type").orElse("");
         int end = value.indexOf(';');
-        return (end < 0 ? value : value.substring(0, end)).strip().toLowerCase(Locale.ROOT);
+        return LinearText.lower((end < 0 ? value : value.substring(0, end)).strip());
     }
 }

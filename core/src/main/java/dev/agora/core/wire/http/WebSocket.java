@@ -1,5 +1,6 @@
 package dev.agora.core.wire.http;
 
+import dev.agora.core.model.LinearText;
 import dev.agora.core.runtime.Allowance;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
@@ -27,7 +28,6 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
 
@@ -101,7 +101,7 @@ public final class WebSocket {
     private static List<String> names(HttpRequest request, String field) {
         String all = String.join(",", request.fields().getOrDefault(field, List.of()));
         return Arrays.stream(all.split(","))
-                .map(name -> name.strip().toLowerCase(Locale.ROOT))
+                .map(name -> LinearText.lower(name.strip()))
                 .toList();
     }
 

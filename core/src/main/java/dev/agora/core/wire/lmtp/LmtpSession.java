@@ -5,6 +5,7 @@ import dev.agora.core.mail.DeliveryService.Recipient;
 import dev.agora.core.mail.DeliveryService.Resolution;
 import dev.agora.core.mail.Spool;
 import dev.agora.core.mail.WriteResult;
+import dev.agora.core.model.LinearText;
 import dev.agora.core.wire.lmtp.LmtpAction.Close;
 import dev.agora.core.wire.lmtp.LmtpAction.Deliver;
 import dev.agora.core.wire.lmtp.LmtpAction.Reply;
@@ -13,7 +14,6 @@ import dev.agora.core.wire.lmtp.LmtpAction.StartTls;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -130,7 +130,7 @@ final class LmtpSession {
 
     private LmtpAction command(String text, boolean offersTls) {
         int space = text.indexOf(' ');
-        String verb = (space < 0 ? text : text.substring(0, space)).toUpperCase(Locale.ROOT);
+        String verb = LinearText.upper(space < 0 ? text : text.substring(0, space));
         String rest = space < 0 ? "" : text.substring(space + 1);
         return switch (verb) {
             case "LHLO" -> hello(rest, offersTls);

@@ -1,6 +1,6 @@
 package dev.agora.core.wire.lmtp;
 
-import java.util.Locale;
+import dev.agora.core.model.LinearText;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +34,7 @@ record MailPath(String address, Map<String, String> parameters) {
             if (!word.isEmpty()) {
                 int equals = word.indexOf('=');
                 String key = equals < 0 ? word : word.substring(0, equals);
-                parameters.put(key.toUpperCase(Locale.ROOT), equals < 0 ? "" : word.substring(equals + 1));
+                parameters.put(LinearText.upper(key), equals < 0 ? "" : word.substring(equals + 1));
             }
         }
         return new MailPath(address, parameters);

@@ -1,7 +1,7 @@
 package dev.agora.core.wire.net;
 
 import dev.agora.core.model.HostPort;
-import java.util.Locale;
+import dev.agora.core.model.LinearText;
 
 /** A listener could not be started; the message names the address and the remedy. */
 public final class ListenException extends RuntimeException {
@@ -16,7 +16,7 @@ public final class ListenException extends RuntimeException {
     private static String describe(ListenerConfig config, Throwable cause) {
         HostPort address = config.address();
         String reason = String.valueOf(cause.getMessage());
-        String lower = reason.toLowerCase(Locale.ROOT);
+        String lower = LinearText.lower(reason);
         String remedy;
         if (lower.contains("permission")) {
             remedy = address.port() < FIRST_UNPRIVILEGED_PORT

@@ -1,5 +1,6 @@
 package dev.agora.core.wire.sasl;
 
+import dev.agora.core.model.LinearText;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.security.Authenticator;
 import dev.agora.core.security.Authenticator.LoginOutcome;
@@ -11,7 +12,6 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.SequencedMap;
 
@@ -69,7 +69,7 @@ final class SaslDialogue {
         } catch (IllegalArgumentException noAddress) {
             return failed(id, "rip is no address");
         }
-        String name = fields.size() > 2 ? fields.get(2).toUpperCase(Locale.ROOT) : "";
+        String name = fields.size() > 2 ? LinearText.upper(fields.get(2)) : "";
         Optional<Mechanism> mechanism = Mechanism.begin(name, accounts, peer, random);
         if (mechanism.isEmpty()) {
             return failed(id, "the mechanisms are " + String.join(", ", Mechanism.names(accounts)));

@@ -1,5 +1,6 @@
 package dev.agora.core.wire.setup;
 
+import dev.agora.core.model.LinearText;
 import dev.agora.core.wire.http.HttpBody;
 import dev.agora.core.wire.http.HttpExchange;
 import dev.agora.core.wire.http.HttpService;
@@ -7,7 +8,6 @@ import java.io.ByteArrayOutputStream;
 import java.net.URI;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -88,7 +88,7 @@ public record ClientSetup(Optional<URI> host, int imapsPort, HttpService behind)
 
     @Override
     public HttpBody begin(HttpExchange exchange) {
-        return switch (exchange.request().path().toLowerCase(Locale.ROOT)) {
+        return switch (LinearText.lower(exchange.request().path())) {
             case "/.well-known/autoconfig/mail/config-v1.1.xml", "/mail/config-v1.1.xml" -> {
                 answer(exchange, AUTOCONFIG, exchange.request().parameter("emailaddress"));
                 yield HttpBody.IGNORED;

@@ -3,10 +3,10 @@ package dev.agora.core.wire.imap.content;
 import dev.agora.core.mime.Address;
 import dev.agora.core.mime.DecodedText;
 import dev.agora.core.mime.SentDate;
+import dev.agora.core.model.LinearText;
 import dev.agora.core.search.MessageText;
 import java.time.LocalDate;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -27,7 +27,7 @@ final class SearchText {
 
     boolean hasHeader(String field, String text) {
         String wanted = line(text);
-        return switch (field.toUpperCase(Locale.ROOT)) {
+        return switch (LinearText.upper(field)) {
             case "" -> false;
             case "SUBJECT" -> content.envelope().subject().stream().anyMatch(subject -> holds(subject, wanted));
             case "FROM" -> names(field, content.envelope().participants().from(), wanted);
@@ -43,7 +43,7 @@ final class SearchText {
     }
 
     private static boolean holds(String value, String wanted) {
-        return line(DecodedText.ofHeader(value)).contains(wanted);
+        return LinearText.contains(line(DecodedText.ofHeader(value)), wanted);
     }
 
     /**
@@ -52,7 +52,7 @@ final class SearchText {
      */
     private boolean names(String field, List<Address> addresses, String wanted) {
         String shown = addresses.stream().map(SearchText::shown).collect(Collectors.joining(", "));
-        if (!addresses.isEmpty() && line(shown).contains(wanted)) {
+        if (!addresses.isEmpty() && LinearText.contains(line(shown), wanted)) {
             return true;
         }
         return (wanted.isEmpty() || MARKS.matcher(wanted).find()) && isWritten(field, wanted);
@@ -72,11 +72,11 @@ final class SearchText {
     }
 
     boolean bodyContains(String text) {
-        return body().contains(folded(text));
+        return LinearText.contains(body(), LinearText.folded(text));
     }
 
     boolean contains(String text) {
-        return line(MessageText.headers(content.root())).contains(line(text)) || bodyContains(text);
+        return LinearText.contains(line(MessageText.headers(content.root())), line(text)) || bodyContains(text);
     }
 
     /** The day in the Date field, in the zone it was written in (RFC 9051 §6.4.4). */
@@ -86,18 +86,13 @@ final class SearchText {
 
     private String body() {
         if (body == null) {
-            body = folded(MessageText.body(content.root()));
+            body = LinearText.folded(MessageText.body(content.root()));
         }
         return body;
     }
 
     /** Header text with one blank between words: mail programs fold a line with a tab or with several blanks. */
     private static String line(String text) {
-        return BLANKS.matcher(folded(text)).replaceAll(" ");
-    }
-
-    /** A capital sigma has another small form at the end of a word, and a search text may end within a word. */
-    private static String folded(String text) {
-        return text.toLowerCase(Locale.ROOT).replace('ς', 'σ');
+        return BLANKS.matcher(LinearText.folded(text)).replaceAll(" ");
     }
 }

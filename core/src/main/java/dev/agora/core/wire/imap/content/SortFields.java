@@ -1,5 +1,6 @@
 package dev.agora.core.wire.imap.content;
 
+import dev.agora.core.mail.query.Collation;
 import dev.agora.core.mime.Address;
 import dev.agora.core.mime.BaseSubject;
 import dev.agora.core.mime.DecodedText;
@@ -7,10 +8,8 @@ import dev.agora.core.mime.Envelope;
 import dev.agora.core.mime.MessageIds;
 import dev.agora.core.mime.SentDate;
 import dev.agora.core.mime.Summary;
-import java.text.Normalizer;
 import java.time.Instant;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -38,7 +37,7 @@ public record SortFields(String subject, boolean isReply, Instant sent, String m
                 ? firstId(envelope.inReplyTo()).stream().toList()
                 : summary.references();
         return new SortFields(
-                ordered(subject.text()),
+                Collation.key(subject.text()),
                 subject.isReply(),
                 sent(envelope, arrived),
                 unquoted(firstId(envelope.messageId()).orElse("")),
@@ -56,7 +55,7 @@ public record SortFields(String subject, boolean isReply, Instant sent, String m
 
     /** The base subject. */
     public static String subject(Envelope envelope) {
-        return ordered(baseSubject(envelope).text());
+        return Collation.key(baseSubject(envelope).text());
     }
 
     private static BaseSubject baseSubject(Envelope envelope) {
@@ -73,11 +72,7 @@ public record SortFields(String subject, boolean isReply, Instant sent, String m
         return addresses.stream()
                 .findFirst()
                 .flatMap(Address::mailbox)
-                .map(local -> ordered(DecodedText.ofHeader(local)))
+                .map(local -> Collation.key(DecodedText.ofHeader(local)))
                 .orElse("");
-    }
-
-    private static String ordered(String text) {
-        return Normalizer.normalize(text.toUpperCase(Locale.ROOT), Normalizer.Form.NFKD);
     }
 }

@@ -1,5 +1,6 @@
 package dev.agora.core.wire.imap.decode;
 
+import dev.agora.core.model.LinearText;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -7,7 +8,6 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -55,7 +55,7 @@ final class Dates {
     }
 
     private static LocalDate day(Matcher matcher) {
-        int month = MONTHS.indexOf(matcher.group(2).toLowerCase(Locale.ROOT)) + 1;
+        int month = MONTHS.indexOf(LinearText.lower(matcher.group(2))) + 1;
         return LocalDate.of(number(matcher, 3), month, number(matcher, 1));
     }
 

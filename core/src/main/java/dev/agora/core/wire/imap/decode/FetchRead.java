@@ -1,5 +1,6 @@
 package dev.agora.core.wire.imap.decode;
 
+import dev.agora.core.model.LinearText;
 import dev.agora.core.wire.imap.command.FetchItem;
 import dev.agora.core.wire.imap.command.FetchItem.Simple;
 import dev.agora.core.wire.imap.command.ImapCommand;
@@ -10,7 +11,6 @@ import dev.agora.core.wire.imap.command.Section;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -183,7 +183,7 @@ final class FetchRead {
             tokens.expect(next);
             word.append(next);
         }
-        return word.toString().toUpperCase(Locale.ROOT);
+        return LinearText.upper(word.toString());
     }
 
     private static Section.Text text(String word, List<Integer> part) throws BadSyntax {

@@ -1,5 +1,6 @@
 package dev.agora.core.wire.imap.decode;
 
+import dev.agora.core.model.LinearText;
 import dev.agora.core.wire.imap.command.ImapCommand;
 import dev.agora.core.wire.imap.command.ListReturn;
 import dev.agora.core.wire.imap.command.ListSelection;
@@ -9,7 +10,6 @@ import dev.agora.core.wire.imap.command.StatusItem;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
@@ -107,11 +107,11 @@ final class MailboxRead {
 
     private static String use(Tokens tokens) throws BadSyntax {
         tokens.expect('\\');
-        String name = tokens.atom().toLowerCase(Locale.ROOT);
+        String name = LinearText.lower(tokens.atom());
         if (!USES.contains("\\" + name)) {
             throw BadSyntax.refusal("[USEATTR] No such special use");
         }
-        return "\\" + name.substring(0, 1).toUpperCase(Locale.ROOT) + name.substring(1);
+        return "\\" + LinearText.upper(name.substring(0, 1)) + name.substring(1);
     }
 
     private ImapCommand list(String tag) throws BadSyntax {

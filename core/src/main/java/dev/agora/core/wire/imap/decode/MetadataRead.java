@@ -1,11 +1,11 @@
 package dev.agora.core.wire.imap.decode;
 
+import dev.agora.core.model.LinearText;
 import dev.agora.core.wire.imap.command.ImapCommand;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 
@@ -108,7 +108,7 @@ final class MetadataRead {
 
     /** The same, or {@code /private} or {@code /shared} itself, below which a client may look for all there is. */
     private static String path(Tokens tokens, boolean mayBeRoot) throws BadSyntax {
-        String name = new String(tokens.astring(), StandardCharsets.ISO_8859_1).toLowerCase(Locale.ROOT);
+        String name = LinearText.lower(new String(tokens.astring(), StandardCharsets.ISO_8859_1));
         String below = mayBeRoot ? name + "/" : name;
         boolean isPath = (below.startsWith("/private/") || below.startsWith("/shared/"))
                 && !name.contains("//")

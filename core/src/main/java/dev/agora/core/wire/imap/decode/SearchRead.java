@@ -1,5 +1,6 @@
 package dev.agora.core.wire.imap.decode;
 
+import dev.agora.core.model.LinearText;
 import dev.agora.core.wire.imap.command.ImapCommand;
 import dev.agora.core.wire.imap.command.MessageSet;
 import dev.agora.core.wire.imap.command.Page;
@@ -18,7 +19,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 
@@ -155,7 +155,7 @@ final class SearchRead {
     }
 
     private void charset() throws BadSyntax {
-        String name = new String(tokens.astring(), StandardCharsets.ISO_8859_1).toUpperCase(Locale.ROOT);
+        String name = LinearText.upper(new String(tokens.astring(), StandardCharsets.ISO_8859_1));
         try {
             if (!Charset.isSupported(name)) {
                 throw BadSyntax.refusal(BAD_CHARSET);
@@ -209,7 +209,7 @@ final class SearchRead {
     }
 
     private static SearchKey has(String word) {
-        return new SearchKey.Flag("\\" + word.charAt(0) + word.substring(1).toLowerCase(Locale.ROOT));
+        return new SearchKey.Flag("\\" + word.charAt(0) + LinearText.lower(word.substring(1)));
     }
 
     private SearchKey argued(String word, int depth) throws BadSyntax {

@@ -1,5 +1,6 @@
 package dev.agora.core.wire.imap.decode;
 
+import dev.agora.core.model.LinearText;
 import dev.agora.core.wire.imap.command.MessageSet;
 import dev.agora.core.wire.imap.command.ModifiedUtf7;
 import dev.agora.core.wire.imap.command.Octets;
@@ -10,11 +11,9 @@ import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.function.IntPredicate;
 
@@ -147,7 +146,7 @@ final class Tokens {
 
     /** An atom in capitals. */
     String word() throws BadSyntax {
-        return atom().toUpperCase(Locale.ROOT);
+        return LinearText.upper(atom());
     }
 
     /** A word that ends before a bracket or an angle too: the name of a fetch item. */
@@ -159,7 +158,7 @@ final class Tokens {
         if (at == start) {
             throw new BadSyntax("Expected an item " + where());
         }
-        return slice(start).toUpperCase(Locale.ROOT);
+        return LinearText.upper(slice(start));
     }
 
     private String slice(int start) {
@@ -328,7 +327,7 @@ final class Tokens {
             throw new BadSyntax("Mailbox name with a control character");
         }
         // As the store keeps names (RFC 9051 §5.1), so that patterns find them.
-        name = Normalizer.normalize(name, Normalizer.Form.NFC);
+        name = LinearText.composed(name);
         boolean isInbox = name.equalsIgnoreCase("INBOX");
         boolean isBelow = name.length() > 5 && name.charAt(5) == '/' && name.regionMatches(true, 0, "INBOX", 0, 5);
         return isInbox || isBelow ? "INBOX" + name.substring(5) : name;

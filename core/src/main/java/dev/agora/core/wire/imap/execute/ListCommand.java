@@ -3,6 +3,7 @@ package dev.agora.core.wire.imap.execute;
 import dev.agora.core.mail.MailService;
 import dev.agora.core.mail.MailboxInfo;
 import dev.agora.core.mail.Metadata;
+import dev.agora.core.model.LinearText;
 import dev.agora.core.runtime.Turns;
 import dev.agora.core.wire.imap.command.ImapCommand;
 import dev.agora.core.wire.imap.encode.MailboxWriter;
@@ -10,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.SortedMap;
@@ -158,8 +158,7 @@ final class ListCommand {
         attributes.add(hasChildren ? "\\HasChildren" : "\\HasNoChildren");
         info.role()
                 .filter(role -> !role.isEmpty() && !role.equals("inbox"))
-                .ifPresent(role ->
-                        attributes.add("\\" + role.substring(0, 1).toUpperCase(Locale.ROOT) + role.substring(1)));
+                .ifPresent(role -> attributes.add("\\" + LinearText.upper(role.substring(0, 1)) + role.substring(1)));
         return attributes;
     }
 

@@ -3,9 +3,9 @@ package dev.agora.core.wire.imap.execute;
 import dev.agora.core.mail.MailboxInfo;
 import dev.agora.core.mail.WriteResult;
 import dev.agora.core.model.Ids;
+import dev.agora.core.model.LinearText;
 import dev.agora.core.wire.imap.command.ImapCommand;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /** CREATE, DELETE, RENAME, SUBSCRIBE and UNSUBSCRIBE (RFC 9051 §6.3.4 to §6.3.8). */
@@ -25,8 +25,7 @@ final class MailboxCommands {
             client.out.tagged(create.tag(), "NO [USEATTR] A mailbox may have one special use of " + USES);
             return;
         }
-        Optional<String> role =
-                create.uses().stream().findFirst().map(use -> use.substring(1).toLowerCase(Locale.ROOT));
+        Optional<String> role = create.uses().stream().findFirst().map(use -> LinearText.lower(use.substring(1)));
         WriteResult<MailboxInfo> result = client.news.own(client.mail.create(client.account(), create.mailbox(), role));
         if (result instanceof WriteResult.Refused<MailboxInfo>(WriteResult.Reason reason, String text)
                 && reason == WriteResult.Reason.EXISTS

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.agora.core.mail.Spool;
 import dev.agora.core.mime.Slice;
+import dev.agora.core.model.LinearText;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.MethodError;
@@ -13,7 +14,6 @@ import dev.agora.core.wire.jmap.header.HeaderProperty;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.HexFormat;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -69,7 +69,7 @@ public final class Draft {
                     .or(() -> HeaderProperty.ofNew(name))
                     .orElseThrow(() ->
                             MethodError.invalidProperties("'" + name + "' is no property that a client sets", name));
-            String field = header.name().toLowerCase(Locale.ROOT);
+            String field = LinearText.lower(header.name());
             String lines = header.lines(property.getValue());
             if (field.startsWith("content-") || (!lines.isEmpty() && !names.add(field))) {
                 throw MethodError.invalidProperties(
@@ -85,7 +85,7 @@ public final class Draft {
         Set<String> inner = body.fields()
                 .lines()
                 .filter(line -> !line.startsWith("\t") && !line.startsWith(" "))
-                .map(line -> line.split(":", 2)[0].toLowerCase(Locale.ROOT))
+                .map(line -> LinearText.lower(line.split(":", 2)[0]))
                 .collect(Collectors.toSet());
         for (String field : inner) {
             if (!names.add(field)) {

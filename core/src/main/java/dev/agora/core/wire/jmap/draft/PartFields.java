@@ -3,11 +3,11 @@ package dev.agora.core.wire.jmap.draft;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.mime.FieldValue;
+import dev.agora.core.model.LinearText;
 import dev.agora.core.wire.jmap.call.MethodError;
 import dev.agora.core.wire.jmap.header.HeaderProperty;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.apache.james.mime4j.codec.EncoderUtil;
@@ -32,7 +32,7 @@ final class PartFields {
     PartFields given() {
         for (Map.Entry<String, JsonNode> entry : part.properties()) {
             HeaderProperty.ofNew(entry.getKey()).ifPresent(header -> {
-                String name = header.name().toLowerCase(Locale.ROOT);
+                String name = LinearText.lower(header.name());
                 boolean isType = name.equals("content-type");
                 if (name.equals("content-transfer-encoding") || (isType && header.isAll()) || !names.add(name)) {
                     throw MethodError.invalidProperties(
@@ -51,7 +51,7 @@ final class PartFields {
 
     /** The media type in small letters, by its property or its field; empty when the client names none. */
     String type() {
-        return text("type", parsedType().value()).toLowerCase(Locale.ROOT);
+        return LinearText.lower(text("type", parsedType().value()));
     }
 
     private FieldValue parsedType() {
@@ -60,8 +60,7 @@ final class PartFields {
 
     /** All fields, Content-Type last; {@code charset} is empty where there is none, and {@code disposition} is a default. */
     String describing(String type, String charset, String disposition) {
-        String shown = text("disposition", names.contains("content-disposition") ? "" : disposition)
-                .toLowerCase(Locale.ROOT);
+        String shown = LinearText.lower(text("disposition", names.contains("content-disposition") ? "" : disposition));
         String name = text("name", "");
         if (!shown.isEmpty()) {
             add(
@@ -110,8 +109,8 @@ final class PartFields {
     }
 
     private void add(String name, String value) {
-        if (!names.add(name.toLowerCase(Locale.ROOT))) {
-            String property = name.substring(CONTENT.length()).toLowerCase(Locale.ROOT);
+        if (!names.add(LinearText.lower(name))) {
+            String property = LinearText.lower(name.substring(CONTENT.length()));
             throw MethodError.invalidProperties("a part has the field " + name + " twice", property);
         }
         lines.append(name).append(": ").append(value).append("\r\n");

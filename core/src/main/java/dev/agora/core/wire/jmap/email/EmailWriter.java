@@ -13,13 +13,13 @@ import dev.agora.core.mime.FieldValue;
 import dev.agora.core.mime.HeaderField;
 import dev.agora.core.mime.MessageIds;
 import dev.agora.core.mime.PartStructure;
+import dev.agora.core.model.LinearText;
 import dev.agora.core.wire.jmap.call.CallContext;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.header.HeaderForm;
 import dev.agora.core.wire.jmap.header.HeaderProperty;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -160,7 +160,7 @@ final class EmailWriter {
             case "type" -> new TextNode(part.type());
             case "charset" -> charset(structure);
             case "disposition" ->
-                text(labels.disposition().map(FieldValue::value).map(value -> value.toLowerCase(Locale.ROOT)));
+                text(labels.disposition().map(FieldValue::value).map(LinearText::lower));
             case "cid" ->
                 text(labels.id()
                         .map(id -> MessageIds.of(id).stream().findFirst().orElseGet(() -> id.replaceAll("^<|>$", ""))));

@@ -1,10 +1,10 @@
 package dev.agora.core.wire.jmap.email;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.model.LinearText;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.MethodError;
 import java.util.Collection;
-import java.util.Locale;
 import java.util.Map;
 
 /** Keywords as JMAP names them, and flags as the store does (RFC 8621 §4.1.1). Pure. */
@@ -26,7 +26,7 @@ final class Keywords {
                             + " characters of US-ASCII but ( ) { ] % * \" \\",
                     "keywords");
         }
-        String lower = keyword.toLowerCase(Locale.ROOT);
+        String lower = LinearText.lower(keyword);
         return FLAGS.getOrDefault(lower, lower);
     }
 
@@ -42,7 +42,7 @@ final class Keywords {
         ObjectNode keywords = Json.object();
         for (String flag : flags) {
             String name = flag.startsWith("\\") ? "$" + flag.substring(1) : flag;
-            keywords.put(name.toLowerCase(Locale.ROOT), true);
+            keywords.put(LinearText.lower(name), true);
         }
         return keywords;
     }

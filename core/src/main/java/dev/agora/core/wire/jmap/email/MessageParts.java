@@ -1,9 +1,9 @@
 package dev.agora.core.wire.jmap.email;
 
 import dev.agora.core.mime.PartStructure;
+import dev.agora.core.model.LinearText;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +24,8 @@ final class MessageParts {
 
         /** Its media type in small letters. */
         String type() {
-            return (structure.type().type() + "/" + structure.type().subtype()).toLowerCase(Locale.ROOT);
+            return LinearText.lower(
+                    structure.type().type() + "/" + structure.type().subtype());
         }
 
         private boolean isMedia() {
@@ -115,7 +116,7 @@ final class MessageParts {
         boolean isFirst = true;
         for (Part part : parts) {
             if (part.isMultipart()) {
-                String kind = part.structure().type().subtype().toLowerCase(Locale.ROOT);
+                String kind = LinearText.lower(part.structure().type().subtype());
                 gather(part.children(), kind, isInAlternative || kind.equals("alternative"), bodies);
             } else if (!isShown(part, around, isFirst)) {
                 attachments.add(part);

@@ -10,15 +10,14 @@ import dev.agora.core.mime.DecodedText;
 import dev.agora.core.mime.HeaderField;
 import dev.agora.core.mime.MessageIds;
 import dev.agora.core.mime.SentDate;
+import dev.agora.core.model.LinearText;
 import dev.agora.core.wire.jmap.call.Json;
 import java.nio.charset.StandardCharsets;
-import java.text.Normalizer;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -66,7 +65,7 @@ public enum HeaderForm {
 
     /** Whether a field may be had in this form; one that no RFC of mail defines may in all. */
     boolean isFor(String field) {
-        String name = field.toLowerCase(Locale.ROOT);
+        String name = LinearText.lower(field);
         return this == RAW || fields.contains(name) || !Names.DEFINED.contains(name);
     }
 
@@ -102,7 +101,7 @@ public enum HeaderForm {
     public static String normalized(String decoded) {
         // Some charsets decode to halves of characters.
         String whole = new String(decoded.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
-        return Normalizer.normalize(whole, Normalizer.Form.NFC).strip();
+        return LinearText.composed(whole).strip();
     }
 
     /** Ids or URLs that have a character for each octet; JSON null when there are none. */

@@ -6,12 +6,12 @@ import com.fasterxml.jackson.databind.node.TextNode;
 import dev.agora.core.mail.objects.AccountView;
 import dev.agora.core.mail.objects.MailboxObject;
 import dev.agora.core.model.Ids;
+import dev.agora.core.model.LinearText;
 import dev.agora.core.model.MailboxFields;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.wire.jmap.call.MethodError;
 import dev.agora.core.wire.jmap.call.SetCall;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -117,7 +117,7 @@ final class MailboxDraft {
     }
 
     private String role(JsonNode value) {
-        String role = value.isNull() ? "" : value.asText().toLowerCase(Locale.ROOT);
+        String role = value.isNull() ? "" : LinearText.lower(value.asText());
         if (!role.isEmpty() && !ROLES.contains(role)) {
             throw MethodError.invalidProperties("there is no role " + value, "role");
         }

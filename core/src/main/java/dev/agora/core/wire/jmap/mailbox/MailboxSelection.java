@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.agora.core.mail.objects.MailboxObject;
 import dev.agora.core.mail.query.Collation;
 import dev.agora.core.model.Ids;
+import dev.agora.core.model.LinearText;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.wire.jmap.call.Arguments;
 import dev.agora.core.wire.jmap.call.FilterTree;
@@ -13,7 +14,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -118,9 +118,7 @@ final class MailboxSelection {
                                 .filter(value.asText()::equals)
                                 .isPresent();
             case "name" ->
-                MailboxMethods.nameOf(mailbox)
-                        .toLowerCase(Locale.ROOT)
-                        .contains(value.asText().toLowerCase(Locale.ROOT));
+                LinearText.folded(MailboxMethods.nameOf(mailbox)).contains(LinearText.folded(value.asText()));
             case "role" -> mailbox.role().equals(value.isNull() ? "" : value.asText());
             case "hasAnyRole" -> value.asBoolean() != mailbox.role().isEmpty();
             default -> value.asBoolean() == mailbox.isSubscribed();

@@ -7,6 +7,7 @@ import dev.agora.core.mail.objects.EmailObject;
 import dev.agora.core.mime.Envelope;
 import dev.agora.core.mime.HeaderField;
 import dev.agora.core.mime.MimePart;
+import dev.agora.core.model.LinearText;
 import dev.agora.core.submission.Outgoing;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.MethodError;
@@ -15,7 +16,6 @@ import dev.agora.core.wire.jmap.header.HeaderForm;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -77,7 +77,7 @@ record OutgoingMessage(Outgoing.Letter letter, ObjectNode envelope) {
                         sender,
                         List.copyOf(recipients),
                         List.of(
-                                message.headerBlock().fields(name -> !LEFT_OUT.contains(name.toLowerCase(Locale.ROOT))),
+                                message.headerBlock().fields(name -> !LEFT_OUT.contains(LinearText.lower(name))),
                                 message.body())),
                 envelope(sender, recipients));
     }
@@ -116,7 +116,7 @@ record OutgoingMessage(Outgoing.Letter letter, ObjectNode envelope) {
                     throw new MethodError(
                                     "invalidEmail",
                                     field.name() + " must be addresses, each alone or as \"Name\" <address>")
-                            .about(field.name().toLowerCase(Locale.ROOT));
+                            .about(LinearText.lower(field.name()));
                 }
                 authors.addAll(texts(HeaderForm.ADDRESSES.value(field.raw())));
             }

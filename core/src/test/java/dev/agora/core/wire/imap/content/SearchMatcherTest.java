@@ -196,6 +196,15 @@ class SearchMatcherTest {
                 .isTrue();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"SUBJECT \"kündigung\"", "BODY \"fu\u0308r\"", "TEXT \"KÜND\""})
+    void takesBothNormalFormsForOneText(String keys) {
+        byte[] message = "Subject: Ku\u0308ndigung\r\n\r\nfür".getBytes(StandardCharsets.UTF_8);
+
+        assertThat(matches(keys, () -> MessageContent.of(MessageBytes.of(message))))
+                .isTrue();
+    }
+
     @Test
     void loadsTheMessageOnlyWhenAKeyNeedsIt() {
         matches("UNSEEN FROM bob");

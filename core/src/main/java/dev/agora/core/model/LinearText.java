@@ -1,0 +1,103 @@
+package dev.agora.core.model;
+
+import java.text.Normalizer;
+import java.util.Locale;
+import java.util.function.UnaryOperator;
+
+/**
+ * Changes the case and the normal form of a stranger's text, in a time that follows its length. The JDK's own ways take the square of it for some
+ * letters: hours for a million of {@code Σ}. Texts of up to {@value #SHORT} characters come out exactly as from the JDK. Pure. See ADR 80.
+ */
+public final class LinearText {
+    private static final int SHORT = 1024;
+    private static final int PIECE = 256;
+    /** For a longer text, {@link String#contains} may take as long as for so many searches. */
+    private static final int SHORT_SEARCH = 32;
+
+    private LinearText() {}
+
+    /** In small letters. In a long text, {@code Σ} becomes {@code σ} also at the end of a word. */
+    public static String lower(String text) {
+        String plain = text.length() <= SHORT ? text : text.replace('Σ', 'σ').replace("İ", "i\u0307");
+        return plain.toLowerCase(Locale.ROOT);
+    }
+
+    /** In capitals. */
+    public static String upper(String text) {
+        return inPieces(text, piece -> piece.toUpperCase(Locale.ROOT));
+    }
+
+    /** With letters and their accents as one character, where Unicode has one (NFC). */
+    public static String composed(String text) {
+        return normalized(text, Normalizer.Form.NFC);
+    }
+
+    /** In a normal form of UAX #15. In a long text, a heap of hundreds of accents on one letter is ordered only in parts. */
+    public static String normalized(String text, Normalizer.Form form) {
+        return inPieces(text, piece -> Normalizer.normalize(piece, form));
+    }
+
+    /** As a search compares it: composed, in small letters, and with one small sigma, since a search text may end within a word. */
+    public static String folded(String text) {
+        return lower(composed(text).replace('Σ', 'σ')).replace('ς', 'σ');
+    }
+
+    /** Whether {@code wanted} is in {@code text}. Source: Knuth, Morris and Pratt, 1977. */
+    public static boolean contains(String text, String wanted) {
+        if (wanted.length() <= SHORT_SEARCH || wanted.length() >= text.length()) {
+            return text.contains(wanted);
+        }
+        // For each beginning of wanted, the length of the longest shorter one that it ends with.
+        int[] borders = new int[wanted.length() + 1];
+        for (int at = 1; at < wanted.length(); at++) {
+            borders[at + 1] = advance(wanted, borders, borders[at], wanted.charAt(at));
+        }
+        int matched = 0;
+        for (int at = 0; at < text.length() && matched < wanted.length(); at++) {
+            matched = advance(wanted, borders, matched, text.charAt(at));
+        }
+        return matched == wanted.length();
+    }
+
+    private static int advance(String wanted, int[] borders, int matched, char next) {
+        int length = matched;
+        while (length > 0 && wanted.charAt(length) != next) {
+            length = borders[length];
+        }
+        return wanted.charAt(length) == next ? length + 1 : 0;
+    }
+
+    private static String inPieces(String text, UnaryOperator<String> change) {
+        if (text.length() <= SHORT) {
+            return change.apply(text);
+        }
+        StringBuilder changed = new StringBuilder(text.length());
+        int from = 0;
+        while (from < text.length()) {
+            int to = end(text, from);
+            changed.append(change.apply(text.substring(from, to)));
+            from = to;
+        }
+        return changed.toString();
+    }
+
+    /** Where a piece ends: behind all that belongs to its last letter, unless that is as long as a piece. */
+    private static int end(String text, int from) {
+        int to = Math.min(from + PIECE, text.length());
+        if (to < text.length() && Character.isSurrogatePair(text.charAt(to - 1), text.charAt(to))) {
+            to++;
+        }
+        while (to < text.length() && to < from + 2 * PIECE && joins(text.codePointAt(to))) {
+            to = text.offsetByCodePoints(to, 1);
+        }
+        return to;
+    }
+
+    /** Marks, and the letters of which Korean syllables are made. */
+    private static boolean joins(int character) {
+        int type = Character.getType(character);
+        return type == Character.NON_SPACING_MARK
+                || type == Character.COMBINING_SPACING_MARK
+                || (character >= 0x1160 && character <= 0x11FF);
+    }
+}
