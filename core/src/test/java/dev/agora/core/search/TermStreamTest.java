@@ -14,8 +14,10 @@ import org.apache.lucene.analysis.standard.StandardTokenizer;
 import org.apache.lucene.analysis.tokenattributes.CharTermAttribute;
 import org.apache.lucene.analysis.tokenattributes.OffsetAttribute;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Texts are taken apart as Lucene does it, whichever way they go. */
 final class TermStreamTest {
@@ -70,6 +72,16 @@ final class TermStreamTest {
         assertThat(Terms.of("x " + letters + " y").stream()
                         .map(term -> term.text().length()))
                 .containsExactly(1, TermStream.LONGEST, TermStream.LONGEST, 5, 1);
+    }
+
+    /** Lucene would take minutes for each. */
+    @ParameterizedTest
+    @ValueSource(strings = {"_", "\u200D", "\u202F\uFF9E", "\u203F\uDB40\uDC20"})
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void passesOverALongRunOfWhatOnlyClingsToWords(String clinging) {
+        String text = "数 " + clinging.repeat(4_000_000) + " end";
+
+        assertThat(Terms.of(text)).extracting(Terms.Term::text).containsExactly("数", "end");
     }
 
     private static List<Terms.Term> lucene(String text) {
