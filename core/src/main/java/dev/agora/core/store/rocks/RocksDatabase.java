@@ -62,9 +62,6 @@ final class RocksDatabase {
 
     private static final double GARBAGE_SHARE = 0.2;
 
-    /** Flushed files that are merged at once. Each holds keys of all accounts, so a merge rewrites a whole level; by itself RocksDB does so after four. */
-    private static final int FILES_A_MERGE = 10;
-
     /** Size of each of the two files in which RocksDB reports. By itself it begins a new one only at a start. */
     private static final long REPORT_BYTES = 1024 * 1024;
     /** Rows that only memory and RocksDB's own log hold, of all tables together; a start reads them again. */
@@ -325,7 +322,6 @@ final class RocksDatabase {
     private ColumnFamilyOptions family(BlockBasedTableConfig format, boolean holdsBlobs) {
         ColumnFamilyOptions family = new ColumnFamilyOptions()
                 .setTableFormatConfig(format)
-                .setLevel0FileNumCompactionTrigger(FILES_A_MERGE)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION);
         if (holdsBlobs) {
             family.setEnableBlobFiles(true)
