@@ -25,7 +25,6 @@ import dev.agora.core.store.write.OperationWriter;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.text.Normalizer;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
@@ -375,7 +374,7 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
     private static boolean isAddress(String text) {
         return text.length() <= MAX_ADDRESS_CHARACTERS
                 && ADDRESS.matcher(text).matches()
-                && Normalizer.isNormalized(text, Normalizer.Form.NFC);
+                && LinearText.composed(text).equals(text);
     }
 
     private static String notAnAddress(String text) {

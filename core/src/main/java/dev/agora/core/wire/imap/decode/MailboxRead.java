@@ -7,7 +7,6 @@ import dev.agora.core.wire.imap.command.ListSelection;
 import dev.agora.core.wire.imap.command.QuickResync;
 import dev.agora.core.wire.imap.command.SequenceSet;
 import dev.agora.core.wire.imap.command.StatusItem;
-import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +41,7 @@ final class MailboxRead {
         String sent = tokens.mailboxAsSent();
         String mailbox = Tokens.checkedName(sent);
         Optional<String> denormalized =
-                Optional.of(sent).filter(name -> !Normalizer.isNormalized(name, Normalizer.Form.NFC));
+                Optional.of(sent).filter(name -> !LinearText.composed(name).equals(name));
         boolean[] condstore = {false};
         List<QuickResync> resync = new ArrayList<>();
         if (tokens.skip(' ') && tokens.peek() == '(') {
