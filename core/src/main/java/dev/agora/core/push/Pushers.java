@@ -17,6 +17,7 @@ import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Throttle;
+import dev.agora.core.runtime.UncaughtFailures;
 import dev.agora.core.security.Authenticator;
 import dev.agora.core.store.ChangeListener;
 import java.io.IOException;
@@ -101,7 +102,6 @@ public final class Pushers implements ChangeListener, AutoCloseable {
 
     @Override
     public void changed(AccountId account, Set<ChangeType> types, Position position) {
-
         news.compute(account, (_, known) -> {
             Map<ChangeType, Position> merged = known == null ? new EnumMap<>(ChangeType.class) : known;
             types.forEach(type -> merged.put(type, position));
@@ -194,11 +194,19 @@ public final class Pushers implements ChangeListener, AutoCloseable {
         var _ = lane.after(Duration.ofNanos(pause), () -> {
             Map<ChangeType, Position> sent = new EnumMap<>(posting.waiting);
             posting.waiting.clear();
-            Thread.ofVirtual().name("push-" + target.account).start(() -> {
-                Outcome outcome = tell(target, sent);
-                lane.execute(() -> done(target, posting, sent, outcome));
-            });
+            Thread.ofVirtual().name("push-" + target.account).start(() -> attempt(target, posting, sent));
         });
+    }
+
+    /** Hands the outcome to the lane. An exception counts as a failed post, or this subscription would never get another. */
+    private void attempt(Target target, Posting posting, Map<ChangeType, Position> sent) {
+        try {
+            Outcome outcome = tell(target, sent);
+            lane.execute(() -> done(target, posting, sent, outcome));
+        } catch (RuntimeException failed) {
+            UncaughtFailures.report("push", failed);
+            lane.execute(() -> done(target, posting, sent, Outcome.FAILED));
+        }
     }
 
     /** Posts the latest state: the node that posted before this one may have been ahead, and a client is never told of an older state after a newer one. */

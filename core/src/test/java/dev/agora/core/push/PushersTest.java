@@ -40,6 +40,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
@@ -65,6 +66,7 @@ class PushersTest {
     private TestMembers members;
     private Pushers pushers;
     private volatile boolean isCurrent = true;
+    private final AtomicBoolean isStoreAway = new AtomicBoolean();
 
     @BeforeEach
     void start() throws IOException {
@@ -99,6 +101,9 @@ class PushersTest {
 
                             @Override
                             public boolean isCurrent(AccountId account, String credential) {
+                                if (isStoreAway.getAndSet(false)) {
+                                    throw new IllegalStateException("the store is away, once");
+                                }
                                 return isCurrent;
                             }
                         },
@@ -176,6 +181,16 @@ class PushersTest {
 
         assertThat(receiver.await(1).json().path("changed").asText()).isEqualTo("{EMAIL=7}");
         assertThat(receiver.count()).isEqualTo(2);
+    }
+
+    @Test
+    void repeatsAPostThatEndedInAnException() {
+        subscribe(EnumSet.allOf(ChangeType.class), Optional.empty());
+        isStoreAway.set(true);
+        change(ChangeType.EMAIL, 6);
+
+        assertThat(receiver.await(0).json().path("changed").asText()).isEqualTo("{EMAIL=6}");
+        assertThat(isStoreAway).isFalse();
     }
 
     @Test
