@@ -111,4 +111,17 @@ final class CharacterKinds {
         }
         return folded;
     }
+
+    /** Whether a character is part of a word beside it, but no word alone. UAX #29 §4.1, table 3: Extend, Format, ZWJ and ExtendNumLet. */
+    static boolean clings(int character) {
+        return switch (Character.getType(character)) {
+            case Character.NON_SPACING_MARK,
+                    Character.COMBINING_SPACING_MARK,
+                    Character.ENCLOSING_MARK,
+                    Character.FORMAT,
+                    Character.CONNECTOR_PUNCTUATION,
+                    Character.MODIFIER_SYMBOL -> true;
+            default -> character == '\u202F' || character == '\uFF9E' || character == '\uFF9F';
+        };
+    }
 }

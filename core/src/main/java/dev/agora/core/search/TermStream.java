@@ -18,6 +18,9 @@ final class TermStream extends TokenStream {
     /** Longer texts have an array of their own, which goes with the next text. */
     private static final int USUAL_CHARACTERS = 1 << 16;
 
+    /** What stays at each end of a run of characters that only cling to words. */
+    private static final int KEPT_OF_RUN = 40;
+
     private static final int MOST_OCTETS_OF_CHARACTER = 4;
     private static final int ASCII = 0x80;
 
@@ -169,10 +172,26 @@ final class TermStream extends TokenStream {
         if (lucene == null) {
             lucene = new LuceneTerms(LONGEST);
         }
+        blankLongRuns(Math.max(0, from - 1), to);
         // With the blank: Lucene drops a text that ends in half a character.
         lucene.over(text, Math.max(0, from - 1), to + 1);
         foreign = lucene;
         at = to;
+    }
+
+    /** Writes blanks over the middle of each long run of clinging characters. From each of them Lucene would look for a word up to the run's end (ADR 80). */
+    private void blankLongRuns(int from, int to) {
+        int end = from;
+        while (end < to) {
+            int begin = end;
+            while (CharacterKinds.clings(Character.codePointAt(text, end))) {
+                end += Character.charCount(Character.codePointAt(text, end));
+            }
+            if (end - begin > 2 * KEPT_OF_RUN) {
+                Arrays.fill(text, begin + KEPT_OF_RUN, end - KEPT_OF_RUN, ' ');
+            }
+            end++;
+        }
     }
 
     /** Does nothing: Lucene's way would forget {@link #term}. */
