@@ -102,7 +102,7 @@ record KeyedRequests(MailObjects mail, Sources sources) {
         ObjectNode withdrawn = mine.deepCopy().put(WITHDRAWN, true);
         long end = sources.ticker().nanos() + REPEATED.toNanos();
         try {
-            while (sources.ticker().nanos() < end && !isWithdrawn(account, name, id, withdrawn)) {
+            while (sources.ticker().nanos() < end && !tryToWithdraw(account, name, id, withdrawn)) {
                 LockSupport.parkNanos(PAUSE.toNanos());
             }
         } catch (UnavailableException away) {
@@ -110,14 +110,18 @@ record KeyedRequests(MailObjects mail, Sources sources) {
         }
     }
 
-    /** The first write settles whether the claim is in the log: it has the claim's name, so only one of the two counts. */
-    private boolean isWithdrawn(AccountId account, String name, long id, ObjectNode withdrawn) {
+    /** Returns whether the claim is out of the way. The first write settles whether the claim is in the log: it has the claim's name, so only one of the two counts. */
+    private boolean tryToWithdraw(AccountId account, String name, long id, ObjectNode withdrawn) {
+        Optional<SmallObject> found = object(account, write(account, name, id, withdrawn));
+        if (found.isEmpty()) {
+            return false;
+        }
+        JsonNode claim = read(found.get());
         JsonNode nonce = withdrawn.path(NONCE);
-        return object(account, write(account, name, id, withdrawn))
-                .filter(found -> !read(found).path(NONCE).equals(nonce)
-                        || read(found).has(WITHDRAWN)
-                        || write(account, "withdrawal of " + nonce, found.id(), withdrawn) instanceof WriteResult.Done)
-                .isPresent();
+        if (!claim.path(NONCE).equals(nonce) || claim.has(WITHDRAWN)) {
+            return true;
+        }
+        return write(account, "withdrawal of " + nonce, found.get().id(), withdrawn) instanceof WriteResult.Done;
     }
 
     private Optional<SmallObject> object(AccountId account, WriteResult<List<Outcome>> written) {
