@@ -61,6 +61,10 @@ public final class HeaderBlock {
         return new HeaderBlock(bytes, end, Arrays.copyOf(starts, count + 1));
     }
 
+    int start() {
+        return starts[0];
+    }
+
     int end() {
         return end;
     }

@@ -26,13 +26,4 @@ final class Lines {
         }
         return end;
     }
-
-    /** Number of lines in a range; an unfinished last one counts. */
-    static long count(MessageBytes bytes, int start, int end) {
-        long lines = 0;
-        for (int line = start; line < end; line = next(bytes, line, end)) {
-            lines++;
-        }
-        return lines;
-    }
 }

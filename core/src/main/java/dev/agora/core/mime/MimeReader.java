@@ -3,13 +3,13 @@ package dev.agora.core.mime;
 import dev.agora.core.mime.PartStructure.Embedded;
 import dev.agora.core.mime.PartStructure.Labels;
 import dev.agora.core.mime.PartStructure.Place;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the tree of a message's parts: at most {@value #DEEPEST} deep and {@value #MOST_PARTS} parts, with headers of at most
+ * Reads the tree of a message's parts in one pass: at most {@value #DEEPEST} deep and {@value #MOST_PARTS} parts, with headers of at most
  * {@value #MOST_HEADER_OCTETS} octets; what lies beyond is left unread in the part around it. Confined to its parse. Source: RFC 2046 §5.1.
  */
 final class MimeReader {
@@ -21,122 +21,166 @@ final class MimeReader {
 
     private static final int LONGEST_BOUNDARY = 256;
 
+    private static final String DASHES = "--";
+    private static final int NONE = -1;
+
     private final MessageBytes bytes;
+    /** Of the multiparts around the line, the outermost first. */
+    private final List<String> boundaries = new ArrayList<>();
+    /** Where the current part of each of them begins. */
+    private final int[] partStarts = new int[DEEPEST];
+
+    /** Where the line begins that is to be read now. */
+    private int line;
+
+    private int linesPassed;
     private int parts;
     private int headerOctets;
     private int addresses;
+
+    /** A line that ends a part of the multipart at that index of {@link #boundaries}. */
+    private record Delimiter(int level, boolean isClosing) {}
 
     private MimeReader(MessageBytes bytes) {
         this.bytes = bytes;
     }
 
     static PartStructure read(MessageBytes message) {
-        return new MimeReader(message).part(0, message.size(), MediaType.PLAIN, 0);
+        MimeReader reader = new MimeReader(message);
+        return reader.part(reader.header(), MediaType.PLAIN, 0);
     }
 
-    private PartStructure part(int start, int end, MediaType otherwise, int depth) {
+    /** Reads to the beginning of the body. */
+    private HeaderBlock header() {
+        int start = line;
+        boolean isEnded = false;
+        while (!isEnded && isInPart()) {
+            int passed = line;
+            pass();
+            isEnded = Lines.isEmpty(bytes, passed, line);
+        }
+        return HeaderBlock.at(bytes, start, line);
+    }
+
+    /** Reads the body behind a header, to a delimiter of a multipart around it or to the end of the message. */
+    private PartStructure part(HeaderBlock header, MediaType otherwise, int depth) {
         parts++;
-        HeaderBlock header = HeaderBlock.at(bytes, start, end);
-        headerOctets += Math.min(header.end() - start, HeaderBlock.MOST_OCTETS);
+        headerOctets += Math.min(header.end() - header.start(), HeaderBlock.MOST_OCTETS);
+        int linesBefore = linesPassed;
         MediaType type = header.value("Content-Type")
                 .map(field -> MediaType.parse(field, otherwise))
                 .orElse(otherwise);
         boolean mayNest = depth < DEEPEST && parts < MOST_PARTS && headerOctets < MOST_HEADER_OCTETS;
-        if (type.isType("MULTIPART")) {
-            List<PartStructure> children = mayNest ? children(header.end(), end, type, depth) : List.of();
+        List<PartStructure> children = List.of();
+        Optional<Embedded> embedded = Optional.empty();
+        if (type.isType("MULTIPART") && mayNest) {
+            children = children(type, depth);
             // A sender that forgot its boundaries still wrote something to be read.
-            MediaType whole = mayNest ? MediaType.PLAIN : MediaType.OCTETS;
-            return structure(start, header, end, children.isEmpty() ? whole : type, children);
+            type = children.isEmpty() ? MediaType.PLAIN : type;
+        } else if (type.isMessage() && mayNest && addresses < MOST_ADDRESSES) {
+            embedded = Optional.of(embedded(depth));
+        } else if (type.isType("MULTIPART") || type.isMessage()) {
+            type = MediaType.OCTETS;
         }
-        if (type.isMessage() && mayNest && addresses < MOST_ADDRESSES) {
-            Envelope envelope = Envelope.of(HeaderBlock.at(bytes, header.end(), end));
-            addresses += envelope.participants().count();
-            PartStructure inner = part(header.end(), end, MediaType.PLAIN, depth + 1);
-            Labels labels = Labels.of(header);
-            return new PartStructure(
-                    new Place(start, header.end(), end),
-                    (int) Lines.count(bytes, header.end(), end),
-                    TransferEncoding.decodedOctets(labels.encoding(), Slice.of(bytes, header.end(), end)),
-                    type,
-                    labels,
-                    List.of(),
-                    Optional.of(new Embedded(envelope, inner)));
-        }
-        return structure(start, header, end, type.isMessage() ? MediaType.OCTETS : type, List.of());
-    }
-
-    private PartStructure structure(
-            int start, HeaderBlock header, int end, MediaType type, List<PartStructure> children) {
+        Place place = passRest(header);
+        Slice body = Slice.of(bytes, place.headerEnd(), place.bodyEnd());
         Labels labels = Labels.of(header);
         return new PartStructure(
-                new Place(start, header.end(), end),
-                type.isType("TEXT") ? (int) Lines.count(bytes, header.end(), end) : 0,
-                children.isEmpty()
-                        ? TransferEncoding.decodedOctets(labels.encoding(), Slice.of(bytes, header.end(), end))
-                        : end - header.end(),
+                place,
+                type.isType("TEXT") || type.isMessage() ? lines(place, linesBefore) : 0,
+                children.isEmpty() ? TransferEncoding.decodedOctets(labels.encoding(), body) : body.size(),
                 type,
                 labels,
                 children,
-                Optional.empty());
+                embedded);
     }
 
-    private List<PartStructure> children(int start, int end, MediaType type, int depth) {
+    private Embedded embedded(int depth) {
+        HeaderBlock header = header();
+        Envelope envelope = Envelope.of(header);
+        addresses += envelope.participants().count();
+        return new Embedded(envelope, part(header, MediaType.PLAIN, depth + 1));
+    }
+
+    private List<PartStructure> children(MediaType type, int depth) {
         String boundary = type.parameter("boundary").stripTrailing();
         if (boundary.isEmpty() || boundary.length() > LONGEST_BOUNDARY) {
             return List.of();
         }
-        byte[] delimiter = ("--" + boundary).getBytes(StandardCharsets.ISO_8859_1);
         MediaType otherwise = type.subtype().equalsIgnoreCase("DIGEST") ? MediaType.MESSAGE : MediaType.PLAIN;
         List<PartStructure> children = new ArrayList<>();
-        int line = start;
-        int partStart = -1;
-        while (line < end) {
-            int next = Lines.next(bytes, line, end);
-            boolean isDelimiter = isDelimiter(line, next, delimiter);
-            if (isDelimiter) {
-                if (partStart >= 0) {
-                    int partEnd = Lines.endBefore(bytes, line, partStart);
-                    children.add(part(partStart, partEnd, otherwise, depth + 1));
-                }
-                partStart = next;
-                if (isClosing(line + delimiter.length, next)) {
-                    return children;
-                }
-                if (parts >= MOST_PARTS - 1 || headerOctets >= MOST_HEADER_OCTETS) {
-                    break;
-                }
+        int level = boundaries.size();
+        boundaries.add(boundary);
+        passText();
+        while (new Delimiter(level, false).equals(delimiter())) {
+            pass();
+            partStarts[level] = line;
+            if (parts >= MOST_PARTS - 1 || headerOctets >= MOST_HEADER_OCTETS) {
+                boundaries.removeLast();
+                children.add(part(header(), otherwise, depth + 1));
+                return children;
             }
-            line = next;
+            children.add(part(header(), otherwise, depth + 1));
         }
-        if (partStart >= 0) {
-            children.add(part(partStart, end, otherwise, depth + 1));
+        if (!children.isEmpty() && new Delimiter(level, true).equals(delimiter())) {
+            pass();
         }
+        boundaries.removeLast();
         return children;
     }
 
-    private boolean isDelimiter(int line, int next, byte[] delimiter) {
-        int at = line + delimiter.length;
-        if (at > next) {
-            return false;
-        }
-        for (int index = 0; index < delimiter.length; index++) {
-            if (bytes.at(line + index) != delimiter[index]) {
-                return false;
-            }
-        }
-        return isBlank(isClosing(at, next) ? at + 2 : at, next);
+    /** Passes what is left of a part. The line end before a delimiter belongs to the delimiter. */
+    private Place passRest(HeaderBlock header) {
+        passText();
+        Delimiter delimiter = delimiter();
+        int end = delimiter == null ? line : Lines.endBefore(bytes, line, partStarts[delimiter.level]);
+        return new Place(Math.min(header.start(), end), Math.min(header.end(), end), end);
     }
 
-    private boolean isClosing(int at, int next) {
-        return at + 1 < next && bytes.at(at) == '-' && bytes.at(at + 1) == '-';
+    /** The lines of the body just passed; an unfinished last one counts. */
+    private int lines(Place place, int linesBefore) {
+        int end = place.bodyEnd();
+        if (end == place.headerEnd()) {
+            return 0;
+        }
+        boolean isLastEmpty = end < line && bytes.at(end - 1) == '\n';
+        return linesPassed - linesBefore - (isLastEmpty ? 1 : 0);
     }
 
-    private boolean isBlank(int from, int next) {
-        for (int at = from; at < next; at++) {
-            if (bytes.at(at) != ' ' && bytes.at(at) != '\t' && bytes.at(at) != '\r' && bytes.at(at) != '\n') {
-                return false;
-            }
+    private void passText() {
+        while (isInPart()) {
+            pass();
         }
-        return true;
+    }
+
+    private void pass() {
+        line = Lines.next(bytes, line, bytes.size());
+        linesPassed++;
+    }
+
+    private boolean isInPart() {
+        return line < bytes.size() && delimiter() == null;
+    }
+
+    /** The delimiter that the line is; null when it is none. Of two multiparts with one boundary, the inner one has it until it is closed. */
+    private @Nullable Delimiter delimiter() {
+        int from = line + DASHES.length();
+        if (from > bytes.size() || bytes.at(line) != '-' || bytes.at(line + 1) != '-') {
+            return null;
+        }
+        int to = Lines.next(bytes, from, bytes.size());
+        while (to > from && " \t\r\n".indexOf(bytes.at(to - 1)) >= 0) {
+            to--;
+        }
+        if (to - from > LONGEST_BOUNDARY + DASHES.length()) {
+            return null;
+        }
+        String text = Slice.of(bytes, from, to).toString();
+        int parted = boundaries.lastIndexOf(text);
+        int closed = text.endsWith(DASHES)
+                ? boundaries.lastIndexOf(text.substring(0, text.length() - DASHES.length()))
+                : NONE;
+        int level = Math.max(parted, closed);
+        return level == NONE ? null : new Delimiter(level, level == closed);
     }
 }

@@ -127,6 +127,34 @@ class MalformedMailTest {
                 .isEqualTo(decoded.length());
     }
 
+    /** Outlook Express for the Macintosh wrote this, and so does a program with a fixed boundary that encloses its own mail. */
+    @Test
+    void findsThePartBehindAMultipartWithTheSameBoundary() {
+        MimePart message = of("""
+                Content-Type: multipart/mixed; boundary=b
+
+                --b
+                Content-Type: multipart/alternative; boundary=b
+
+                --b
+
+                plain
+                --b
+
+                rich
+                --b--
+                --b
+
+                file
+                --b--
+                """);
+
+        assertThat(message.children().getLast().body()).hasToString("file");
+        assertThat(message.children().getFirst().children())
+                .map(part -> part.body().toString())
+                .containsExactly("plain", "rich");
+    }
+
     private static MimePart of(String message) {
         return MimePart.of(SampleMessages.bytes(message));
     }
