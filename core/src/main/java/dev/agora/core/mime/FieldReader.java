@@ -1,7 +1,11 @@
 package dev.agora.core.mime;
 
+import java.util.regex.Pattern;
+
 /** Reads the words of a structured header field, passing over comments (RFC 5322 §3.2). Confined to its parse. */
 final class FieldReader {
+    private static final Pattern PARAMETER = Pattern.compile("[\\w*-]++=");
+
     private final String text;
     private int at;
 
@@ -29,10 +33,6 @@ final class FieldReader {
         return false;
     }
 
-    String until(char end) {
-        return untilAny(String.valueOf(end));
-    }
-
     /** What comes before one of {@code ends}, without comments. */
     String untilAny(String ends) {
         StringBuilder out = new StringBuilder();
@@ -46,14 +46,40 @@ final class FieldReader {
         return out.toString();
     }
 
+    /** The value before the first parameter, without comments. */
+    String mainValue() {
+        return isAtParameter() ? "" : new FieldReader(unquoted()).untilAny("").strip();
+    }
+
     String parameterValue() {
         blanks();
-        if (peek() == '"') {
-            String value = quoted();
-            untilAny(";");
-            return value;
+        if (peek() != '"') {
+            return unquoted();
         }
-        return untilAny(";").strip();
+        String value = quoted();
+        unquoted();
+        return value;
+    }
+
+    /** What comes before a semicolon, or before a parameter that lacks one. Parentheses are a comment only at its end: a file may be {@code bill (1).pdf}. */
+    private String unquoted() {
+        int start = at;
+        int end = at;
+        while (!atEnd() && peek() != ';') {
+            if (" \t(".indexOf(peek()) < 0) {
+                end = ++at;
+            } else {
+                blanks();
+                if (isAtParameter()) {
+                    break;
+                }
+            }
+        }
+        return text.substring(start, end);
+    }
+
+    private boolean isAtParameter() {
+        return PARAMETER.matcher(text).region(at, text.length()).lookingAt();
     }
 
     /** Passes over white space and comments; returns the text of the last comment. */

@@ -1,11 +1,16 @@
 package dev.agora.core.mime;
 
 import dev.agora.core.model.LinearText;
+import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -17,10 +22,7 @@ import java.util.regex.Pattern;
  */
 public record FieldValue(String value, Map<String, String> parameters) {
     private static final int MOST_PARAMETERS = 64;
-    private static final Pattern PIECE = Pattern.compile("(.+)\\*([0-9]+)\\*?");
-
-    /** A value that its first parameter follows without a semicolon. */
-    private static final Pattern UNENDED = Pattern.compile("[^\\s;=(\"]++(?=\\s++[\\w*-]++=)");
+    private static final Pattern PIECE = Pattern.compile("(.+)\\*([0-9]{1,9})\\*?");
 
     /** Copies the parameters, keeping their order. */
     public FieldValue {
@@ -39,41 +41,51 @@ public record FieldValue(String value, Map<String, String> parameters) {
 
     /** The parameters, where a value that was cut in pieces is one: {@code name*0} and {@code name*1} are {@code name} (RFC 2231 §6). */
     public Map<String, String> joined() {
+        // Only the order of the numbers counts: some programs begin with 1, or write 00.
+        Map<String, SortedMap<Integer, String>> pieces = new HashMap<>();
+        for (String name : parameters.keySet()) {
+            Matcher piece = PIECE.matcher(name);
+            if (piece.matches()) {
+                pieces.computeIfAbsent(LinearText.lower(piece.group(1)), _ -> new TreeMap<>())
+                        .putIfAbsent(Integer.valueOf(piece.group(2)), name);
+            }
+        }
         Map<String, String> joined = new LinkedHashMap<>();
         parameters.forEach((name, value) -> {
             Matcher piece = PIECE.matcher(name);
-            if (!piece.matches()) {
+            if (piece.matches()) {
+                Optional.ofNullable(pieces.remove(LinearText.lower(piece.group(1))))
+                        .ifPresent(names -> join(piece.group(1), names.values(), joined));
+            } else {
                 joined.putIfAbsent(name, value);
-            } else if (piece.group(2).equals("0")) {
-                join(piece.group(1), joined);
             }
         });
         return joined;
     }
 
-    private void join(String name, Map<String, String> joined) {
-        boolean isEncoded = !parameter(name + "*0*").isEmpty();
+    private void join(String name, Collection<String> pieces, Map<String, String> joined) {
+        boolean isEncoded = pieces.stream().anyMatch(piece -> piece.endsWith("*"));
         StringBuilder whole = new StringBuilder();
-        int length;
-        int number = 0;
-        do {
-            length = whole.length();
-            String plain = parameter(name + "*" + number);
-            whole.append(isEncoded ? plain.replace("%", "%25") : plain).append(parameter(name + "*" + number + "*"));
-            number++;
-        } while (whole.length() > length);
+        for (String piece : pieces) {
+            if (isEncoded && !piece.endsWith("*")) {
+                // An encoded value begins with its charset and its language, and these may be empty.
+                whole.append(whole.isEmpty() ? "''" : "")
+                        .append(parameter(piece).replace("%", "%25"));
+            } else {
+                whole.append(parameter(piece));
+            }
+        }
         joined.putIfAbsent(isEncoded ? name + "*" : name, whole.toString());
     }
 
     /** Reads a field's value. */
     public static FieldValue parse(String text) {
-        Matcher unended = UNENDED.matcher(text);
-        FieldReader reader =
-                new FieldReader(unended.lookingAt() ? unended.group() + ";" + text.substring(unended.end()) : text);
-        String value = reader.until(';').strip();
+        FieldReader reader = new FieldReader(text);
+        String value = reader.mainValue();
         Map<String, String> parameters = new LinkedHashMap<>();
         Set<String> seen = new HashSet<>();
-        while (reader.skip(';') && parameters.size() < MOST_PARAMETERS) {
+        while (!reader.atEnd() && parameters.size() < MOST_PARAMETERS) {
+            reader.skip(';');
             String name = reader.untilAny("=;").strip();
             if (reader.skip('=')) {
                 String parameter = reader.parameterValue();

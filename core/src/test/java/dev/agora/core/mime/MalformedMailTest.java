@@ -155,6 +155,35 @@ class MalformedMailTest {
                 .containsExactly("plain", "rich");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            attachment; size=3 filename="a.pdf"        | a.pdf
+            attachment; size="3"\tfilename="a.pdf"     | a.pdf
+            attachment; filename=a.pdf size=3          | a.pdf
+            filename="a.pdf"                           | a.pdf
+            attachment; filename=my bill (1).pdf       | my bill (1).pdf
+            attachment; filename=a.pdf (a; b) ; size=3 | a.pdf
+            """)
+    void findsAFileNameThatLacksItsSemicolonOrQuotes(String field, String name) {
+        assertThat(of("Content-Disposition: " + field + "\r\n\r\nx").structure().fileName())
+                .isEqualTo(name);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            name*1=a; name*2=.pdf             | a.pdf
+            name*00=a; name*01=.pdf           | a.pdf
+            name*0=""; name*1=a.pdf           | a.pdf
+            name*10=.pdf; NAME*2=b; name*0=a  | ab.pdf
+            name*0="o'a'5% "; name*1*=%C3%A4  | o'a'5% \u00e4
+            """)
+    void joinsPiecesHoweverTheyAreNumbered(String parameters, String name) {
+        assertThat(of("Content-Type: a/b; " + parameters + "\r\n\r\nx")
+                        .structure()
+                        .fileName())
+                .isEqualTo(name);
+    }
+
     private static MimePart of(String message) {
         return MimePart.of(SampleMessages.bytes(message));
     }

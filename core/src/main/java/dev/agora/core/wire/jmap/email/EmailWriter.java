@@ -160,7 +160,10 @@ final class EmailWriter {
             case "type" -> new TextNode(part.type());
             case "charset" -> charset(structure);
             case "disposition" ->
-                text(labels.disposition().map(FieldValue::value).map(LinearText::lower));
+                text(labels.disposition()
+                        .map(FieldValue::value)
+                        .filter(value -> !value.isEmpty())
+                        .map(LinearText::lower));
             case "cid" ->
                 text(labels.id()
                         .map(id -> MessageIds.of(id).stream().findFirst().orElseGet(() -> id.replaceAll("^<|>$", ""))));

@@ -78,7 +78,7 @@ class FetchWriterTest {
             name*1*=%C3%A9; name*0*=utf-8''5 | "name*" "utf-8''5%C3%A9"
             name*0*=utf-8''%C3%A9; name*1=5% | "name*" "utf-8''%C3%A95%25"
             name=whole; name*0=in; name*1=2  | "name" "whole"
-            name*1=late; a*x=b               | "a*x" "b"
+            name*1=late; a*x=b               | "name" "late" "a*x" "b"
             """)
     void joinsTheValueOfAParameterInPieces(String parameters, String written) {
         assertThat(fetch("Content-Type: text/plain; " + parameters + "\r\n\r\n", "BODY"))
