@@ -7,16 +7,21 @@ import java.util.regex.Pattern;
 
 /** Message-ids in header fields, without their angle brackets (RFC 5322 §3.6.4). Pure. */
 public final class MessageIds {
-    private static final Pattern MESSAGE_ID = Pattern.compile("<([^<>\\s]++)>");
+    /** Group 1 is an id without blanks. Group 2 has some, and its at sign tells it from a phrase. */
+    private static final Pattern MESSAGE_ID = Pattern.compile("<(?:([^<>\\s]++)|([^<>@]*+@[^<>]*+))>");
+
+    private static final Pattern BLANK_OR_COMMENT = Pattern.compile("\\s++|\\([^()]*+\\)");
 
     private MessageIds() {}
 
-    /** All ids in a field's value, in order. */
+    /** All ids in a field's value, in order. Some programs fold a long id, and the blanks are no part of it (§4.5.4). */
     public static List<String> of(String field) {
         return MESSAGE_ID
                 .matcher(field)
                 .results()
-                .map((MatchResult match) -> match.group(1))
+                .map((MatchResult match) -> match.group(1) != null
+                        ? match.group(1)
+                        : BLANK_OR_COMMENT.matcher(match.group(2)).replaceAll(""))
                 .toList();
     }
 

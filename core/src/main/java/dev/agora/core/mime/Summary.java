@@ -25,7 +25,7 @@ public record Summary(
     private static final int MOST_REFERENCES = 100;
     private static final int MOST_REFERENCE_CHARACTERS = 4096;
 
-    /** RFC 5322 §2.1.1: an id cannot be folded, so it is shorter than a line. */
+    /** RFC 5322 §2.1.1: an id must not be folded, so it is shorter than a line. */
     private static final int LONGEST_ID = 998;
 
     /** Copies the list. */

@@ -184,6 +184,14 @@ class MalformedMailTest {
                 .isEqualTo(name);
     }
 
+    /** RFC 5322 §4.5.4. */
+    @Test
+    void readsAnIdThatIsFoldedWithinItsBrackets() {
+        Summary reply = Summary.of(SampleMessages.bytes("References: <a\r\n b@x> <no id> <c@(d)\r\n\tx>\r\n\r\n"));
+
+        assertThat(reply.references()).containsExactly("ab@x", "c@x");
+    }
+
     private static MimePart of(String message) {
         return MimePart.of(SampleMessages.bytes(message));
     }

@@ -164,9 +164,8 @@ final class EmailWriter {
                         .map(FieldValue::value)
                         .filter(value -> !value.isEmpty())
                         .map(LinearText::lower));
-            case "cid" ->
-                text(labels.id()
-                        .map(id -> MessageIds.of(id).stream().findFirst().orElseGet(() -> id.replaceAll("^<|>$", ""))));
+            // Not read as a message-id: HTML names a part with the blanks that its id has.
+            case "cid" -> text(labels.id().map(id -> id.replaceAll("(?s)^[^<]*+<++|>.*", "")));
             case "language" ->
                 labels.language()
                         .<JsonNode>map(value -> Json.array(
