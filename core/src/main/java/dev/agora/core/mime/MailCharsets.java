@@ -13,15 +13,21 @@ import java.util.Optional;
  */
 final class MailCharsets {
     /** Names that Java lacks, or by which it means IBM's code page instead of Microsoft's. */
-    private static final Map<String, String> OTHER_NAMES = Map.of(
-            "iso-8859-6-i", "ISO-8859-6",
-            "iso-8859-8-i", "ISO-8859-8",
-            "macintosh", "x-MacRoman",
-            "cp874", "x-windows-874",
-            "cp932", "windows-31j",
-            "cp949", "x-windows-949",
-            "cp950", "x-windows-950",
-            "x-gbk", "GB18030");
+    private static final Map<String, String> OTHER_NAMES = Map.ofEntries(
+            Map.entry("iso-8859-6-i", "ISO-8859-6"),
+            Map.entry("iso-8859-8-i", "ISO-8859-8"),
+            Map.entry("macintosh", "x-MacRoman"),
+            Map.entry("x-mac-roman", "x-MacRoman"),
+            Map.entry("x-mac-ce", "x-MacCentralEurope"),
+            Map.entry("x-mac-cyrillic", "x-MacCyrillic"),
+            Map.entry("x-mac-ukrainian", "x-MacUkraine"),
+            Map.entry("x-cp1250", "windows-1250"),
+            Map.entry("x-cp1251", "windows-1251"),
+            Map.entry("cp874", "x-windows-874"),
+            Map.entry("cp932", "windows-31j"),
+            Map.entry("cp949", "x-windows-949"),
+            Map.entry("cp950", "x-windows-950"),
+            Map.entry("x-gbk", "GB18030"));
 
     /** By Java's canonical names. */
     private static final Map<String, String> SUPERSETS = Map.ofEntries(

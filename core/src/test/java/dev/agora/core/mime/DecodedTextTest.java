@@ -71,6 +71,9 @@ final class DecodedTextTest {
         "euc-jp, x-eucJP-Open, ①日本",
         "tis-620, x-windows-874, ก €",
         "macintosh, x-MacRoman, Straße",
+        "x-mac-cyrillic, x-MacCyrillic, Москва",
+        "x-mac-ce, x-MacCentralEurope, Łódź",
+        "x-cp1251, windows-1251, Москва",
         "us-ascii, UTF-8, Straße",
         "'', UTF-8, 日本"
     })
