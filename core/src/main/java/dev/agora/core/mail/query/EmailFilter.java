@@ -1,5 +1,6 @@
 package dev.agora.core.mail.query;
 
+import dev.agora.core.model.LinearText;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.search.Words;
 import java.time.Instant;
@@ -43,8 +44,18 @@ public sealed interface EmailFilter {
     /** The message contains these words. */
     record HasWords(Words wanted) implements EmailFilter {}
 
-    /** The message has a header field whose value contains this text, in any case. */
-    record HasHeader(String name, Optional<String> text) implements EmailFilter {}
+    /**
+     * The message has a header field whose value contains a text, in any case.
+     *
+     * @param folded the text as a search compares it; empty for any value
+     * @param hint words that each message with the field has; whether it has the field is seen in the message
+     */
+    record HasHeader(String name, String folded, Words hint) implements EmailFilter {
+        /** For a name and a text as the client wrote them. */
+        public HasHeader(String name, String text) {
+            this(name, LinearText.folded(text), new Words(Words.Field.HEADERS, "\"" + name.replace("\"", "") + "\""));
+        }
+    }
 
     /** Whether the answer of a message depends on others of its thread. */
     default boolean looksAtThreads() {

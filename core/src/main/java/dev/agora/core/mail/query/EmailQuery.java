@@ -110,7 +110,7 @@ public final class EmailQuery {
             case EmailFilter.Or(var inner) -> inner.forEach(one -> words.addAll(allWords(one)));
             case EmailFilter.Not(var inner) -> inner.forEach(one -> words.addAll(allWords(one)));
             case EmailFilter.HasWords(Words own) -> words.add(own);
-            case EmailFilter.HasHeader header -> words.add(words(header));
+            case EmailFilter.HasHeader header -> words.add(header.hint());
             case EmailFilter.InMailbox _,
                     EmailFilter.InOther _,
                     EmailFilter.Received _,
@@ -120,11 +120,6 @@ public final class EmailQuery {
                     EmailFilter.HasAttachment _ -> {}
         }
         return words;
-    }
-
-    /** Words that a message with the field has in any case; which of them have it is seen in the message. */
-    private static Words words(EmailFilter.HasHeader header) {
-        return new Words(Words.Field.HEADERS, "\"" + header.name().replace("\"", "") + "\"");
     }
 
     /** One query over one moment of an account. */
@@ -305,7 +300,7 @@ public final class EmailQuery {
                 case EmailFilter.HasAttachment _ ->
                     summary(email).filter(Summary::hasAttachment).isPresent();
                 case EmailFilter.HasWords(Words words) -> has(words, email);
-                case EmailFilter.HasHeader header -> has(words(header), email) && hasHeader(header, email);
+                case EmailFilter.HasHeader header -> has(header.hint(), email) && hasHeader(header, email);
             };
         }
 
@@ -322,12 +317,11 @@ public final class EmailQuery {
             if (!(read instanceof MessageRead.Found(var bytes))) {
                 return false;
             }
-            String text = LinearText.folded(wanted.text().orElse(""));
             return HeaderBlock.of(bytes).fields().stream()
                     .filter(field -> field.name().equalsIgnoreCase(wanted.name()))
                     .map(HeaderField::value)
                     .map(DecodedText::ofHeader)
-                    .anyMatch(value -> LinearText.contains(LinearText.folded(value), text));
+                    .anyMatch(value -> LinearText.contains(LinearText.folded(value), wanted.folded()));
         }
 
         /** Takes one message; returns whether to go on. */

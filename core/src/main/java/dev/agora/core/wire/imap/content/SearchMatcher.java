@@ -11,7 +11,9 @@ import dev.agora.core.wire.imap.command.SequenceSet;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -25,6 +27,8 @@ public final class SearchMatcher {
     private final SearchContext context;
     private final Turns turns = new Turns();
     private final IdentityHashMap<SequenceSet, SequenceSet> resolved = new IdentityHashMap<>();
+    private final IdentityHashMap<SearchKey, TextHits> hitsOfKeys = new IdentityHashMap<>();
+    private final Map<String, SearchText.Wanted> texts = new HashMap<>();
 
     /** A matcher of one key in one session. */
     public SearchMatcher(SearchKey key, SearchContext context) {
@@ -55,11 +59,14 @@ public final class SearchMatcher {
             case SearchKey.Uids(SequenceSet set) -> contains(set, row.uid().value(), context.largestUid());
             case SearchKey.SavedResult saved -> context.isSaved().test(row.uid());
             case SearchKey.Date date -> matchesDate(date, candidate);
-            case SearchKey.Header header -> candidate.text().hasHeader(header.field(), header.text());
+            case SearchKey.Header header -> candidate.text().hasHeader(header.field(), wanted(header.text()));
             case SearchKey.Body body ->
-                holds(Words.Field.BODY, body.text(), candidate, text -> text.bodyContains(body.text()));
+                holds(
+                        hits(body, Words.Field.BODY, body.text()),
+                        candidate,
+                        read -> read.bodyContains(wanted(body.text())));
             case SearchKey.Text text ->
-                holds(Words.Field.TEXT, text.text(), candidate, read -> read.contains(text.text()));
+                holds(hits(text, Words.Field.TEXT, text.text()), candidate, read -> read.contains(wanted(text.text())));
             case SearchKey.Larger(long octets) -> row.octets() > octets;
             case SearchKey.Smaller(long octets) -> row.octets() < octets;
             case SearchKey.ModSeq(long least) -> row.modSeq().value() >= least;
@@ -70,8 +77,15 @@ public final class SearchMatcher {
         };
     }
 
-    private boolean holds(Words.Field where, String text, Candidate candidate, Predicate<SearchText> read) {
-        TextHits hits = context.hits().apply(new Words(where, text));
+    private SearchText.Wanted wanted(String text) {
+        return texts.computeIfAbsent(text, SearchText.Wanted::of);
+    }
+
+    private TextHits hits(SearchKey asking, Words.Field where, String text) {
+        return hitsOfKeys.computeIfAbsent(asking, _ -> context.hits().apply(new Words(where, text)));
+    }
+
+    private static boolean holds(TextHits hits, Candidate candidate, Predicate<SearchText> read) {
         long email = candidate.row.email().value();
         return hits.may().test(email) && (!hits.open().test(email) || read.test(candidate.text()));
     }

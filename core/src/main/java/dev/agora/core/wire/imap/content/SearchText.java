@@ -21,12 +21,19 @@ final class SearchText {
     private final MessageContent content;
     private @Nullable String body;
 
+    /** A text of the client's as it is compared. Made once for a search: folding a long one takes milliseconds. */
+    record Wanted(String inHeader, String inBody) {
+        static Wanted of(String text) {
+            return new Wanted(line(text), LinearText.folded(text));
+        }
+    }
+
     SearchText(MessageContent content) {
         this.content = content;
     }
 
-    boolean hasHeader(String field, String text) {
-        String wanted = line(text);
+    boolean hasHeader(String field, Wanted text) {
+        String wanted = text.inHeader;
         return switch (LinearText.upper(field)) {
             case "" -> false;
             case "SUBJECT" -> content.envelope().subject().stream().anyMatch(subject -> holds(subject, wanted));
@@ -71,12 +78,12 @@ final class SearchText {
                 .orElse(mailbox);
     }
 
-    boolean bodyContains(String text) {
-        return LinearText.contains(body(), LinearText.folded(text));
+    boolean bodyContains(Wanted text) {
+        return LinearText.contains(body(), text.inBody);
     }
 
-    boolean contains(String text) {
-        return LinearText.contains(line(MessageText.headers(content.root())), line(text)) || bodyContains(text);
+    boolean contains(Wanted text) {
+        return LinearText.contains(line(MessageText.headers(content.root())), text.inHeader) || bodyContains(text);
     }
 
     /** The day in the Date field, in the zone it was written in (RFC 9051 §6.4.4). */

@@ -137,8 +137,7 @@ final class FilterReader {
         if (!value.isArray() || value.isEmpty() || value.size() > 2) {
             throw MethodError.invalid("header is a list of a name and a text, or of a name alone");
         }
-        return new EmailFilter.HasHeader(
-                text(value.get(0)), value.size() == 1 ? Optional.empty() : Optional.of(text(value.get(1))));
+        return new EmailFilter.HasHeader(text(value.get(0)), value.size() == 1 ? "" : text(value.get(1)));
     }
 
     private static String text(JsonNode value) {

@@ -33,6 +33,8 @@ final class MailboxSelection {
     private final Comparator<MailboxObject> order;
     private final boolean sortsAsTree;
     private final boolean filtersAsTree;
+    /** The texts of the filter, each folded once and not for each mailbox. */
+    private final Map<String, String> foldedTexts = new HashMap<>();
 
     MailboxSelection(Arguments arguments) {
         this.filter = arguments.get("filter");
@@ -108,7 +110,7 @@ final class MailboxSelection {
         }
     }
 
-    private static boolean fits(String property, JsonNode value, MailboxObject mailbox) {
+    private boolean fits(String property, JsonNode value, MailboxObject mailbox) {
         return switch (property) {
             case "parentId" ->
                 value.isNull()
@@ -118,7 +120,8 @@ final class MailboxSelection {
                                 .filter(value.asText()::equals)
                                 .isPresent();
             case "name" ->
-                LinearText.folded(MailboxMethods.nameOf(mailbox)).contains(LinearText.folded(value.asText()));
+                LinearText.folded(MailboxMethods.nameOf(mailbox))
+                        .contains(foldedTexts.computeIfAbsent(value.asText(), LinearText::folded));
             case "role" -> mailbox.role().equals(value.isNull() ? "" : value.asText());
             case "hasAnyRole" -> value.asBoolean() != mailbox.role().isEmpty();
             default -> value.asBoolean() == mailbox.isSubscribed();
