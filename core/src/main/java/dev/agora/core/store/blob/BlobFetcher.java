@@ -5,6 +5,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.LaneTimer;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.store.row.LargeBlob;
 import java.io.IOException;
@@ -29,6 +30,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -114,7 +116,7 @@ final class BlobFetcher {
     }
 
     private void later(Missing wanted, int millis) {
-        var _ = lane.after(Duration.ofMillis(millis), () -> attempt(wanted));
+        wanted.plan(() -> lane.after(Duration.ofMillis(millis), () -> attempt(wanted)));
     }
 
     /** Begins a try unless one runs. */
@@ -318,9 +320,18 @@ final class BlobFetcher {
         private boolean isRunning;
         private int failures;
         private long coming;
+        private @Nullable LaneTimer next;
 
         private Missing(LargeBlob blob) {
             this.blob = blob;
+        }
+
+        /** Replaces the next try. Else each reader that failed would leave retries of its own behind, for ever. */
+        private synchronized void plan(Supplier<LaneTimer> timer) {
+            if (next != null) {
+                next.cancel();
+            }
+            next = timer.get();
         }
 
         private synchronized boolean begin() {
