@@ -102,7 +102,7 @@ final class BlobFetcher {
             long before = wanted.copied.get();
             try {
                 wanted.arrived.get(limit.toNanos(), TimeUnit.NANOSECONDS);
-                return true;
+                break; // Also when no row names it any more.
             } catch (TimeoutException | ExecutionException late) {
                 if (wanted.copied.get() == before) {
                     break;

@@ -191,6 +191,15 @@ class BlobsTest {
         assertThat(nodes.get(0).blobs.missing()).isOne();
     }
 
+    /** As when its message is purged while a backup or a reader waits. */
+    @Test
+    void givesNothingOfAMissingBlobThatNobodyNames() throws IOException {
+        Blobs blobs = nodes.get(1).blobs;
+
+        assertThat(blobs.link(blob(bytes), directory.resolve("link"))).isFalse();
+        assertThat(blobs.open(blob(bytes))).isEmpty();
+    }
+
     @Test
     void mendsADamagedFileBeforeItGivesItOut() throws IOException {
         LargeBlob blob = everywhere();
