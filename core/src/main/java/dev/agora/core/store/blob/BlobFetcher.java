@@ -208,12 +208,12 @@ final class BlobFetcher {
         if (!files.isDamaged(blob.blob())) {
             return true;
         }
-        if (asked.getIfPresent(blob.blob()) != null) {
+        if (Thread.currentThread().isInterrupted() || asked.getIfPresent(blob.blob()) != null) {
             return false;
         }
         log.warn("blob {} is damaged here; another node is asked for it. Look at this node's disk", blob.blob());
         boolean isMended = fetch(new Missing(blob));
-        if (!isMended) {
+        if (!isMended && !Thread.currentThread().isInterrupted()) {
             asked.put(blob.blob(), true);
             log.error("no node gave a sound copy; put {} back from a backup", files.path(blob.blob()));
         }

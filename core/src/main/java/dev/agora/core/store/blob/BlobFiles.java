@@ -10,6 +10,7 @@ import dev.agora.core.runtime.Ticker;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -152,6 +153,8 @@ public final class BlobFiles {
             return verdict.isDamaged;
         } catch (NoSuchFileException absent) {
             return false;
+        } catch (ClosedByInterruptException ended) {
+            return true; // Not known to be sound, and no fault of the disk.
         } catch (IOException unreadable) {
             log.warn("blob file {} cannot be read, and is taken for damaged: {}", path(blob), unreadable.toString());
             return true;

@@ -26,6 +26,7 @@ import dev.agora.core.store.command.Operation;
 import dev.agora.core.store.rocks.RocksStore;
 import dev.agora.core.store.row.LargeBlob;
 import dev.agora.core.store.write.OperationWriter;
+import dev.agora.spi.tck.LogLines;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -198,6 +199,19 @@ class BlobsTest {
 
         assertThat(blobs.link(blob(bytes), directory.resolve("link"))).isFalse();
         assertThat(blobs.open(blob(bytes))).isEmpty();
+    }
+
+    @Test
+    void blamesNoDiskForAReadThatIsInterrupted() throws IOException {
+        LargeBlob blob = everywhere();
+
+        try (LogLines logged = new LogLines(Blobs.class.getPackageName())) {
+            Thread.currentThread().interrupt();
+            var _ = nodes.get(1).blobs.check(blob, true);
+            var _ = Thread.interrupted();
+
+            assertThat(logged.all()).isEmpty();
+        }
     }
 
     @Test
