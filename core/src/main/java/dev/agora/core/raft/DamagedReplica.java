@@ -6,6 +6,7 @@ import dev.agora.core.raft.recovery.Resolution;
 import dev.agora.core.raft.recovery.Resolver;
 import dev.agora.core.raft.recovery.Standing;
 import dev.agora.core.runtime.Ticker;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -45,7 +46,7 @@ final class DamagedReplica {
                     ? Optional.of(new Resolution.SetAside(cluster, damage))
                     : Optional.empty();
         }
-        Resolution usual = Resolver.decide(own, applier.lastApplied().index(), standings.recent());
+        Resolution usual = Resolver.decide(own, applier.lastApplied().index(), List.of(), standings.recent());
         return Optional.of(
                 usual instanceof Resolution.SetAside
                         ? usual

@@ -223,7 +223,7 @@ final class NodeDriver implements Joining.Hears {
                 .map(this::withoutReplica)
                 .or(damaged::resolution)
                 .orElseGet(() -> Resolver.decide(
-                        replica.standing(), applier.lastApplied().index(), standings.recent()));
+                        replica.standing(), applier.lastApplied().index(), replica.nextVoters(), standings.recent()));
         if (isBeat) {
             epochBeats = resolution instanceof Resolution.BeginEpoch ? epochBeats + 1 : 0;
         }

@@ -177,6 +177,14 @@ final class Replica {
         return division != null ? group.decidingVoters(division) : lastVoters;
     }
 
+    /** The voters after a change of the group that the running replica has begun; empty when there is none. */
+    List<Founder> nextVoters() {
+        RaftServer.Division division = running ? ratis.division() : null;
+        return division == null || division.getRaftConf().getPreviousPeers().isEmpty()
+                ? List.of()
+                : group.members(division).voters();
+    }
+
     /** Opens the replica, or an empty one that the group fills. @throws IOException when it cannot be opened */
     void open(BootId boot) throws IOException {
         Identity identity = directory.identity();

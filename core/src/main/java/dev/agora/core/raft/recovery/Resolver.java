@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Decides what a node does with its replica, from what it and the others say of theirs. Pure. Three rules keep what was acknowledged: a replica
@@ -36,9 +37,10 @@ public final class Resolver {
      * Decides for the node of {@code self}, which holds a replica.
      *
      * @param applied index of the last entry that the node's replica has applied
+     * @param next the voters after a change of the group that the replica has begun; empty when there is none
      * @param others the recent words of all other nodes that answered
      */
-    public static Resolution decide(Standing self, long applied, List<Heard> others) {
+    public static Resolution decide(Standing self, long applied, List<Founder> next, List<Heard> others) {
         ClusterId cluster =
                 self.cluster().orElseThrow(() -> new IllegalArgumentException("node " + self.founder() + " is empty"));
         List<Heard> same =
@@ -61,7 +63,7 @@ public final class Resolver {
                     ? new Use()
                     : new Wait("waits for an answer of the leader of cluster " + cluster);
         }
-        return withoutLeader(self, others, same);
+        return withoutLeader(self, next, others, same);
     }
 
     /**
@@ -128,7 +130,7 @@ public final class Resolver {
                 : new Use();
     }
 
-    private static Resolution withoutLeader(Standing self, List<Heard> others, List<Heard> same) {
+    private static Resolution withoutLeader(Standing self, List<Founder> next, List<Heard> others, List<Heard> same) {
         Founder own = self.founder();
         if (self.voters().stream().allMatch(voter -> voter.node().equals(own.node()) && !voter.equals(own))) {
             // It has begun to copy the data and was never a member: it cannot vote, and must never be gone on from.
@@ -141,14 +143,10 @@ public final class Resolver {
                 .toList());
         replicas.add(self);
         Standing newest = Collections.max(replicas, Standing.BY_LOG);
-        List<Founder> voters = newest.voters();
-        long sound = voters.stream()
-                .filter(voter -> replicas.stream()
-                        .anyMatch(replica -> replica.founder().equals(voter)
-                                && replica.epoch() == newest.epoch()
-                                && replica.stage().votes()))
-                .count();
-        if (2 * sound > voters.size()) {
+        // While the group changes, an election needs a majority of the voters before and of those after (Raft §6).
+        boolean isNextLost = newest.equals(self) && !next.isEmpty() && !isMajoritySound(next, replicas, self.epoch());
+        List<Founder> voters = isNextLost ? next : newest.voters();
+        if (isMajoritySound(voters, replicas, newest.epoch())) {
             return self.stage().votes() && self.epoch() == newest.epoch()
                     ? new Use()
                     : new Wait("waits for the sound replicas to elect a leader; its own may lack entries");
@@ -156,7 +154,7 @@ public final class Resolver {
         Set<NodeId> answered =
                 others.stream().map(heard -> heard.standing().founder().node()).collect(Collectors.toSet());
         answered.add(self.founder().node());
-        List<NodeId> missing = voters.stream()
+        List<NodeId> missing = Stream.concat(newest.voters().stream(), voters.stream())
                 .map(Founder::node)
                 .filter(node -> !answered.contains(node))
                 .distinct()
@@ -177,6 +175,16 @@ public final class Resolver {
                                 + names(voters.stream().map(Founder::node).toList())
                                 + " has a sound replica, all were asked, and this log is the longest")
                 : new Wait("holds the longest log and may not vote; choose it by 'agora cluster recover'");
+    }
+
+    private static boolean isMajoritySound(List<Founder> voters, List<Standing> replicas, long epoch) {
+        long sound = voters.stream()
+                .filter(voter -> replicas.stream()
+                        .anyMatch(replica -> replica.founder().equals(voter)
+                                && replica.epoch() == epoch
+                                && replica.stage().votes()))
+                .count();
+        return 2 * sound > voters.size();
     }
 
     private static NodeId node(Standing standing) {

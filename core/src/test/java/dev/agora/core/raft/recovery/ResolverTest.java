@@ -64,7 +64,7 @@ class ResolverTest {
                 .map(other -> new Heard(
                         other, Math.min(self.last().index(), other.last().index())))
                 .toList();
-        return Resolver.decide(self, self.last().index(), heard);
+        return Resolver.decide(self, self.last().index(), List.of(), heard);
     }
 
     @Test
@@ -141,6 +141,19 @@ class ResolverTest {
     }
 
     @Test
+    void goesOnWhenOneOfTheTwoVotersThatStayIsWiped() {
+        Standing self = standing(1, Stage.LEADERLESS, 50);
+        List<Founder> next = List.of(founder(1), founder(2));
+        Heard sound = new Heard(standing(2, Stage.LEADERLESS, 49), 49);
+        Heard wiped = new Heard(wiped(2), 0);
+        Heard leaving = new Heard(standing(3, Stage.LEADERLESS, 49), 49);
+
+        assertThat(Resolver.decide(self, 49, next, List.of(sound))).isEqualTo(new Use());
+        assertThat(Resolver.decide(self, 49, next, List.of(wiped))).isInstanceOf(Wait.class);
+        assertThat(Resolver.decide(self, 49, next, List.of(wiped, leaving))).isInstanceOf(BeginEpoch.class);
+    }
+
+    @Test
     void prefersAVoterToAReadOnlyReplicaWithTheSameLog() {
         List<Founder> two = List.of(founder(1), founder(2));
         Standing survivor = standing(founder(1), CLUSTER, 0, Stage.LEADERLESS, 50, two);
@@ -178,8 +191,10 @@ class ResolverTest {
         Standing self = standing(1, Stage.CLOSED, 169);
         Standing leader = standing(2, Stage.LEADS, 180);
 
-        assertThat(Resolver.decide(self, 169, List.of(new Heard(leader, 169)))).isEqualTo(new Use());
-        assertThat(Resolver.decide(self, 169, List.of(new Heard(leader, 100)))).isInstanceOf(SetAside.class);
+        assertThat(Resolver.decide(self, 169, List.of(), List.of(new Heard(leader, 169))))
+                .isEqualTo(new Use());
+        assertThat(Resolver.decide(self, 169, List.of(), List.of(new Heard(leader, 100))))
+                .isInstanceOf(SetAside.class);
     }
 
     @Test
