@@ -4,6 +4,7 @@ import dev.agora.core.config.RaftConfig;
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.Membership;
 import dev.agora.core.model.ClusterId;
+import dev.agora.core.model.DataId;
 import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.ReplicaKind;
@@ -28,7 +29,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.ratis.server.RaftServer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,7 +61,8 @@ final class GroupKeeper {
     /** Completed by the thread that starts the node. Until then nobody joins or leaves. */
     private final CompletableFuture<Removals> removals = new CompletableFuture<>();
 
-    private boolean changing;
+    /** The group that is being made; null while no change is under way. */
+    private @Nullable GroupPlan aim;
 
     GroupKeeper(
             DataDirectory directory,
@@ -95,7 +99,7 @@ final class GroupKeeper {
         GroupPlan present = group.members(division);
         Set<NodeId> live = live(present);
         List<Founder> overdue = dead.overdue(present.voters(), live, ticker.nanos());
-        if (changing) {
+        if (aim != null) {
             return;
         }
         present.miscast(kinds()).ifPresent(node -> recast(replica.get(), present, node));
@@ -240,9 +244,17 @@ final class GroupKeeper {
             return hint();
         }
         GroupPlan present = group.members(division);
-        List<Founder> gone = present.of(node);
-        if (gone.isEmpty()) {
-            return reply(JoinAnswer.Kind.MEMBER, "node " + node + " is not in the group");
+        if (aim != null && !present.of(node).containsAll(aim.of(node))) {
+            return reply(
+                    JoinAnswer.Kind.WAIT, "node " + node + " is being taken in; stop it, or wait until it is a member");
+        }
+        if (present.of(node).isEmpty()) {
+            // It must not stop before the voters that were have agreed to the change: that may need its own vote.
+            boolean isNeeded = group.decidingVoters(division).stream()
+                    .anyMatch(voter -> voter.node().equals(node));
+            return !isNeeded && noteRemoval(present, node)
+                    ? reply(JoinAnswer.Kind.MEMBER, "node " + node + " is not in the group")
+                    : reply(JoinAnswer.Kind.WAIT, "node " + node + " is being removed");
         }
         Optional<GroupPlan> next = present.without(node, live(present));
         if (next.isEmpty()) {
@@ -254,13 +266,24 @@ final class GroupKeeper {
             return handOver(replica.get(), next.get());
         }
         // The note comes first: a node that finds itself outside the group asks at once to come in.
-        Removals noted = removals.join();
-        if (gone.stream().map(Founder::data).allMatch(noted::contains)) {
+        if (noteRemoval(present, node)) {
             change(replica.get(), present, next.get());
-        } else {
-            gone.stream().map(Founder::data).forEach(noted::add);
         }
         return reply(JoinAnswer.Kind.WAIT, "node " + node + " is being removed");
+    }
+
+    /** Has the directories of a node noted as removed, also one that is not in the group yet; returns whether they are. */
+    private boolean noteRemoval(GroupPlan present, NodeId node) {
+        Stream<DataId> inSight = membership.view().member(node).stream()
+                .filter(member -> member.metadata().replica() != ReplicaKind.NONE)
+                .map(member -> member.metadata().data());
+        Removals noted = removals.join();
+        List<DataId> open = Stream.concat(present.of(node).stream().map(Founder::data), inSight)
+                .distinct()
+                .filter(data -> !noted.contains(data))
+                .toList();
+        open.forEach(noted::add);
+        return open.isEmpty();
     }
 
     /** A leader does not remove itself: it hands over, and the next one is asked. */
@@ -295,10 +318,10 @@ final class GroupKeeper {
     }
 
     private void change(ClusterEpoch replica, GroupPlan from, GroupPlan to) {
-        if (changing) {
+        if (aim != null) {
             return;
         }
-        changing = true;
+        aim = to;
         log.info(
                 "group changes: voters {} to {}, listeners {} to {}",
                 names(from.voters()),
@@ -309,11 +332,11 @@ final class GroupKeeper {
                 .whenComplete((reply, failure) -> lane.execute(() -> {
                     Throwable refused = failure != null ? failure : reply.getException();
                     if (refused == null) {
-                        changing = false;
+                        aim = null;
                         return;
                     }
                     log.warn("the group did not change, it is tried again when asked: {}", refused.getMessage());
-                    var _ = lane.after(RETRY_PAUSE, () -> changing = false);
+                    var _ = lane.after(RETRY_PAUSE, () -> aim = null);
                 }));
     }
 

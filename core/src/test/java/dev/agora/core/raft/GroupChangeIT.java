@@ -1,0 +1,103 @@
+package dev.agora.core.raft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import dev.agora.core.model.HostPort;
+import dev.agora.core.model.NodeId;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
+import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.util.CodeInjectionForTesting;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A lone node gets a second voter or loses it, and something comes between the begin of that change and its end. */
+class GroupChangeIT {
+    private static final Duration LONG = Duration.ofMinutes(1);
+    private static final Duration SHORT = Duration.ofMillis(100);
+    private static final List<HostPort> SEEDS = List.of(new HostPort("127.0.0.1", 0));
+    private static final NodeId SECOND = new NodeId(2);
+
+    /** Long enough that a busy machine causes no election. */
+    private static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(3);
+
+    /** Ratis passes this point before a follower takes a request to append. */
+    private static final String APPEND = "RaftServerImpl.appendEntries";
+
+    private final AtomicBoolean isLost = new AtomicBoolean();
+    private TestCluster cluster;
+    private RaftNode first;
+
+    @BeforeEach
+    void start(@TempDir Path home) throws IOException {
+        cluster = new TestCluster(home, 1000, 3, ELECTION_TIMEOUT);
+        first = cluster.start(1, "n1", List.of()).node();
+        cluster.commit("one");
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        CodeInjectionForTesting.remove(APPEND);
+        cluster.close();
+    }
+
+    private void lose(Predicate<LogEntryProto> entries) {
+        isLost.set(false);
+        CodeInjectionForTesting.put(APPEND, (_, _, arguments) -> {
+            if (((AppendEntriesRequestProto) arguments[1])
+                    .getEntriesList().stream().anyMatch(entries)) {
+                isLost.set(true);
+                throw new IllegalStateException("the line is cut");
+            }
+            return true;
+        });
+    }
+
+    /** The entry that names the voters before and after a change; it needs a majority of both (Raft §6). */
+    private static boolean isJoint(LogEntryProto entry) {
+        return entry.getConfigurationEntry().getOldPeersCount() > 0;
+    }
+
+    @Test
+    void callsNoNodeRemovedWhileItComesInOrItsVoteIsNeeded() throws IOException {
+        // Goal: a node that is called removed stops, so the group must not count on it, now or later.
+        // Method: node 2 gets no entries while it joins, and later not the one that takes it out.
+        lose(_ -> true);
+        RaftNode second = cluster.start(2, "n2", SEEDS).node();
+        await().atMost(LONG).untilTrue(isLost);
+        assertThatThrownBy(() -> first.remove(SECOND, SHORT)).hasMessageContaining("node 2 was not removed");
+
+        lose(_ -> false);
+        await().atMost(LONG).until(() -> second.readiness().now().isReady());
+        lose(GroupChangeIT::isJoint);
+        await().atMost(LONG).until(() -> {
+            boolean isUnderWay = isLost.get();
+            assertThatThrownBy(() -> second.leave(SHORT)).hasMessageContaining("node 2 was not removed");
+            return isUnderWay;
+        });
+    }
+
+    @Test
+    void refusesADirectoryThatWasRemovedBeforeItJoined() throws Exception {
+        cluster.preparation = new CompletableFuture<>();
+        RaftNode second = cluster.start(2, "n2", SEEDS).node();
+
+        first.remove(SECOND, LONG);
+        cluster.preparation.complete(null);
+
+        await().atMost(LONG)
+                .untilAsserted(
+                        () -> assertThat(second.readiness().now().isolation().orElse(""))
+                                .contains("was removed from the cluster"));
+    }
+}
