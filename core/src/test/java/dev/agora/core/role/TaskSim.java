@@ -4,6 +4,7 @@ import dev.agora.core.model.BootId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.store.MailReads;
+import dev.agora.core.store.MemoryState;
 import dev.agora.core.store.apply.EntryApplier;
 import dev.agora.core.store.command.Applied;
 import dev.agora.core.store.command.Command;

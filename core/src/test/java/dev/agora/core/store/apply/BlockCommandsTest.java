@@ -4,13 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.agora.core.store.MailReads;
-import dev.agora.core.store.StateReader;
+import dev.agora.core.store.MemoryState;
 import dev.agora.core.store.command.OperationResult;
 import dev.agora.core.store.row.BlockChange;
-import dev.agora.core.store.row.Table;
 import java.time.Duration;
 import java.time.Instant;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Words on blocked addresses in the log: the later one stays, and rows do not pile up. */
@@ -18,7 +16,7 @@ class BlockCommandsTest {
     private static final String RANGE = "192.0.2.0/24";
     private static final Instant START = Instant.parse("2026-01-01T00:00:00Z");
 
-    private final WriteSet state = new WriteSet(new Nothing());
+    private final WriteSet state = new WriteSet(new MemoryState());
 
     @Test
     void keepsTheLaterWordWhateverComesFirst() {
@@ -61,18 +59,5 @@ class BlockCommandsTest {
 
     private static BlockChange block(String range, long version) {
         return new BlockChange(range, true, START.plusSeconds(3600), "guessing", version);
-    }
-
-    /** A state without rows. */
-    private static final class Nothing implements StateReader {
-        @Override
-        public byte @Nullable [] get(Table table, byte[] key) {
-            return null;
-        }
-
-        @Override
-        public void scan(Table table, byte[] from, byte[] to, RowVisitor visitor) {
-            // There is no row to visit.
-        }
     }
 }

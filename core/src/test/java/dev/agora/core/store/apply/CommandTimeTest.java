@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.model.OperationId;
 import dev.agora.core.store.MailReads;
-import dev.agora.core.store.StateReader;
+import dev.agora.core.store.MemoryState;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.Entry;
 import dev.agora.core.store.command.LogFormats;
@@ -15,7 +15,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** Time in the replicated state: what the leader stamps on entries, whatever the nodes' clocks say. */
@@ -24,7 +23,7 @@ class CommandTimeTest {
     private static final Instant FAR_AHEAD = START.plus(Duration.ofDays(3650));
     private static final OperationId FIRST = new OperationId(0, 1);
 
-    private final WriteSet state = new WriteSet(new Nothing());
+    private final WriteSet state = new WriteSet(new MemoryState());
     private long index;
 
     /** Seen: a node an hour ahead took one command, and everything was forgotten an hour too early from then on (issue 9). */
@@ -102,18 +101,5 @@ class CommandTimeTest {
 
     private Instant now() {
         return Instant.ofEpochMilli(Keys.number(Objects.requireNonNull(state.get(Table.META, Keys.CLOCK))));
-    }
-
-    /** A state without rows. */
-    private static final class Nothing implements StateReader {
-        @Override
-        public byte @Nullable [] get(Table table, byte[] key) {
-            return null;
-        }
-
-        @Override
-        public void scan(Table table, byte[] from, byte[] to, RowVisitor visitor) {
-            // There is no row to visit.
-        }
     }
 }

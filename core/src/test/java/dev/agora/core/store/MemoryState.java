@@ -1,6 +1,5 @@
-package dev.agora.core.role;
+package dev.agora.core.store;
 
-import dev.agora.core.store.StateReader;
 import dev.agora.core.store.apply.WriteSet;
 import dev.agora.core.store.row.Table;
 import java.util.Arrays;
@@ -11,14 +10,15 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** The rows of a replica in memory. */
-final class MemoryState implements StateReader {
+public final class MemoryState implements StateReader {
     private final Map<Table, TreeMap<byte[], byte[]>> tables = new EnumMap<>(Table.class);
 
     private NavigableMap<byte[], byte[]> rows(Table table) {
         return tables.computeIfAbsent(table, _ -> new TreeMap<>(Arrays::compareUnsigned));
     }
 
-    void write(WriteSet writes) {
+    /** Stores what a command wrote. */
+    public void write(WriteSet writes) {
         for (Table table : Table.values()) {
             writes.writes(table)
                     .forEach((key, value) -> value.ifPresentOrElse(
