@@ -274,8 +274,7 @@ public final class MailReads {
 
     /** Octets that an account uploaded lately and has not imported as messages. */
     public long uploaded(AccountId account) {
-        byte[] octets = state.get(Table.META, Keys.uploaded(account));
-        return octets == null ? 0 : Keys.number(octets);
+        return state.number(Table.META, Keys.uploaded(account));
     }
 
     /** Whether an account uploaded a blob lately, or a message of it names the blob. */
@@ -379,8 +378,7 @@ public final class MailReads {
 
     /** Command time of the last entry. */
     public Instant time() {
-        byte[] clock = state.get(Table.META, Keys.CLOCK);
-        return Instant.ofEpochMilli(clock == null ? 0 : Keys.number(clock));
+        return Instant.ofEpochMilli(state.number(Table.META, Keys.CLOCK));
     }
 
     /** A setting's value. */

@@ -11,6 +11,12 @@ public interface StateReader {
     /** The value of a key, null when absent. */
     byte @Nullable [] get(Table table, byte[] key);
 
+    /** The number that is stored under a key, 0 when absent. */
+    default long number(Table table, byte[] key) {
+        byte[] value = get(table, key);
+        return value == null ? 0 : Keys.number(value);
+    }
+
     /** The values of keys, in their order; null where one is absent. */
     default List<byte @Nullable []> getAll(Table table, List<byte[]> keys) {
         List<byte @Nullable []> values = new ArrayList<>(keys.size());

@@ -34,8 +34,7 @@ final class AccountCommands {
         if (writes.get(Table.ADDRESSES, Keys.text(command.address())) != null) {
             throw new Refusal(Reason.EXISTS, "account '" + command.address() + "' exists already");
         }
-        byte[] last = writes.get(Table.META, Keys.LAST_ACCOUNT);
-        long count = (last == null ? 0 : Keys.number(last)) + 1;
+        long count = writes.number(Table.META, Keys.LAST_ACCOUNT) + 1;
         long skipped = SkippedIds.read(writes);
         AccountId id = new AccountId(skipped + count);
         writes.put(Table.META, Keys.LAST_ACCOUNT, Keys.number(count));

@@ -23,16 +23,11 @@ final class DeletedAccounts {
 
     /** The counters of a new account, whose ids also lie above {@code skipped}. */
     static Counters firstCounters(WriteSet writes, long skipped) {
-        long id = Math.max(skipped, read(writes, Keys.DELETED_ID));
-        return new Counters(id, id, read(writes, Keys.DELETED_VALIDITY), 0);
+        long id = Math.max(skipped, writes.number(Table.META, Keys.DELETED_ID));
+        return new Counters(id, id, writes.number(Table.META, Keys.DELETED_VALIDITY), 0);
     }
 
     private static void raise(WriteSet writes, byte[] key, long number) {
-        writes.put(Table.META, key, Keys.number(Math.max(read(writes, key), number)));
-    }
-
-    private static long read(WriteSet writes, byte[] key) {
-        byte[] number = writes.get(Table.META, key);
-        return number == null ? 0 : Keys.number(number);
+        writes.put(Table.META, key, Keys.number(Math.max(writes.number(Table.META, key), number)));
     }
 }

@@ -120,8 +120,7 @@ public final class EntryApplier {
 
     /** Where positions begin: the command time of the first operation of the epoch, never less than in the epoch before. */
     private long readFloor() {
-        byte[] epoch = writes.get(Table.META, Keys.EPOCH);
-        byte[] key = Keys.floor(epoch == null ? 0 : Keys.number(epoch));
+        byte[] key = Keys.floor(writes.number(Table.META, Keys.EPOCH));
         byte[] known = writes.get(Table.FLOORS, key);
         if (known != null) {
             return Keys.number(known);

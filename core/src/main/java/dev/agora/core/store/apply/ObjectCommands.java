@@ -119,8 +119,7 @@ final class ObjectCommands {
     /** Keeps the number of objects of a kind, so that no new one has to look at all. */
     private static void count(AccountEdit edit, ObjectKind kind, int more) {
         byte[] key = Keys.object(edit.id(), kind, 0);
-        byte[] present = edit.writes().get(Table.OBJECTS, key);
-        long count = (present == null ? 0 : Keys.number(present)) + more;
+        long count = edit.writes().number(Table.OBJECTS, key) + more;
         if (more > 0 && count > MOST_OBJECTS) {
             throw new Refusal(Reason.OVER_QUOTA, "an account has at most " + MOST_OBJECTS + " of them");
         }

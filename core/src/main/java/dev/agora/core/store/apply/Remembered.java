@@ -57,8 +57,7 @@ record Remembered(Table values, Table times, long spanMillis, long maxRows) {
     }
 
     private long size(StateReader state) {
-        byte[] size = state.get(Table.META, sizeKey());
-        return size == null ? 0 : Keys.number(size);
+        return state.number(Table.META, sizeKey());
     }
 
     private void count(WriteSet writes, long change) {

@@ -20,8 +20,7 @@ final class SkippedIds {
 
     /** The number above which new ids lie; 0 in a cluster that has never skipped any. */
     static long read(WriteSet writes) {
-        byte[] skipped = writes.get(Table.META, Keys.SKIPPED_IDS);
-        return skipped == null ? 0 : Keys.number(skipped);
+        return writes.number(Table.META, Keys.SKIPPED_IDS);
     }
 
     /** Raises that number, for the accounts that exist and for all that are made later. */

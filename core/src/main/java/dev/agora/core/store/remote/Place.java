@@ -15,11 +15,9 @@ record Place(long epoch, long index) implements Comparable<Place> {
             Comparator.comparingLong(Place::epoch).thenComparingLong(Place::index);
 
     static Place of(StateReader rows) {
-        byte[] epoch = rows.get(Table.META, Keys.EPOCH);
+        long epoch = rows.number(Table.META, Keys.EPOCH);
         byte[] applied = rows.get(Table.META, Keys.APPLIED);
-        return new Place(
-                epoch == null ? 0 : Keys.number(epoch),
-                applied == null ? 0 : ByteBuffer.wrap(applied).getLong(Long.BYTES));
+        return new Place(epoch, applied == null ? 0 : ByteBuffer.wrap(applied).getLong(Long.BYTES));
     }
 
     static Place of(PlaceRecord record) {

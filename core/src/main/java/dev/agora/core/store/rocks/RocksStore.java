@@ -226,10 +226,8 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
 
     @Override
     public Standing.Contents contents() {
-        return readState(state -> {
-            byte[] accounts = state.get(Table.META, Keys.LAST_ACCOUNT);
-            return new Standing.Contents(accounts == null ? 0 : Keys.number(accounts), new MailReads(state).time());
-        });
+        return readState(state ->
+                new Standing.Contents(state.number(Table.META, Keys.LAST_ACCOUNT), new MailReads(state).time()));
     }
 
     @Override
@@ -238,8 +236,7 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
     }
 
     private static long epochOf(StateReader state) {
-        byte[] epoch = state.get(Table.META, Keys.EPOCH);
-        return epoch == null ? 0 : Keys.number(epoch);
+        return state.number(Table.META, Keys.EPOCH);
     }
 
     @Override
