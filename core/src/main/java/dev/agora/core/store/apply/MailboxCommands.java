@@ -196,7 +196,8 @@ final class MailboxCommands {
         return name.substring(name.lastIndexOf(MailboxName.SEPARATOR) + 1);
     }
 
-    private static String allowed(String given) {
+    /** The canonical form of a full name; refused when no mailbox may have it. */
+    static String allowed(String given) {
         String name = MailboxName.canonical(given);
         MailboxName.problem(name).ifPresent(problem -> {
             throw new Refusal(Reason.INVALID, problem);

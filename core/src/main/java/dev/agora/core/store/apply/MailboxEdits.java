@@ -65,11 +65,7 @@ final class MailboxEdits {
                         .orElseThrow(
                                 () -> new Refusal(Reason.INVALID, "there is no mailbox " + id + " to be above it")))
                 .orElse("");
-        String name = MailboxName.canonical(prefix + level);
-        MailboxName.problem(name).ifPresent(problem -> {
-            throw new Refusal(Reason.INVALID, problem);
-        });
-        return name;
+        return MailboxCommands.allowed(prefix + level);
     }
 
     private static void requireFree(
