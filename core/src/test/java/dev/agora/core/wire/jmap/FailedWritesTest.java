@@ -3,9 +3,7 @@ package dev.agora.core.wire.jmap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.runtime.Room;
-import dev.agora.core.wire.jmap.call.Arguments;
 import dev.agora.core.wire.jmap.call.CallContext;
 import dev.agora.core.wire.jmap.call.Capability;
 import dev.agora.core.wire.jmap.call.JmapMethod;
@@ -14,6 +12,7 @@ import dev.agora.core.wire.jmap.call.JmapRequest;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.MethodError;
 import dev.agora.core.wire.jmap.call.User;
+import dev.agora.core.wire.jmap.call.WriteMethod;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -31,10 +30,10 @@ final class FailedWritesTest {
 
     @Test
     void triesNoWriteAfterAnImplicitCallWithUnknownEnd() {
-        JmapMethod implicit = new Write("implicit", _ -> {
+        JmapMethod implicit = write("implicit", _ -> {
             throw new MethodError("serverPartialFail", "not confirmed");
         });
-        JmapMethod outer = new Write("outer", context -> context.also(implicit, Json.object()));
+        JmapMethod outer = write("outer", context -> context.also(implicit, Json.object()));
         JmapRequest.Call call = new JmapRequest.Call("outer", Json.object(), "0");
         try (JmapNode node = new JmapNode(folder)) {
             JsonNode response = new JmapProcessor(node.node.objects, List.of(outer), Room.USERS)
@@ -60,21 +59,10 @@ final class FailedWritesTest {
         }
     }
 
-    private record Write(String name, Consumer<CallContext> work) implements JmapMethod {
-        @Override
-        public Capability capability() {
-            return Capability.CORE;
-        }
-
-        @Override
-        public boolean writes() {
-            return true;
-        }
-
-        @Override
-        public ObjectNode call(Arguments arguments, CallContext context) {
+    private static JmapMethod write(String name, Consumer<CallContext> work) {
+        return new WriteMethod(name, Capability.CORE, (_, context) -> {
             work.accept(context);
             return Json.object();
-        }
+        });
     }
 }

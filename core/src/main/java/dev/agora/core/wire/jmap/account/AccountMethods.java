@@ -5,6 +5,7 @@ import dev.agora.core.wire.jmap.call.Capability;
 import dev.agora.core.wire.jmap.call.JmapMethod;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.ReadMethod;
+import dev.agora.core.wire.jmap.call.WriteMethod;
 import dev.agora.core.wire.jmap.email.BlobAccess;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,8 +19,8 @@ public final class AccountMethods {
     public static List<JmapMethod> all(BlobAccess blobs, long mostOctets) {
         List<JmapMethod> methods = new ArrayList<>(List.of(
                 new ReadMethod("Core/echo", Capability.CORE, (arguments, _) -> arguments.json()),
-                new BlobCopy(blobs),
-                new BlobUpload(blobs, mostOctets),
+                new WriteMethod("Blob/copy", Capability.CORE, new BlobCopy(blobs)::call),
+                new WriteMethod("Blob/upload", Capability.BLOB, new BlobUpload(blobs, mostOctets)::call),
                 new ReadMethod("Blob/get", Capability.BLOB, new BlobGet(blobs)::call),
                 new ReadMethod("Blob/lookup", Capability.BLOB, new BlobLookup()::call)));
         methods.addAll(QuotaMethods.all());

@@ -7,8 +7,6 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Ids;
 import dev.agora.core.wire.jmap.call.Arguments;
 import dev.agora.core.wire.jmap.call.CallContext;
-import dev.agora.core.wire.jmap.call.Capability;
-import dev.agora.core.wire.jmap.call.JmapMethod;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.MethodError;
 import dev.agora.core.wire.jmap.call.Results;
@@ -17,24 +15,8 @@ import dev.agora.core.wire.jmap.email.BlobAccess;
 import java.util.List;
 
 /** {@code Blob/copy} (RFC 8620 §6.3): copies blobs from one account to another. */
-record BlobCopy(BlobAccess blobs) implements JmapMethod {
-    @Override
-    public String name() {
-        return "Blob/copy";
-    }
-
-    @Override
-    public Capability capability() {
-        return Capability.CORE;
-    }
-
-    @Override
-    public boolean writes() {
-        return true;
-    }
-
-    @Override
-    public ObjectNode call(Arguments arguments, CallContext context) {
+record BlobCopy(BlobAccess blobs) {
+    ObjectNode call(Arguments arguments, CallContext context) {
         AccountId from = arguments.account("fromAccountId", context);
         AccountId account = arguments.account(context);
         if (from.equals(account)) {

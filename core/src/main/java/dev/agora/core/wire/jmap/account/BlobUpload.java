@@ -9,8 +9,6 @@ import dev.agora.core.model.BlobId;
 import dev.agora.core.model.Ids;
 import dev.agora.core.wire.jmap.call.Arguments;
 import dev.agora.core.wire.jmap.call.CallContext;
-import dev.agora.core.wire.jmap.call.Capability;
-import dev.agora.core.wire.jmap.call.JmapMethod;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.MethodError;
 import dev.agora.core.wire.jmap.call.Results;
@@ -27,27 +25,11 @@ import java.util.stream.Stream;
  *
  * @param mostOctets largest blob
  */
-record BlobUpload(BlobAccess blobs, long mostOctets) implements JmapMethod {
+record BlobUpload(BlobAccess blobs, long mostOctets) {
     /** Pieces of which one blob is made. */
     static final int MOST_SOURCES = 64;
 
-    @Override
-    public String name() {
-        return "Blob/upload";
-    }
-
-    @Override
-    public Capability capability() {
-        return Capability.BLOB;
-    }
-
-    @Override
-    public boolean writes() {
-        return true;
-    }
-
-    @Override
-    public ObjectNode call(Arguments arguments, CallContext context) {
+    ObjectNode call(Arguments arguments, CallContext context) {
         AccountId account = arguments.account(context);
         SetMethod.requireFew(arguments.object("create").size());
         ObjectNode created = Json.object();

@@ -15,4 +15,11 @@ public interface JmapMethod {
 
     /** Carries out a call; returns the arguments of the response. @throws MethodError when the whole call fails */
     ObjectNode call(Arguments arguments, CallContext context);
+
+    /** Carries out the calls of one method. */
+    @FunctionalInterface
+    interface Answer {
+        /** Returns the arguments of the response. @throws MethodError when the whole call fails */
+        ObjectNode call(Arguments arguments, CallContext context);
+    }
 }

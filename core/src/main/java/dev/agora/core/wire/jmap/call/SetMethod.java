@@ -6,22 +6,10 @@ import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.Position;
 import java.util.Optional;
 
-/**
- * A {@code /set} method (RFC 8620 §5.3): creates, then updates, then destroys, each object for itself.
- *
- * @param creations name of the argument with new objects
- */
-public record SetMethod(String name, Capability capability, ChangeType type, String creations, Changes changes)
-        implements JmapMethod {
+/** A {@code /set} method (RFC 8620 §5.3): creates, then updates, then destroys, each object for itself. */
+public record SetMethod(String name, Capability capability, ChangeType type, Changes changes) implements JmapMethod {
     /** Objects that one call may set. */
     public static final int MOST_OBJECTS = 500;
-
-    private static final String CREATE = "create";
-
-    /** A method whose argument {@code create} has new objects. */
-    public SetMethod(String name, Capability capability, ChangeType type, Changes changes) {
-        this(name, capability, type, CREATE, changes);
-    }
 
     /**
      * Checks the number of objects that a call sets.
@@ -49,6 +37,12 @@ public record SetMethod(String name, Capability capability, ChangeType type, Str
 
     @Override
     public ObjectNode call(Arguments arguments, CallContext context) {
+        return answer(type, "create", arguments, context, changes);
+    }
+
+    /** Carries out a call in the manner of {@code /set}. {@code creations} names the argument with the new objects. */
+    public static ObjectNode answer(
+            ChangeType type, String creations, Arguments arguments, CallContext context, Changes changes) {
         AccountId account = arguments.account(context);
         Optional<String> ifInState = arguments.text("ifInState");
         Position before = context.read(account, view -> view.state(type));

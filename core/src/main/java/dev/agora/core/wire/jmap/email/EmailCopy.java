@@ -14,7 +14,6 @@ import dev.agora.core.model.EmailId;
 import dev.agora.core.model.Ids;
 import dev.agora.core.wire.jmap.call.Arguments;
 import dev.agora.core.wire.jmap.call.CallContext;
-import dev.agora.core.wire.jmap.call.Capability;
 import dev.agora.core.wire.jmap.call.ChangesMethod;
 import dev.agora.core.wire.jmap.call.JmapMethod;
 import dev.agora.core.wire.jmap.call.Json;
@@ -31,26 +30,10 @@ import java.util.Set;
  *
  * @param set {@code Email/set}, which destroys the originals when the client wants that
  */
-record EmailCopy(JmapMethod set) implements JmapMethod {
+record EmailCopy(JmapMethod set) {
     private static final String FROM = "fromAccountId";
 
-    @Override
-    public String name() {
-        return "Email/copy";
-    }
-
-    @Override
-    public Capability capability() {
-        return Capability.MAIL;
-    }
-
-    @Override
-    public boolean writes() {
-        return true;
-    }
-
-    @Override
-    public ObjectNode call(Arguments arguments, CallContext context) {
+    ObjectNode call(Arguments arguments, CallContext context) {
         AccountId from = arguments.account(FROM, context);
         if (from.equals(arguments.account(context))) {
             throw MethodError.invalid(
@@ -64,9 +47,12 @@ record EmailCopy(JmapMethod set) implements JmapMethod {
                 .isPresent()) {
             throw new MethodError("stateMismatch", "the state of " + Ids.of(from) + " is " + state + " now");
         }
-        ObjectNode response = new SetMethod(
-                        name(), capability(), ChangeType.EMAIL, call -> call.createEach(copy -> copy(call, from, copy)))
-                .call(arguments, context);
+        ObjectNode response = SetMethod.answer(
+                ChangeType.EMAIL,
+                "create",
+                arguments,
+                context,
+                call -> call.createEach(copy -> copy(call, from, copy)));
         if (arguments.flag("onSuccessDestroyOriginal") && response.hasNonNull("created")) {
             destroy(arguments, response.get("created"), context);
         }

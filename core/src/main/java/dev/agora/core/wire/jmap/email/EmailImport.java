@@ -12,8 +12,6 @@ import dev.agora.core.model.ChangeType;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.wire.jmap.call.Arguments;
 import dev.agora.core.wire.jmap.call.CallContext;
-import dev.agora.core.wire.jmap.call.Capability;
-import dev.agora.core.wire.jmap.call.JmapMethod;
 import dev.agora.core.wire.jmap.call.MethodError;
 import dev.agora.core.wire.jmap.call.Results;
 import dev.agora.core.wire.jmap.call.SetCall;
@@ -23,37 +21,16 @@ import java.util.Optional;
 import java.util.Set;
 
 /** {@code Email/import} (RFC 8621 §4.8): blobs become messages. */
-record EmailImport(BlobAccess blobs, WallClock clock) implements JmapMethod {
+record EmailImport(BlobAccess blobs, WallClock clock) {
     private static final int HEADER = 256 * 1024;
     private static final String BLOB = "blobId";
 
-    @Override
-    public String name() {
-        return "Email/import";
-    }
-
-    @Override
-    public Capability capability() {
-        return Capability.MAIL;
-    }
-
-    @Override
-    public boolean writes() {
-        return true;
-    }
-
-    @Override
-    public ObjectNode call(Arguments arguments, CallContext context) {
+    ObjectNode call(Arguments arguments, CallContext context) {
         arguments.account(context);
         arguments.require("emails");
-        return new SetMethod(
-                        name(),
-                        capability(),
-                        ChangeType.EMAIL,
-                        "emails",
-                        call -> call.createEach(email -> create(call, email)))
-                .call(arguments, context)
-                .retain("accountId", "oldState", "newState", "created", "notCreated");
+        ObjectNode response = SetMethod.answer(
+                ChangeType.EMAIL, "emails", arguments, context, call -> call.createEach(email -> create(call, email)));
+        return response.retain("accountId", "oldState", "newState", "created", "notCreated");
     }
 
     private ObjectNode create(SetCall call, ObjectNode email) {

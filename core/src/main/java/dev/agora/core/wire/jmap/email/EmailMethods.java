@@ -14,6 +14,7 @@ import dev.agora.core.wire.jmap.call.JmapMethod;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.ReadMethod;
 import dev.agora.core.wire.jmap.call.SetMethod;
+import dev.agora.core.wire.jmap.call.WriteMethod;
 import java.util.List;
 
 /** The methods on messages, threads and search snippets. */
@@ -31,8 +32,9 @@ public final class EmailMethods {
                 read("Email/query", new EmailQueryMethod(parts.query)::call),
                 read("Email/queryChanges", new EmailQueryChanges(parts.query)::call),
                 set(parts),
-                new EmailImport(parts.blobs, parts.sources.clock()),
-                new EmailCopy(set(parts)),
+                new WriteMethod(
+                        "Email/import", Capability.MAIL, new EmailImport(parts.blobs, parts.sources.clock())::call),
+                new WriteMethod("Email/copy", Capability.MAIL, new EmailCopy(set(parts))::call),
                 read("Email/parse", new EmailParse(parts.blobs)::call),
                 new GetMethod("Thread/get", Capability.MAIL, ThreadGet.PROPERTIES, new ThreadGet()),
                 new ChangesMethod("Thread/changes", Capability.MAIL, ChangeType.THREAD, Ids.THREAD),
@@ -48,7 +50,7 @@ public final class EmailMethods {
                 new EmailSet(parts.blobs, parts.sources, parts.mostOctets));
     }
 
-    private static JmapMethod read(String name, ReadMethod.Answer answer) {
+    private static JmapMethod read(String name, JmapMethod.Answer answer) {
         return new ReadMethod(name, Capability.MAIL, answer);
     }
 

@@ -10,6 +10,7 @@ import dev.agora.core.wire.jmap.call.GetMethod;
 import dev.agora.core.wire.jmap.call.JmapMethod;
 import dev.agora.core.wire.jmap.call.ReadMethod;
 import dev.agora.core.wire.jmap.call.SetMethod;
+import dev.agora.core.wire.jmap.call.WriteMethod;
 import java.util.List;
 
 /** The methods on identities, submissions and the vacation response. */
@@ -28,7 +29,10 @@ public final class SendingMethods {
                         "EmailSubmission/changes", Capability.SUBMISSION, ChangeType.EMAIL_SUBMISSION, Ids.SUBMISSION),
                 new ReadMethod("EmailSubmission/query", Capability.SUBMISSION, query::call),
                 new ReadMethod("EmailSubmission/queryChanges", Capability.SUBMISSION, query::changes),
-                new SubmissionSet(outgoing, clock, emailSet),
+                new WriteMethod(
+                        "EmailSubmission/set",
+                        Capability.SUBMISSION,
+                        new SubmissionSet(outgoing, clock, emailSet)::call),
                 new GetMethod(
                         "VacationResponse/get",
                         Capability.VACATION_RESPONSE,

@@ -18,7 +18,6 @@ import dev.agora.core.submission.Outgoing;
 import dev.agora.core.submission.Outgoing.Sent;
 import dev.agora.core.wire.jmap.call.Arguments;
 import dev.agora.core.wire.jmap.call.CallContext;
-import dev.agora.core.wire.jmap.call.Capability;
 import dev.agora.core.wire.jmap.call.JmapMethod;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.MethodError;
@@ -39,34 +38,17 @@ import java.util.stream.Stream;
  *
  * @param emailSet carries out these changes
  */
-record SubmissionSet(Outgoing outgoing, WallClock clock, JmapMethod emailSet) implements JmapMethod {
+record SubmissionSet(Outgoing outgoing, WallClock clock, JmapMethod emailSet) {
     private static final String UNDO = "undoStatus";
     private static final String STATUS = "deliveryStatus";
     private static final int OCTETS_BESIDE_RECIPIENTS = 1024;
     /** Of an account's submissions, some thousand ordinary ones: they are read together, and no quota counts them. */
     private static final int MOST_OCTETS = 2 << 20;
 
-    @Override
-    public String name() {
-        return "EmailSubmission/set";
-    }
-
-    @Override
-    public Capability capability() {
-        return Capability.SUBMISSION;
-    }
-
-    @Override
-    public boolean writes() {
-        return true;
-    }
-
-    @Override
-    public ObjectNode call(Arguments arguments, CallContext context) {
+    ObjectNode call(Arguments arguments, CallContext context) {
         Map<String, String> emails = new HashMap<>();
-        ObjectNode response = new SetMethod(
-                        name(), capability(), ChangeType.EMAIL_SUBMISSION, call -> set(call, emails))
-                .call(arguments, context);
+        ObjectNode response =
+                SetMethod.answer(ChangeType.EMAIL_SUBMISSION, "create", arguments, context, call -> set(call, emails));
         ObjectNode changes = changes(arguments, context, emails);
         if (!changes.isEmpty()) {
             changes.put("accountId", arguments.text("accountId").orElseThrow());
