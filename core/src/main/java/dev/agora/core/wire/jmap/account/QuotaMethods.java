@@ -13,7 +13,6 @@ import dev.agora.core.wire.jmap.call.FilterTree;
 import dev.agora.core.wire.jmap.call.GetMethod;
 import dev.agora.core.wire.jmap.call.JmapMethod;
 import dev.agora.core.wire.jmap.call.Json;
-import dev.agora.core.wire.jmap.call.MethodError;
 import dev.agora.core.wire.jmap.call.QueryDifference;
 import dev.agora.core.wire.jmap.call.QueryWindow;
 import dev.agora.core.wire.jmap.call.QuotaState;
@@ -92,7 +91,7 @@ final class QuotaMethods {
     private static ObjectNode changes(Arguments arguments, CallContext context) {
         AccountId account = arguments.account(context);
         arguments.number("maxChanges", 1);
-        String since = arguments.text("sinceState").orElseThrow(() -> MethodError.invalid("sinceState is missing"));
+        String since = arguments.requiredText("sinceState");
         return context.read(account, view -> {
             QuotaState before = QuotaState.parse(since);
             QuotaState now = QuotaState.of(view);
@@ -153,8 +152,7 @@ final class QuotaMethods {
 
     private static ObjectNode queryChanges(Arguments arguments, CallContext context) {
         AccountId account = arguments.account(context);
-        String since =
-                arguments.text("sinceQueryState").orElseThrow(() -> MethodError.invalid("sinceQueryState is missing"));
+        String since = arguments.requiredText("sinceQueryState");
         return context.read(account, view -> {
             boolean existed = QuotaState.parse(since).exists();
             return new QueryDifference(idIf(existed && quota(view).isEmpty()), idIf(!existed), true)

@@ -27,7 +27,7 @@ public final class Arguments {
 
     /** The account that an argument names. */
     public AccountId account(String name, CallContext context) {
-        String id = text(name).orElseThrow(() -> MethodError.invalid(name + " is missing"));
+        String id = requiredText(name);
         boolean isSource = name.startsWith("from");
         AccountAccess access = context.account(id)
                 .orElseThrow(() -> new MethodError(
@@ -68,6 +68,11 @@ public final class Arguments {
             throw MethodError.invalid(name + " must be a string");
         }
         return Optional.ofNullable(value.textValue());
+    }
+
+    /** A text that the call must have. */
+    public String requiredText(String name) {
+        return text(name).orElseThrow(() -> MethodError.invalid(name + " is missing"));
     }
 
     /** A flag; false when it is absent or null. */

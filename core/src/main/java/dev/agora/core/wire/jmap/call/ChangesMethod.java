@@ -28,7 +28,7 @@ public record ChangesMethod(String name, Capability capability, ChangeType type,
     @Override
     public ObjectNode call(Arguments arguments, CallContext context) {
         AccountId account = arguments.account(context);
-        String since = arguments.text("sinceState").orElseThrow(() -> MethodError.invalid("sinceState is missing"));
+        String since = arguments.requiredText("sinceState");
         int most = (int) Math.min(MOST, arguments.number("maxChanges", 1).orElse(MOST));
         return context.read(account, view -> {
             String[] states = since.split(ORIGIN_MARK, 2);

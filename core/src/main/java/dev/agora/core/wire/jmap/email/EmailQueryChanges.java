@@ -44,8 +44,7 @@ record EmailQueryChanges(EmailQuery query) {
         EmailFilter filter = new FilterReader(context).filter(arguments.get("filter"));
         List<EmailSort> sort = FilterReader.sort(arguments);
         boolean collapses = arguments.flag("collapseThreads");
-        String since =
-                arguments.text("sinceQueryState").orElseThrow(() -> MethodError.invalid("sinceQueryState is missing"));
+        String since = arguments.requiredText("sinceQueryState");
         boolean looksAtThreads =
                 collapses || filter.looksAtThreads() || sort.stream().anyMatch(EmailSort::looksAtThreads);
         boolean isFixed =

@@ -10,7 +10,6 @@ import dev.agora.core.model.MailboxId;
 import dev.agora.core.wire.jmap.call.Arguments;
 import dev.agora.core.wire.jmap.call.CallContext;
 import dev.agora.core.wire.jmap.call.ChangesMethod;
-import dev.agora.core.wire.jmap.call.MethodError;
 import dev.agora.core.wire.jmap.call.QueryDifference;
 import java.util.List;
 import java.util.Set;
@@ -22,8 +21,7 @@ final class MailboxQueryChanges {
     ObjectNode call(Arguments arguments, CallContext context) {
         AccountId account = arguments.account(context);
         MailboxSelection selection = new MailboxSelection(arguments);
-        String since =
-                arguments.text("sinceQueryState").orElseThrow(() -> MethodError.invalid("sinceQueryState is missing"));
+        String since = arguments.requiredText("sinceQueryState");
         return context.read(account, view -> {
             ObjectChanges changes =
                     view.changes(ChangeType.MAILBOX, ChangesMethod.State.since(since, view, ChangeType.MAILBOX));

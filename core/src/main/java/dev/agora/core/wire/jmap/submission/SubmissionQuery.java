@@ -12,7 +12,6 @@ import dev.agora.core.wire.jmap.call.CallContext;
 import dev.agora.core.wire.jmap.call.ChangesMethod;
 import dev.agora.core.wire.jmap.call.FilterTree;
 import dev.agora.core.wire.jmap.call.Json;
-import dev.agora.core.wire.jmap.call.MethodError;
 import dev.agora.core.wire.jmap.call.QueryDifference;
 import dev.agora.core.wire.jmap.call.QueryWindow;
 import dev.agora.core.wire.jmap.call.SortRule;
@@ -57,8 +56,7 @@ final class SubmissionQuery {
 
     ObjectNode changes(Arguments arguments, CallContext context) {
         AccountId account = arguments.account(context);
-        String since =
-                arguments.text("sinceQueryState").orElseThrow(() -> MethodError.invalid("sinceQueryState is missing"));
+        String since = arguments.requiredText("sinceQueryState");
         return context.read(account, view -> {
             ObjectChanges changes = view.changes(
                     ChangeType.EMAIL_SUBMISSION, ChangesMethod.State.since(since, view, ChangeType.EMAIL_SUBMISSION));
