@@ -50,7 +50,7 @@ final class ExportCommand extends NodeCommand implements Runnable {
         if (maildir.isEmpty() == mbox.isEmpty()) {
             throw new CommandFailure("say where the mail goes: --maildir=DIR or --mbox=DIR", ExitCode.USAGE);
         }
-        ImportCommand.requireAddress(address, "--maildir and --mbox");
+        ImportCommand.requireAddress(address);
         Path directory = environment().workingDirectory().resolve(mbox.isEmpty() ? maildir : mbox);
         String account = address.toLowerCase(Locale.ROOT);
         try (PartChannel parts =

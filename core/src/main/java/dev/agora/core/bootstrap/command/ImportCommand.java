@@ -55,7 +55,7 @@ final class ImportCommand extends NodeCommand implements Runnable {
             throw new CommandFailure(
                     "give --maildir or --mbox, not both; run the command once for each", ExitCode.USAGE);
         }
-        requireAddress(subject, "--maildir and --mbox");
+        requireAddress(subject);
         MailSource source = source();
         MailUpload.Outcome outcome;
         try (PartChannel parts =
@@ -72,10 +72,10 @@ final class ImportCommand extends NodeCommand implements Runnable {
     }
 
     /** Refuses what is no address, in words that say what the options are for. */
-    static void requireAddress(String subject, String options) {
+    static void requireAddress(String subject) {
         if (subject.indexOf('@') < 1 || subject.indexOf('/') >= 0) {
             throw new CommandFailure(
-                    "'" + subject + "' is no address: " + options + " go with the account, user@domain",
+                    "'" + subject + "' is no address: --maildir and --mbox go with the account, user@domain",
                     ExitCode.USAGE);
         }
     }
