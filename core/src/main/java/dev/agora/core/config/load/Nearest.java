@@ -21,7 +21,7 @@ public final class Nearest {
 
     /** The nearest of {@code names}, when one is near enough to be meant. */
     static Optional<String> to(String given, Collection<String> names) {
-        int limit = Math.max(1, Math.min(4, given.length() / 4));
+        int limit = Math.clamp(given.length() / 4, 1, 4);
         return names.stream()
                 .filter(name -> distance(given, name) <= limit)
                 .min(Comparator.<String>comparingInt(name -> distance(given, name))

@@ -22,7 +22,7 @@ final class Suspicion {
     Suspicion(int accuser, long shortestNanos, int others, long nowNanos) {
         accusers.add(accuser);
         this.shortestNanos = shortestNanos;
-        this.wanted = Math.min(WANTED_CONFIRMATIONS, Math.max(0, others));
+        this.wanted = Math.clamp(others, 0, WANTED_CONFIRMATIONS);
         this.startedNanos = nowNanos;
     }
 

@@ -237,7 +237,7 @@ public final class OperationWriter implements AutoCloseable {
             if (isCutOff()) {
                 break;
             }
-            LockSupport.parkNanos(Math.min(PAUSE.toNanos(), Math.max(0, remaining(deadline))));
+            LockSupport.parkNanos(Math.clamp(remaining(deadline), 0, PAUSE.toNanos()));
         }
         return Freshness.UNCONFIRMED;
     }
