@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.model.BootId;
 import dev.agora.core.model.ClusterId;
-import dev.agora.core.model.DataId;
-import dev.agora.core.model.HostPort;
 import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.ReplicaKind;
@@ -150,18 +148,7 @@ class ClusterClockTest {
         }
 
         private Member member() {
-            HostPort nowhere = new HostPort("192.0.2.200", 1);
-            NodeMetadata metadata = new NodeMetadata(
-                    nowhere,
-                    nowhere,
-                    ReplicaKind.VOTER,
-                    Optional.of(cluster),
-                    new DataId(1, id.value()),
-                    List.of(),
-                    "",
-                    1,
-                    0,
-                    0);
+            NodeMetadata metadata = SampleMembers.metadata(id, ReplicaKind.VOTER, Optional.of(cluster));
             return new Member(id, new BootId(1, id.value()), MemberState.ALIVE, metadata);
         }
 

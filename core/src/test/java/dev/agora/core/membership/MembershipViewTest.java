@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.model.BootId;
 import dev.agora.core.model.ClusterId;
-import dev.agora.core.model.DataId;
-import dev.agora.core.model.HostPort;
 import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.ReplicaKind;
@@ -47,9 +45,7 @@ class MembershipViewTest {
     }
 
     private static Member member(int id, MemberState state) {
-        HostPort address = new HostPort("10.0.0." + id, 7911);
-        NodeMetadata metadata = new NodeMetadata(
-                address, address, ReplicaKind.VOTER, Optional.empty(), new DataId(0, id), List.of(), "1.0", 1, 0, 0);
+        NodeMetadata metadata = SampleMembers.metadata(new NodeId(id), ReplicaKind.VOTER, Optional.empty());
         return new Member(new NodeId(id), new BootId(0, id), state, metadata);
     }
 }

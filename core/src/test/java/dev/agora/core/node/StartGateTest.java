@@ -5,11 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.MembershipView;
-import dev.agora.core.membership.NodeMetadata;
+import dev.agora.core.membership.SampleMembers;
 import dev.agora.core.model.HostPort;
-import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
-import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.raft.ClusterFit;
 import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.runtime.Closing;
@@ -32,10 +30,7 @@ class StartGateTest {
     private Path home = Path.of("");
 
     private static Member member(int id) {
-        HostPort rpc = new HostPort("127.0.0.1", 7800 + id);
-        NodeMetadata metadata = new NodeMetadata(
-                rpc, rpc, ReplicaKind.VOTER, Optional.empty(), RANDOM.dataId(), List.of(), "test", 1, 0, 0);
-        return new Member(new NodeId(id), RANDOM.bootId(), MemberState.ALIVE, metadata);
+        return SampleMembers.voter(new NodeId(id), RANDOM.bootId());
     }
 
     private static MembershipView alone() {

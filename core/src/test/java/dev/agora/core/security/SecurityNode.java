@@ -9,13 +9,12 @@ import dev.agora.core.membership.Membership;
 import dev.agora.core.membership.MembershipEvent;
 import dev.agora.core.membership.MembershipView;
 import dev.agora.core.membership.NodeMetadata;
+import dev.agora.core.membership.SampleMembers;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BootId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.CommitOutcome;
-import dev.agora.core.model.DataId;
-import dev.agora.core.model.HostPort;
 import dev.agora.core.model.Listing;
 import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
@@ -188,9 +187,7 @@ public final class SecurityNode implements AutoCloseable, NodeRpc, Membership, R
     }
 
     private Member member() {
-        HostPort nowhere = new HostPort("192.0.2.200", 1);
-        NodeMetadata metadata = new NodeMetadata(
-                nowhere, nowhere, ReplicaKind.VOTER, cluster, new DataId(1, id.value()), List.of(), "", 1, 0, 0);
+        NodeMetadata metadata = SampleMembers.metadata(id, ReplicaKind.VOTER, cluster);
         return new Member(id, new BootId(1, id.value()), MemberState.ALIVE, metadata);
     }
 

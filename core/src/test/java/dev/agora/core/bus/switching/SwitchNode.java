@@ -18,14 +18,12 @@ import dev.agora.core.membership.Membership;
 import dev.agora.core.membership.MembershipEvent;
 import dev.agora.core.membership.MembershipView;
 import dev.agora.core.membership.NodeMetadata;
+import dev.agora.core.membership.SampleMembers;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BootId;
 import dev.agora.core.model.CommitOutcome;
-import dev.agora.core.model.DataId;
 import dev.agora.core.model.HostPort;
-import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
-import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.rpc.RpcException;
 import dev.agora.core.runtime.RandomSource;
@@ -101,22 +99,7 @@ final class SwitchNode implements AutoCloseable {
     }
 
     private Member member() {
-        HostPort nowhere = new HostPort("127.0.0.1", 7000 + id.value());
-        return new Member(
-                id,
-                boot,
-                MemberState.ALIVE,
-                new NodeMetadata(
-                        nowhere,
-                        nowhere,
-                        ReplicaKind.VOTER,
-                        Optional.empty(),
-                        new DataId(1, id.value()),
-                        List.of(),
-                        "test",
-                        1,
-                        0,
-                        0));
+        return SampleMembers.voter(id, boot);
     }
 
     @Override

@@ -17,10 +17,9 @@ import dev.agora.core.membership.Membership;
 import dev.agora.core.membership.MembershipEvent;
 import dev.agora.core.membership.MembershipView;
 import dev.agora.core.membership.NodeMetadata;
+import dev.agora.core.membership.SampleMembers;
 import dev.agora.core.model.BootId;
 import dev.agora.core.model.CommitOutcome;
-import dev.agora.core.model.DataId;
-import dev.agora.core.model.HostPort;
 import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.Position;
@@ -55,7 +54,6 @@ class ClusterKeyAdminTest {
     private static final String NEW_NAME = NEW.fingerprint().toString();
     private static final KeyRing ADDED = KeyRing.of(OLD).add(NEW);
     private static final List<NodeId> REPLICAS = List.of(new NodeId(1), new NodeId(2), new NodeId(3));
-    private static final HostPort ADDRESS = new HostPort("127.0.0.1", 1);
 
     private final Map<Integer, Member> members = new TreeMap<>();
     private final List<Command> written = new ArrayList<>();
@@ -209,17 +207,7 @@ class ClusterKeyAdminTest {
     }
 
     private void say(int id, MemberState state, KeyRing ring) {
-        NodeMetadata metadata = new NodeMetadata(
-                        ADDRESS,
-                        ADDRESS,
-                        ReplicaKind.VOTER,
-                        Optional.empty(),
-                        new DataId(id, id),
-                        List.of(),
-                        "",
-                        1,
-                        0,
-                        0)
+        NodeMetadata metadata = SampleMembers.metadata(new NodeId(id), ReplicaKind.VOTER, Optional.empty())
                 .withKeys(KeyReport.of(ring));
         members.put(id, new Member(new NodeId(id), new BootId(id, id), state, metadata));
     }

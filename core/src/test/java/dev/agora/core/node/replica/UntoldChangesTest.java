@@ -6,9 +6,8 @@ import static org.awaitility.Awaitility.await;
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.MembershipView;
 import dev.agora.core.membership.NodeMetadata;
+import dev.agora.core.membership.SampleMembers;
 import dev.agora.core.model.BootId;
-import dev.agora.core.model.DataId;
-import dev.agora.core.model.HostPort;
 import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.ReplicaKind;
@@ -92,9 +91,7 @@ class UntoldChangesTest {
     }
 
     private static Member writer(ReplicaKind kind, MemberState state) {
-        HostPort nowhere = new HostPort("192.0.2.9", 7911);
-        var metadata =
-                new NodeMetadata(nowhere, nowhere, kind, Optional.empty(), new DataId(1, 9), List.of(), "", 1, 0, 0);
+        NodeMetadata metadata = SampleMembers.metadata(WRITER, kind, Optional.empty());
         return new Member(WRITER, new BootId(1, 9), state, metadata);
     }
 

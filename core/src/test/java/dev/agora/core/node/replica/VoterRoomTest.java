@@ -5,9 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.MembershipView;
 import dev.agora.core.membership.NodeMetadata;
+import dev.agora.core.membership.SampleMembers;
 import dev.agora.core.model.BootId;
-import dev.agora.core.model.DataId;
-import dev.agora.core.model.HostPort;
 import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.ReplicaKind;
@@ -66,9 +65,7 @@ class VoterRoomTest {
     }
 
     private static Member member(NodeId id, MemberState state, boolean isShort) {
-        HostPort address = new HostPort("10.0.0." + id, 7911);
-        NodeMetadata metadata = new NodeMetadata(
-                address, address, ReplicaKind.VOTER, Optional.empty(), new DataId(1, 1), List.of(), "", 1, 0, 0);
+        NodeMetadata metadata = SampleMembers.metadata(id, ReplicaKind.VOTER, Optional.empty());
         return new Member(id, new BootId(1, id.value()), state, metadata.withShortOfSpace(isShort));
     }
 }
