@@ -34,6 +34,7 @@ import dev.agora.core.store.rocks.RocksStore;
 import dev.agora.core.store.write.JobKeeper;
 import dev.agora.core.store.write.OperationWriter;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -175,6 +176,15 @@ public final class SingleNodeMail implements AutoCloseable {
         Spool spool = mail.spool();
         spool.write(ByteBuffer.wrap(bytes), bytes.length);
         return spool;
+    }
+
+    /** Delivers a message with this body from bob@example.net, as an MTA does. */
+    public void deliver(String address, String body) {
+        var recipient = ((DeliveryService.Resolution.Found) delivery.resolve(address)).recipient();
+        try (Spool spool = spool(("Received: from mta\r\n\r\n" + body).getBytes(StandardCharsets.UTF_8))) {
+            assertThat(delivery.deliver("bob@example.net", List.of(recipient), spool))
+                    .hasSize(1);
+        }
     }
 
     /** The inbox of an account. */

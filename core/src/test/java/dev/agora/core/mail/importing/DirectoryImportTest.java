@@ -4,10 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.tuple;
 
-import dev.agora.core.mail.DeliveryService.Resolution;
 import dev.agora.core.mail.MailboxInfo;
 import dev.agora.core.mail.SingleNodeMail;
-import dev.agora.core.mail.Spool;
 import dev.agora.core.mail.WriteResult;
 import dev.agora.core.mail.objects.AccountAccess;
 import dev.agora.core.model.AccountId;
@@ -70,17 +68,6 @@ class DirectoryImportTest {
                 .run(new UnusedReplica(home.resolve("old"), CLUSTER, Optional.empty()), own);
     }
 
-    private static void deliver(SingleNodeMail node, String text) {
-        byte[] message = ("Received: from mta\r\n\r\n" + text).getBytes(StandardCharsets.UTF_8);
-        try (Spool spool = node.spool(message)) {
-            assertThat(node.delivery.deliver(
-                            "bob@example.net",
-                            List.of(((Resolution.Found) node.delivery.resolve(ANN)).recipient()),
-                            spool))
-                    .hasSize(1);
-        }
-    }
-
     private static void flag(SingleNodeMail node, String flag) {
         node.write(new Command.ChangeMessages(
                 ACCOUNT,
@@ -110,8 +97,8 @@ class DirectoryImportTest {
     void importsAllOfAnotherClusterOnceHoweverOftenItRuns() throws IOException {
         try (SingleNodeMail old = open("old")) {
             old.write(new Command.CreateAccount(ANN, "hash"));
-            deliver(old, "small");
-            deliver(old, LARGE);
+            old.deliver(ANN, "small");
+            old.deliver(ANN, LARGE);
             flag(old, "\\Seen");
             old.write(new Command.CreateMailbox(ACCOUNT, "work/now"));
             old.write(new Command.ChangeMessages(
@@ -178,7 +165,7 @@ class DirectoryImportTest {
             old.write(new Command.DeleteMailbox(ACCOUNT, "Archive"));
             change(old, "Trash", "", 3);
             change(old, "Junk", "trash", 1);
-            deliver(old, "mail");
+            old.deliver(ANN, "mail");
             arranged = mailboxes(old);
         }
         try (SingleNodeMail kept = open("kept")) {
@@ -194,13 +181,13 @@ class DirectoryImportTest {
     void restoresEachCopyOfADeliveredMessage() throws IOException {
         try (SingleNodeMail old = open("old")) {
             old.write(new Command.CreateAccount(ANN, "hash"));
-            deliver(old, "twice");
+            old.deliver(ANN, "twice");
             old.write(new Command.ChangeMessages(ACCOUNT, INBOX, UidSet.of(1), new Command.Change.CopyTo(INBOX)));
         }
         try (SingleNodeMail kept = open("kept")) {
             restore(kept);
             restore(kept);
-            deliver(kept, "twice"); // The MTA's retry is still known.
+            kept.deliver(ANN, "twice"); // The MTA's retry is still known.
 
             assertThat(inbox(kept)).hasSize(2);
         }
@@ -210,7 +197,7 @@ class DirectoryImportTest {
     void restoresABackupThatWasMadeWhileAMailboxWasDeleted() throws IOException {
         try (SingleNodeMail old = open("old")) {
             old.write(new Command.CreateAccount(ANN, "hash"));
-            deliver(old, "stays in the inbox");
+            old.deliver(ANN, "stays in the inbox");
             MailboxId junk = old.mail.mailbox(ACCOUNT, "Junk").orElseThrow().id();
             old.write(new Command.ChangeMessages(ACCOUNT, INBOX, UidSet.of(1), new Command.Change.CopyTo(junk)));
             old.write(new Command.DeleteMailbox(ACCOUNT, "Junk"));
@@ -310,7 +297,7 @@ class DirectoryImportTest {
     private static void deliverBelowTooLongAName(SingleNodeMail node) {
         node.write(new Command.CreateAccount(ANN, "hash"));
         node.write(new Command.CreateMailbox(ACCOUNT, "a/b/c"));
-        deliver(node, "deep");
+        node.deliver(ANN, "deep");
         node.write(
                 new Command.ChangeMessages(ACCOUNT, INBOX, UidSet.of(1), new Command.Change.MoveTo(new MailboxId(9))));
         node.write(new Command.RenameMailbox(ACCOUNT, "a", "a".repeat(1024)));
@@ -400,11 +387,11 @@ class DirectoryImportTest {
     void takesOfItsOwnClusterOnlyWhatCameAfterTheHistoriesParted() throws IOException {
         try (SingleNodeMail old = open("old")) {
             old.write(new Command.CreateAccount(ANN, "hash"));
-            deliver(old, "deleted later in the kept cluster");
+            old.deliver(ANN, "deleted later in the kept cluster");
         }
         copy(home.resolve("old"), home.resolve("kept"));
         try (SingleNodeMail old = open("old")) {
-            deliver(old, "only here");
+            old.deliver(ANN, "only here");
         }
         try (SingleNodeMail kept = open("kept")) {
             kept.store.beginEpoch(7, Instant.EPOCH);

@@ -2,9 +2,7 @@ package dev.agora.core.mail.importing;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.agora.core.mail.DeliveryService.Resolution;
 import dev.agora.core.mail.SingleNodeMail;
-import dev.agora.core.mail.Spool;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.MailboxId;
@@ -17,7 +15,6 @@ import dev.agora.core.store.command.CommandCodec;
 import dev.agora.core.store.command.Entry;
 import dev.agora.core.store.command.Operation;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -37,7 +34,7 @@ class LateImportTest {
     void storesOnlyWhatTheAccountLacksAWeekLater() throws IOException {
         try (SingleNodeMail old = new SingleNodeMail(home.resolve("old"))) {
             old.write(new Command.CreateAccount(ANN, "hash"));
-            List.of("copied", "moved", "marked as deleted").forEach(text -> deliver(old, text));
+            List.of("copied", "moved", "marked as deleted").forEach(text -> old.deliver(ANN, text));
             change(old, 1, new Command.Change.CopyTo(mailbox(old, "INBOX")));
         }
         try (SingleNodeMail kept = new SingleNodeMail(home.resolve("kept"))) {
@@ -56,14 +53,6 @@ class LateImportTest {
     private String run(SingleNodeMail kept) throws IOException {
         return new DirectoryImport(new MessageImport.Target(kept.store, kept.writer, kept.bodies), Progress.NONE)
                 .run(new UnusedReplica(home.resolve("old"), new ClusterId(1, 2), Optional.empty()), Optional.empty());
-    }
-
-    private static void deliver(SingleNodeMail node, String text) {
-        var recipient = ((Resolution.Found) node.delivery.resolve(ANN)).recipient();
-        try (Spool spool = node.spool(("Received: from mta\r\n\r\n" + text).getBytes(StandardCharsets.UTF_8))) {
-            assertThat(node.delivery.deliver("bob@example.net", List.of(recipient), spool))
-                    .hasSize(1);
-        }
     }
 
     private static void change(SingleNodeMail node, int uid, Command.Change change) {

@@ -14,9 +14,7 @@ import dev.agora.core.crypto.KeyRing;
 import dev.agora.core.crypto.SecretSealer;
 import dev.agora.core.crypto.SelfSigned;
 import dev.agora.core.crypto.TestKeys;
-import dev.agora.core.mail.DeliveryService.Resolution;
 import dev.agora.core.mail.SingleNodeMail;
-import dev.agora.core.mail.Spool;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.EmailId;
@@ -94,14 +92,7 @@ class BackupsTest {
         }
 
         void deliver(String text) {
-            byte[] message = ("Received: from mta\r\n\r\n" + text).getBytes(StandardCharsets.UTF_8);
-            try (Spool spool = mail.spool(message)) {
-                assertThat(mail.delivery.deliver(
-                                "bob@example.net",
-                                List.of(((Resolution.Found) mail.delivery.resolve(ANN)).recipient()),
-                                spool))
-                        .hasSize(1);
-            }
+            mail.deliver(ANN, text);
         }
 
         String token() {
