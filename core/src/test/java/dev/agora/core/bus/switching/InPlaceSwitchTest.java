@@ -1,18 +1,14 @@
 package dev.agora.core.bus.switching;
 
+import static dev.agora.core.bus.switching.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.bus.switching.CoordinatorChange.Result;
 import dev.agora.core.config.CoordinatorConfig;
-import dev.agora.core.membership.CoordinatorReport.Stage;
 import dev.agora.core.model.NodeId;
-import dev.agora.core.store.row.StoredCoordinator.Phase;
-import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -27,26 +23,6 @@ class InPlaceSwitchTest {
     void closeAll() {
         cluster.close();
         assertThat(ports.taken()).isZero();
-    }
-
-    private void startThree(String type) {
-        for (int id = 1; id <= 3; id++) {
-            cluster.start(id, 1, TestCluster.own(type));
-        }
-        awaitStable(1);
-    }
-
-    private void awaitStable(long epoch) {
-        eventually().untilAsserted(() -> {
-            assertThat(cluster.row()).hasValueSatisfying(row -> {
-                assertThat(row.epoch()).isEqualTo(epoch);
-                assertThat(row.phase()).isInstanceOf(Phase.Stable.class);
-            });
-            assertThat(cluster.reports())
-                    .allMatch(report -> report.epoch() == epoch
-                            && report.stage() == Stage.IN_USE
-                            && report.reason().isEmpty());
-        });
     }
 
     private Result set(int node, String type, Map<String, String> fields) {
@@ -65,7 +41,7 @@ class InPlaceSwitchTest {
 
     @Test
     void changesFieldsAndTypeUnderLoadWithoutALostADuplicatedOrADisorderedEvent() {
-        startThree("Default");
+        cluster.startThree("Default");
         try (SwitchLoad load = new SwitchLoad(cluster.nodes.values())) {
             load.awaitEach(300);
             assertThat(set(2, "Zenoh", Map.of("tuning", "first"))).isEqualTo(new Result.Switched(2));
@@ -78,7 +54,7 @@ class InPlaceSwitchTest {
             load.awaitEach(300);
             load.requireExactlyOnceInOrder();
         }
-        awaitStable(5);
+        cluster.awaitStable(5);
         awaitHealth("Default up");
         assertThat(zenoh.broker().connections()).isEqualTo(3);
         assertThat(other.broker().connections()).isZero();
@@ -86,18 +62,18 @@ class InPlaceSwitchTest {
 
     @Test
     void switchesBetweenOneThatListensAndOneThatDoesNotSideBySide() {
-        startThree("Zenoh");
+        cluster.startThree("Zenoh");
 
         assertThat(set(1, "First", Map.of())).isEqualTo(new Result.Switched(2));
         assertThat(set(1, "Zenoh", Map.of())).isEqualTo(new Result.Switched(3));
 
-        awaitStable(3);
+        cluster.awaitStable(3);
         awaitHealth("Zenoh up");
     }
 
     @Test
     void rollsBackAndOpensTheOneBeforeAgainOnAllNodesWhenOneCannotStartTheTarget() {
-        startThree("Default");
+        cluster.startThree("Default");
         try (SwitchLoad load = new SwitchLoad(cluster.nodes.values())) {
             load.awaitEach(100);
 
@@ -108,7 +84,7 @@ class InPlaceSwitchTest {
                                     .containsExactlyEntriesOf(
                                             Map.of(new NodeId(3), "failsOn names this node; take it away")));
 
-            awaitStable(1);
+            cluster.awaitStable(1);
             awaitHealth("Default up");
             load.awaitEach(100);
             load.requireExactlyOnceInOrder();
@@ -121,31 +97,27 @@ class InPlaceSwitchTest {
         cluster.start(1, 1, TestCluster.own("Zenoh"));
         cluster.start(2, 1, TestCluster.own("Zenoh"));
         cluster.startWith(3, 1, TestCluster.own("Zenoh"), zenoh);
-        awaitStable(1);
+        cluster.awaitStable(1);
 
         assertThat(set(1, "OtherPeers", Map.of()))
                 .isInstanceOfSatisfying(
                         Result.RolledBack.class,
                         back -> assertThat(back.reasons().get(new NodeId(3))).contains("no coordinator of type"));
 
-        awaitStable(1);
+        cluster.awaitStable(1);
         awaitHealth("Zenoh up");
     }
 
     @Test
     void takesANodeWithAnOverrideThatListensAlong() {
-        startThree("First");
+        cluster.startThree("First");
         cluster.stop(3);
         cluster.start(3, 2, new CoordinatorConfig("First", true, Optional.of("Default"), Map.of()));
         assertThat(node(3).bus.health().words()).isEqualTo("Default up");
 
         assertThat(set(1, "Zenoh", Map.of())).isEqualTo(new Result.Switched(2));
 
-        awaitStable(2);
+        cluster.awaitStable(2);
         awaitHealth("Zenoh up");
-    }
-
-    private static ConditionFactory eventually() {
-        return await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(20));
     }
 }

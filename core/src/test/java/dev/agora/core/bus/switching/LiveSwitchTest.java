@@ -1,8 +1,8 @@
 package dev.agora.core.bus.switching;
 
+import static dev.agora.core.bus.switching.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.bus.switching.CoordinatorChange.Result;
 import dev.agora.core.config.CoordinatorConfig;
@@ -25,7 +25,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
-import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -36,23 +35,6 @@ class LiveSwitchTest {
     @AfterEach
     void closeAll() {
         cluster.close();
-    }
-
-    private void startThree() {
-        for (int id = 1; id <= 3; id++) {
-            cluster.start(id, 1, TestCluster.own("First"));
-        }
-        awaitStable(1);
-    }
-
-    private void awaitStable(long epoch) {
-        eventually().untilAsserted(() -> {
-            assertThat(cluster.row()).hasValueSatisfying(row -> {
-                assertThat(row.epoch()).isEqualTo(epoch);
-                assertThat(row.phase()).isInstanceOf(Phase.Stable.class);
-            });
-            assertThat(cluster.reports()).allMatch(report -> report.epoch() == epoch && report.stage() == Stage.IN_USE);
-        });
     }
 
     private Result set(int node, String type, Map<String, String> fields) {
@@ -69,7 +51,7 @@ class LiveSwitchTest {
 
     @Test
     void switchesUnderLoadWithoutALostADuplicatedOrADisorderedEvent() {
-        startThree();
+        cluster.startThree("First");
         try (SwitchLoad load = new SwitchLoad(cluster.nodes.values())) {
             load.awaitEach(500);
             assertThat(set(2, "Second", Map.of("authSecret", "s3cret"))).isEqualTo(new Result.Switched(2));
@@ -89,7 +71,7 @@ class LiveSwitchTest {
         cluster.start(1, 1, TestCluster.own("First"));
         cluster.start(2, 1, TestCluster.own("First"));
         cluster.startWithoutSecond(3, 1, TestCluster.own("First"));
-        awaitStable(1);
+        cluster.awaitStable(1);
 
         Result result = set(1, "Second", Map.of());
 
@@ -101,13 +83,13 @@ class LiveSwitchTest {
         eventually()
                 .untilAsserted(
                         () -> assertThat(cluster.second.broker().connections()).isZero());
-        awaitStable(1);
+        cluster.awaitStable(1);
         assertThat(node(2).bus.health().words()).isEqualTo("First up");
     }
 
     @Test
     void waitsForABackendThatIsDownAndSaysWhyAndSwitchesWhenItComes() {
-        startThree();
+        cluster.startThree("First");
         cluster.second.broker().stop();
         List<CoordinatorChange.Progress> seen = new CopyOnWriteArrayList<>();
         Thread setting = Thread.ofVirtual()
@@ -121,13 +103,13 @@ class LiveSwitchTest {
         cluster.second.broker().start();
 
         eventually().until(() -> !setting.isAlive());
-        awaitStable(2);
+        cluster.awaitStable(2);
         assertThat(seen).extracting(CoordinatorChange.Progress::phase).contains("prepare", "switch", "stable");
     }
 
     @Test
     void refusesAWrongValueBeforeAnythingChanges() {
-        startThree();
+        cluster.startThree("First");
 
         assertThat(set(1, "Second", Map.of("refuse", "yes")))
                 .isEqualTo(new Result.Refused("refuse is set; take it away"));
@@ -147,7 +129,7 @@ class LiveSwitchTest {
     /** Goal: of two writers who saw epoch 1, one passes. Method: the second has read the row before the first began, or while it prepared. */
     @Test
     void refusesToReplaceAValueThatAnotherChangeOvertook() {
-        startThree();
+        cluster.startThree("First");
         StoredCoordinator seen = cluster.row().orElseThrow();
         StoredCoordinator preparing =
                 CoordinatorSteps.after(Optional.of(seen), new CoordinatorStep.Prepare(1, seen.value()), Instant.EPOCH);
@@ -156,25 +138,25 @@ class LiveSwitchTest {
 
         assertThat(replace(2, preparing, "First")).isInstanceOf(Result.Overtaken.class);
         assertThat(replace(2, seen, "Second")).isInstanceOf(Result.Overtaken.class);
-        awaitStable(2);
+        cluster.awaitStable(2);
     }
 
     @Test
     void opensThePresentValueOnANodeThatWasDownDuringTheSwitch() {
-        startThree();
+        cluster.startThree("First");
         cluster.stop(3);
         assertThat(set(1, "Second", Map.of())).isEqualTo(new Result.Switched(2));
 
         cluster.start(3, 2, TestCluster.own("First"));
 
-        awaitStable(2);
+        cluster.awaitStable(2);
         assertThat(node(3).bus.health().words()).isEqualTo("Second up");
         assertThat(cluster.first.broker().connections()).isZero();
     }
 
     @Test
     void goesOnWhenTheLeaderDiesDuringPrepare() {
-        startThree();
+        cluster.startThree("First");
         cluster.second.broker().stop();
         Thread setting = Thread.ofVirtual().start(() -> set(2, "Second", Map.of()));
         eventually()
@@ -187,13 +169,13 @@ class LiveSwitchTest {
         cluster.second.broker().start();
 
         eventually().until(() -> !setting.isAlive());
-        awaitStable(2);
+        cluster.awaitStable(2);
         assertThat(node(2).bus.health().words()).isEqualTo("Second up");
     }
 
     @Test
     void runsOnNodeCallsWhenThePlugInOfTheStoredValueIsGoneUntilItIsMended() {
-        startThree();
+        cluster.startThree("First");
         assertThat(set(1, "Second", Map.of())).isEqualTo(new Result.Switched(2));
         cluster.stop(3);
         SwitchNode third = cluster.startWithoutSecond(3, 2, TestCluster.own("First"));
@@ -207,7 +189,7 @@ class LiveSwitchTest {
                                 && report.reason().contains("put its jar there")));
 
         assertThat(set(3, "First", Map.of())).isEqualTo(new Result.Switched(3));
-        awaitStable(3);
+        cluster.awaitStable(3);
         assertThat(third.bus.health().words()).isEqualTo("First up");
     }
 
@@ -219,32 +201,32 @@ class LiveSwitchTest {
 
     @Test
     void startsWithTheOverrideAndComesBackWithTheNextSwitch() {
-        startThree();
+        cluster.startThree("First");
         cluster.stop(3);
         SwitchNode third = cluster.start(3, 2, new CoordinatorConfig("First", true, Optional.of("Disabled"), Map.of()));
-        awaitStable(1);
+        cluster.awaitStable(1);
         assertThat(third.bus.health().words()).startsWith("Disabled degraded");
 
         assertThat(set(3, "Second", Map.of())).isEqualTo(new Result.Switched(2));
 
-        awaitStable(2);
+        cluster.awaitStable(2);
         assertThat(third.bus.health().words()).isEqualTo("Second up");
     }
 
     @Test
     void takesAFrontEndAlongThatAsksItsPeersForTheValue() {
         cluster.frontEnds.add(new NodeId(3));
-        startThree();
+        cluster.startThree("First");
 
         assertThat(set(3, "Second", Map.of())).isEqualTo(new Result.Switched(2));
 
-        awaitStable(2);
+        cluster.awaitStable(2);
         assertThat(node(3).bus.health().words()).isEqualTo("Second up");
     }
 
     @Test
     void switchesWithoutAMemberOfAnotherCluster() {
-        startThree();
+        cluster.startThree("First");
         cluster.members.keySet().forEach(id -> cluster.redescribe(id, now -> now.withCluster(new ClusterId(1, 1))));
         Member other = Objects.requireNonNull(cluster.members.get(new NodeId(3)));
         cluster.stop(3);
@@ -256,7 +238,7 @@ class LiveSwitchTest {
 
     @Test
     void switchesToDisabledAndBack() {
-        startThree();
+        cluster.startThree("First");
 
         assertThat(set(1, "Disabled", Map.of())).isEqualTo(new Result.Switched(2));
         node(1).publish(5);
@@ -266,7 +248,7 @@ class LiveSwitchTest {
 
     @Test
     void triesAValueBesideTheOneInUse() {
-        startThree();
+        cluster.startThree("First");
         SwitchNode one = node(1);
         CoordinatorProbe.Loans loans = new CoordinatorProbe.Loans(one.maker.loan(), one.maker.loan());
 
@@ -295,9 +277,5 @@ class LiveSwitchTest {
                         WallClock.system(),
                         () -> hurried.addAndGet(Duration.ofMillis(200).toNanos()),
                         RandomSource.seeded(1)));
-    }
-
-    private static ConditionFactory eventually() {
-        return await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(20));
     }
 }

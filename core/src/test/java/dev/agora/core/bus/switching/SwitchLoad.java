@@ -1,9 +1,8 @@
 package dev.agora.core.bus.switching;
 
+import static dev.agora.core.bus.switching.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -13,7 +12,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.LongStream;
-import org.awaitility.core.ConditionFactory;
 
 /** Each node publishes numbered events until it is stopped. Used by one thread. */
 final class SwitchLoad implements AutoCloseable {
@@ -71,10 +69,6 @@ final class SwitchLoad implements AutoCloseable {
     private void stop() {
         stopped.set(true);
         eventually().until(() -> threads.stream().noneMatch(Thread::isAlive));
-    }
-
-    private static ConditionFactory eventually() {
-        return await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(20));
     }
 
     @Override

@@ -1,9 +1,13 @@
 package dev.agora.core.bus.switching;
 
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
 import dev.agora.core.config.CoordinatorConfig;
 import dev.agora.core.crypto.KeyRing;
 import dev.agora.core.crypto.TestKeys;
 import dev.agora.core.membership.CoordinatorReport;
+import dev.agora.core.membership.CoordinatorReport.Stage;
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.MembershipEvent;
 import dev.agora.core.model.CommitOutcome;
@@ -16,7 +20,9 @@ import dev.agora.core.store.command.Applied;
 import dev.agora.core.store.command.CoordinatorStep;
 import dev.agora.core.store.command.OperationResult;
 import dev.agora.core.store.row.StoredCoordinator;
+import dev.agora.core.store.row.StoredCoordinator.Phase;
 import dev.agora.spi.CoordinatorProvider;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,6 +33,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import org.awaitility.core.ConditionFactory;
 
 /** What the nodes of a test share: members, node calls, the replicated row, two backends. */
 final class TestCluster implements AutoCloseable {
@@ -53,6 +60,32 @@ final class TestCluster implements AutoCloseable {
         nodes.put(node.id, node);
         node.start();
         return node;
+    }
+
+    /** Starts nodes 1 to 3 with a coordinator of this type, and waits until they use it. */
+    void startThree(String type) {
+        for (int id = 1; id <= 3; id++) {
+            start(id, 1, own(type));
+        }
+        awaitStable(1);
+    }
+
+    /** Waits until the switch to this epoch has ended on all live nodes. */
+    void awaitStable(long epoch) {
+        eventually().untilAsserted(() -> {
+            assertThat(row()).hasValueSatisfying(stored -> {
+                assertThat(stored.epoch()).isEqualTo(epoch);
+                assertThat(stored.phase()).isInstanceOf(Phase.Stable.class);
+            });
+            assertThat(reports())
+                    .allMatch(report -> report.epoch() == epoch
+                            && report.stage() == Stage.IN_USE
+                            && report.reason().isEmpty());
+        });
+    }
+
+    static ConditionFactory eventually() {
+        return await().atMost(Duration.ofSeconds(60)).pollInterval(Duration.ofMillis(20));
     }
 
     SwitchNode startWithoutSecond(int id, long boot, CoordinatorConfig own) {
