@@ -16,6 +16,7 @@ import dev.agora.core.raft.formation.Founder;
 import dev.agora.core.raft.log.GroupPlan;
 import dev.agora.core.raft.log.RatisGroup;
 import dev.agora.core.raft.log.RatisLog;
+import dev.agora.core.raft.peer.PeerNames;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.wireformat.raft.JoinAnswer;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.ratis.server.RaftServer;
@@ -61,6 +63,9 @@ final class GroupKeeper {
     /** Completed by the thread that starts the node. Until then nobody joins or leaves. */
     private final CompletableFuture<Removals> removals = new CompletableFuture<>();
 
+    /** Set by the thread that starts the node, read by the lane. */
+    private volatile ToIntFunction<NodeId> missingBlobs = _ -> 0;
+
     /** The group that is being made; null while no change is under way. */
     private @Nullable GroupPlan aim;
 
@@ -88,6 +93,11 @@ final class GroupKeeper {
         removals.complete(kept);
     }
 
+    /** Safe for all threads. */
+    void countMissingBlobs(ToIntFunction<NodeId> count) {
+        missingBlobs = count;
+    }
+
     /** One heartbeat: as leader, removes voters that have been away for too long when fewer are needed without them, and nodes that were given another part. */
     void beat() {
         RaftServer.Division division = ratis.division();
@@ -102,7 +112,7 @@ final class GroupKeeper {
         if (aim != null) {
             return;
         }
-        present.miscast(kinds()).ifPresent(node -> recast(replica.get(), present, node));
+        present.miscast(kinds()).ifPresent(node -> recast(replica.get(), division, present, node));
         if (overdue.isEmpty()) {
             return;
         }
@@ -117,11 +127,11 @@ final class GroupKeeper {
     }
 
     /** Takes a node out of the group; a read-only replica then asks to come in without a vote. */
-    private void recast(ClusterEpoch replica, GroupPlan present, NodeId node) {
+    private void recast(ClusterEpoch replica, RaftServer.Division division, GroupPlan present, NodeId node) {
         present.without(node, live(present)).ifPresent(plan -> {
             if (node.equals(directory.identity().node())) {
                 var _ = handOver(replica, plan);
-            } else {
+            } else if (lacksEntries(division, plan).isEmpty()) {
                 log.info("node {} has another cluster.replica than before, and leaves the group", node);
                 change(replica, present, plan);
             }
@@ -265,11 +275,38 @@ final class GroupKeeper {
         if (node.equals(directory.identity().node())) {
             return handOver(replica.get(), next.get());
         }
+        Optional<String> delay = lacksBlobs(node).or(() -> lacksEntries(division, next.get()));
+        if (delay.isPresent()) {
+            return reply(JoinAnswer.Kind.WAIT, delay.get());
+        }
         // The note comes first: a node that finds itself outside the group asks at once to come in.
         if (noteRemoval(present, node)) {
             change(replica.get(), present, next.get());
         }
         return reply(JoinAnswer.Kind.WAIT, "node " + node + " is being removed");
+    }
+
+    /** Why a node must stay although the log can do without it: the files of large messages are not in the log. */
+    private Optional<String> lacksBlobs(NodeId node) {
+        boolean isHolder = membership.view().livePeers().stream()
+                .anyMatch(member -> member.id().equals(node));
+        int missing = isHolder ? missingBlobs.applyAsInt(node) : 0;
+        return missing == 0
+                ? Optional.empty()
+                : Optional.of("node " + directory.identity().node() + " still fetches " + missing
+                        + " large messages, which only node " + node + " may have");
+    }
+
+    /** Why the voters of a plan could commit nothing yet. A change to them would stop all mail until a copy of the data is done. */
+    private Optional<String> lacksEntries(RaftServer.Division division, GroupPlan plan) {
+        long enough = ratis.status().appliedIndex() - CAUGHT_UP_ENTRIES;
+        Set<NodeId> able = live(plan);
+        group.flushedByVoters(division).forEach((voter, flushed) -> {
+            if (flushed < enough) {
+                PeerNames.node(voter).ifPresent(able::remove);
+            }
+        });
+        return plan.canCommit(able) ? Optional.empty() : Optional.of("a voter that stays is still catching up");
     }
 
     /** Has the directories of a node noted as removed, also one that is not in the group yet; returns whether they are. */

@@ -42,6 +42,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.LifeCycle;
@@ -179,6 +180,11 @@ public final class RaftNode implements AutoCloseable {
     /** What a node without data does before it joins a cluster; it is given a member to ask. Until this is called the node does not join. */
     public void prepareJoin(Function<NodeId, CompletionStage<Void>> prepare) {
         driver.prepareJoin(prepare);
+    }
+
+    /** How many large blobs this node lacks that another one may have. As leader it removes no live node before that is 0. The count must not block. */
+    public void countMissingBlobs(ToIntFunction<NodeId> count) {
+        keeper.countMissingBlobs(count);
     }
 
     /** Where it is noted which directories an operator removed. Until this is called the node, as leader, lets nobody join or leave. */

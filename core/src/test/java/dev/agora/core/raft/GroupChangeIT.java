@@ -69,9 +69,9 @@ class GroupChangeIT {
     }
 
     @Test
-    void callsNoNodeRemovedWhileItComesInOrItsVoteIsNeeded() throws IOException {
+    void callsNoNodeRemovedWhileItIsStillCountedOn() throws IOException {
         // Goal: a node that is called removed stops, so the group must not count on it, now or later.
-        // Method: node 2 gets no entries while it joins, and later not the one that takes it out.
+        // Method: node 2 gets no entries while it joins, then has files that node 1 lacks, then misses its own removal.
         lose(_ -> true);
         RaftNode second = cluster.start(2, "n2", SEEDS).node();
         await().atMost(LONG).untilTrue(isLost);
@@ -79,6 +79,12 @@ class GroupChangeIT {
 
         lose(_ -> false);
         await().atMost(LONG).until(() -> second.readiness().now().isReady());
+        first.countMissingBlobs(_ -> 7);
+        await().atMost(LONG)
+                .untilAsserted(() -> assertThatThrownBy(() -> second.leave(SHORT))
+                        .hasMessageContaining("still fetches 7 large messages"));
+
+        first.countMissingBlobs(_ -> 0);
         lose(GroupChangeIT::isJoint);
         await().atMost(LONG).until(() -> {
             boolean isUnderWay = isLost.get();

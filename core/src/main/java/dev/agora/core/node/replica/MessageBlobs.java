@@ -33,6 +33,7 @@ public final class MessageBlobs {
         replication.store().onBlobs(blobs);
         blobs.start();
         raft.prepareJoin(blobs::prefetch);
+        raft.countMissingBlobs(blobs::missing);
         return new Bodies(replication.served(), blobs);
     }
 }

@@ -102,6 +102,11 @@ public record GroupPlan(List<Founder> voters, List<Founder> listeners) {
                 .findFirst();
     }
 
+    /** Whether these nodes are a majority of the voters. */
+    public boolean canCommit(Set<NodeId> nodes) {
+        return canCommit(voters, nodes);
+    }
+
     private static int majority(List<Founder> voters) {
         return voters.size() / 2 + 1;
     }
@@ -112,7 +117,7 @@ public record GroupPlan(List<Founder> voters, List<Founder> listeners) {
     }
 
     private static Optional<GroupPlan> safe(GroupPlan plan, Set<NodeId> live) {
-        return plan.canCommit(plan.voters(), live) ? Optional.of(plan) : Optional.empty();
+        return plan.canCommit(live) ? Optional.of(plan) : Optional.empty();
     }
 
     private static List<Founder> without(List<Founder> from, NodeId node) {

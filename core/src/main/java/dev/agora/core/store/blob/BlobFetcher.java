@@ -21,6 +21,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -78,9 +79,11 @@ final class BlobFetcher {
         this.lane = lane;
     }
 
-    /** Number of blobs that are missing. */
-    int missing() {
-        return missing.size();
+    /** Number of blobs that are missing, and that {@code holder} may have. */
+    int missing(NodeId holder) {
+        return (int) missing.values().stream()
+                .filter(wanted -> !wanted.lackedBy.contains(holder))
+                .count();
     }
 
     /** Notes a blob that is not here, and begins to fetch it after a pause. */
@@ -248,6 +251,7 @@ final class BlobFetcher {
             }
             if (!BlobFiles.digest(file).equals(wanted.blob())) {
                 log.warn("blob {} of node {} is damaged; another node is asked", wanted.blob(), holder);
+                missing.lackedBy.add(holder);
                 return false;
             }
             files.place(file, wanted.blob());
@@ -272,6 +276,7 @@ final class BlobFetcher {
                 }
                 ByteBuffer data = answer.data().orElse(ByteBuffer.allocate(0));
                 if (!data.hasRemaining()) {
+                    missing.lackedBy.add(holder);
                     return false;
                 }
                 heard = sources.ticker().nanos();
@@ -316,6 +321,9 @@ final class BlobFetcher {
         private final CompletableFuture<Boolean> arrived = new CompletableFuture<>();
         /** Chunks that came, of all tries. */
         private final AtomicLong copied = new AtomicLong();
+
+        /** Nodes that have answered, and had no sound file. */
+        private final Set<NodeId> lackedBy = ConcurrentHashMap.newKeySet();
 
         private boolean isRunning;
         private int failures;

@@ -143,9 +143,9 @@ public final class Blobs implements BlobListener, AutoCloseable {
         }
     }
 
-    /** Number of blobs that this replica's rows name and its disk lacks, as far as it has looked. */
-    int missing() {
-        return fetcher.missing();
+    /** Number of blobs that this replica's rows name and its disk lacks, as far as it has looked; without those that {@code holder} is known to lack too. */
+    public int missing(NodeId holder) {
+        return fetcher.missing(holder);
     }
 
     @Override

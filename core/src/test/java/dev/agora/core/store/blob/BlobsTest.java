@@ -123,13 +123,13 @@ class BlobsTest {
         assertThat(nodes.get(0).keep(bytes)).isTrue();
         LargeBlob blob = blob(bytes);
         nodes.forEach(node -> node.name(blob));
-        assertThat(nodes.get(2).blobs.missing()).isOne();
+        assertThat(nodes.get(2).blobs.missing(new NodeId(1))).isOne();
 
         wire.cut.clear();
         Optional<ByteBuffer> read = nodes.get(2).blobs.open(blob);
 
         assertThat(read).contains(ByteBuffer.wrap(bytes));
-        await().atMost(PATIENCE).until(() -> nodes.get(2).blobs.missing() == 0);
+        await().atMost(PATIENCE).until(() -> nodes.get(2).blobs.missing(new NodeId(1)) == 0);
     }
 
     @Test
@@ -186,10 +186,12 @@ class BlobsTest {
     @Test
     void answersAReadWithNothingWhileNoNodeHasTheBlob() {
         LargeBlob blob = blob(bytes);
+        wire.cut.add(new NodeId(3));
         nodes.get(0).name(blob);
 
         assertThat(nodes.get(0).blobs.open(blob)).isEmpty();
-        assertThat(nodes.get(0).blobs.missing()).isOne();
+        assertThat(nodes.get(0).blobs.missing(new NodeId(3))).isOne();
+        await().atMost(PATIENCE).until(() -> nodes.get(0).blobs.missing(new NodeId(2)) == 0);
     }
 
     /** As when its message is purged while a backup or a reader waits. */
