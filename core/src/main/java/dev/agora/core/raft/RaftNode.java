@@ -278,7 +278,7 @@ public final class RaftNode implements AutoCloseable {
     public void remove(NodeId node, Duration limit) throws IOException, InterruptedException {
         byte[] request =
                 RemoveRequest.newBuilder().setNode(node.value()).build().toByteArray();
-        String last = "the cluster has no leader";
+        String last = "the cluster has no leader (if a majority is gone for good, use 'agora cluster recover')";
         long deadline = ticker.nanos() + limit.toNanos();
         while (ticker.nanos() < deadline) {
             Optional<NodeId> leader = status().leader();
