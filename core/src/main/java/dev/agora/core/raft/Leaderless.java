@@ -19,7 +19,7 @@ final class Leaderless {
     /** @param lasts whether several elections should have been over by now */
     static String words(List<NodeId> voters, MembershipView view, boolean lasts) {
         List<NodeId> live = view.members().stream()
-                .filter(member -> member.state() == MemberState.ALIVE)
+                .filter(member -> member.state() == MemberState.ALIVE && !isFrontEnd(member))
                 .map(Member::id)
                 .toList();
         List<NodeId> missing = voters.stream()
@@ -30,13 +30,27 @@ final class Leaderless {
         String group = "the voters " + list(voters);
         String absent = missing.isEmpty() ? "" : "; missing: " + list(missing);
         if (!isMajority) {
-            return "no majority of " + group + " is in sight" + absent;
+            return "no majority of " + group + " is in sight" + absent + frontEnds(missing, view);
         }
-        if (view.self().metadata().replica() == ReplicaKind.NONE) {
+        if (isFrontEnd(view.self())) {
             return "no replica that knows a leader answers this front end in time" + absent + "; look at its links to "
                     + group + ", and at their own status";
         }
         return group + " have no leader yet" + absent + (lasts ? REMEDY : "");
+    }
+
+    /** A voter that came back as a front end lives, and gives no vote. */
+    private static String frontEnds(List<NodeId> missing, MembershipView view) {
+        return view.live().stream()
+                .filter(member -> missing.contains(member.id()) && isFrontEnd(member))
+                .map(
+                        member -> "; node " + member.id()
+                                + " runs with cluster.replica = none: start it as a voter again, and take it out by 'agora cluster leave'")
+                .collect(Collectors.joining());
+    }
+
+    private static boolean isFrontEnd(Member member) {
+        return member.metadata().replica() == ReplicaKind.NONE;
     }
 
     private static String list(List<NodeId> nodes) {

@@ -122,6 +122,18 @@ class ArrivalTest {
     }
 
     @Test
+    void namesAVoterThatCameBackAsAFrontEnd() {
+        Member self = new Alone(ReplicaKind.VOTER).view().self();
+        NodeMetadata none = new Alone(ReplicaKind.NONE).view().self().metadata();
+        Member frontEnd = new Member(new NodeId(2), new BootId(2, 2), MemberState.ALIVE, none);
+        MembershipView view = new MembershipView(self, List.of(self, frontEnd));
+
+        assertThat(Leaderless.words(List.of(self.id(), frontEnd.id()), view, true))
+                .isEqualTo("no majority of the voters 1, 2 is in sight; missing: 2; node 2 runs with cluster.replica ="
+                        + " none: start it as a voter again, and take it out by 'agora cluster leave'");
+    }
+
+    @Test
     void seesANewLeaderBeforeTheNextHeartbeat() {
         log.leader = Optional.of(new NodeId(2));
         log.confirms = true;

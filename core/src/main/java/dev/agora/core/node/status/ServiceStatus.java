@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.membership.MembershipView;
 import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.raft.readiness.Hindrance;
 import dev.agora.core.raft.readiness.Readiness;
 import dev.agora.core.runtime.WallClock;
@@ -50,6 +51,7 @@ public record ServiceStatus(WallClock clock, boolean servesWhenIsolated) {
     private static ObjectNode quorum(List<NodeId> voters, MembershipView view) {
         long live = view.members().stream()
                 .filter(member -> member.state() == MemberState.ALIVE && voters.contains(member.id()))
+                .filter(member -> member.metadata().replica() != ReplicaKind.NONE)
                 .count();
         int needed = voters.size() / 2 + 1;
         return JSON.objectNode()
