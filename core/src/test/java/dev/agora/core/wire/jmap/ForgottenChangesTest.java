@@ -6,9 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.agora.core.model.Position;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.row.Tombstone;
-import dev.agora.core.wire.jmap.call.Json;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -22,9 +20,9 @@ class ForgottenChangesTest {
     @Test
     void cannotCalculateChangesFromBeforeTheTombstonesThatWereRemoved() throws IOException {
         try (JmapNode node = new JmapNode(folder)) {
-            JsonNode made = call(node, "Mailbox/set", "{\"create\":{\"m\":{\"name\":\"short-lived\"}}}");
+            JsonNode made = node.call("Mailbox/set", "{\"create\":{\"m\":{\"name\":\"short-lived\"}}}");
             String id = made.path("created").path("m").path("id").asText();
-            JsonNode destroyed = call(node, "Mailbox/set", "{\"destroy\":[\"" + id + "\"]}");
+            JsonNode destroyed = node.call("Mailbox/set", "{\"destroy\":[\"" + id + "\"]}");
             String before = destroyed.path("oldState").asText();
             String after = destroyed.path("newState").asText();
             assertThat(changes(node, before).path("destroyed").path(0).asText()).isEqualTo(id);
@@ -49,13 +47,6 @@ class ForgottenChangesTest {
     }
 
     private static JsonNode changes(JmapNode node, String since) throws IOException {
-        return call(node, "Mailbox/changes", "{\"accountId\":\"a1\",\"sinceState\":\"" + since + "\"}");
-    }
-
-    private static JsonNode call(JmapNode node, String method, String arguments) throws IOException {
-        String calls = "[[\"" + method + "\"," + arguments + ",\"0\"]]";
-        return node.call(Json.read(calls.getBytes(StandardCharsets.UTF_8)))
-                .path(0)
-                .path(1);
+        return node.call("Mailbox/changes", "{\"accountId\":\"a1\",\"sinceState\":\"" + since + "\"}");
     }
 }

@@ -207,6 +207,13 @@ final class JmapNode implements AutoCloseable {
                 HttpResponse.BodyHandlers.ofByteArray());
     }
 
+    /** The arguments of the response to one call. A single quote in {@code arguments} stands for a double one. */
+    JsonNode call(String method, String arguments) throws IOException {
+        String calls = "[['" + method + "'," + arguments + ",'0']]";
+        return call(Json.read(calls.replace('\'', '"').getBytes(StandardCharsets.UTF_8)))
+                .at("/0/1");
+    }
+
     /** The responses to method calls, each of which is about anna's account unless it names another one. */
     JsonNode call(JsonNode calls) throws IOException {
         for (JsonNode call : calls) {

@@ -3,9 +3,7 @@ package dev.agora.core.wire.jmap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.agora.core.wire.jmap.call.Json;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -25,7 +23,6 @@ final class LongSearchTest extends OnJmapNode {
     private JsonNode search(int words) throws IOException {
         String text =
                 IntStream.range(0, words).mapToObj(number -> "word" + number).collect(Collectors.joining(" "));
-        String calls = "[[\"Email/query\",{\"filter\":{\"text\":\"" + text + "\"}},\"0\"]]";
-        return node.call(Json.read(calls.getBytes(StandardCharsets.UTF_8))).at("/0/1");
+        return node.call("Email/query", "{'filter':{'text':'" + text + "'}}");
     }
 }

@@ -9,7 +9,6 @@ import dev.agora.core.store.command.Command;
 import dev.agora.core.wire.jmap.call.Json;
 import java.io.IOException;
 import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +38,7 @@ class ManyMailboxesTest {
 
     @Test
     void getsOneMailboxWithoutReadingTheOthers() throws IOException {
-        JsonNode answer = call("Mailbox/get", "{'ids':['m9','m99999','x']}");
+        JsonNode answer = jmap.call("Mailbox/get", "{'ids':['m9','m99999','x']}");
 
         assertThat(answer.findValuesAsText("name")).containsExactly("Job0");
         assertThat(answer.path("notFound")).hasSize(2);
@@ -48,7 +47,7 @@ class ManyMailboxesTest {
 
     @Test
     void setsMailboxesWithoutReadingTheOthers() throws IOException {
-        JsonNode answer = call(
+        JsonNode answer = jmap.call(
                 "Mailbox/set",
                 "{'create':{'new':{'name':'New','parentId':'m9'}},'update':{'m10':{'name':'Old'}},'destroy':['m11']}");
 
@@ -76,11 +75,5 @@ class ManyMailboxesTest {
         return ((DeliveryService.Resolution.Found) jmap.node.delivery.resolve(address))
                 .recipient()
                 .mailbox();
-    }
-
-    private JsonNode call(String method, String arguments) throws IOException {
-        String calls = "[['" + method + "'," + arguments + ",'0']]";
-        return jmap.call(Json.read(calls.replace('\'', '"').getBytes(StandardCharsets.UTF_8)))
-                .at("/0/1");
     }
 }

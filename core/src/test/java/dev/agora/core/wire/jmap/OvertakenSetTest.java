@@ -11,7 +11,6 @@ import dev.agora.core.model.ObjectKind;
 import dev.agora.core.model.SetEdit;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.submission.Vacation;
-import dev.agora.core.wire.jmap.call.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -118,7 +117,6 @@ final class OvertakenSetTest extends OnJmapNode {
     }
 
     private JsonNode call(String method, String arguments) throws IOException {
-        String calls = "[['%s', {%s}, '0']]".formatted(method, arguments).replace('\'', '"');
-        return node.call(Json.read(calls.getBytes(StandardCharsets.UTF_8))).at("/0/1");
+        return node.call(method, "{" + arguments + "}");
     }
 }

@@ -7,9 +7,7 @@ import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
 import dev.agora.core.push.PushReceiver;
 import dev.agora.core.push.Subscription;
-import dev.agora.core.wire.jmap.call.Json;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -40,16 +38,9 @@ final class PushSubscriptionTest {
         receiver.close();
     }
 
-    private JsonNode call(String method, String arguments) throws IOException {
-        String calls = "[[\"" + method + "\"," + arguments + ",\"0\"]]";
-        return node.call(Json.read(calls.getBytes(StandardCharsets.UTF_8)))
-                .path(0)
-                .path(1);
-    }
-
     @Test
     void postsNothingBeforeTheClientHasToldTheCode() throws IOException {
-        JsonNode made = call(
+        JsonNode made = node.call(
                 "PushSubscription/set",
                 "{\"create\":{\"p\":{\"deviceClientId\":\"phone\",\"url\":\"" + receiver.url()
                         + "\",\"types\":[\"Mailbox\"]}}}");
@@ -58,14 +49,14 @@ final class PushSubscriptionTest {
         assertThat(greeting.path("@type").asText()).isEqualTo("PushVerification");
         assertThat(greeting.path("pushSubscriptionId").asText()).isEqualTo(id);
 
-        call("Mailbox/set", "{\"create\":{\"m\":{\"name\":\"too early\"}}}");
+        node.call("Mailbox/set", "{\"create\":{\"m\":{\"name\":\"too early\"}}}");
         String code = greeting.path("verificationCode").asText();
-        JsonNode told = call(
+        JsonNode told = node.call(
                 "PushSubscription/set",
                 "{\"update\":{\"" + id + "\":{\"verificationCode\":\"" + code + "\"},\"p9\":{\"types\":null}}}");
         assertThat(told.path("updated").has(id)).isTrue();
         assertThat(told.path("notUpdated").path("p9").path("type").asText()).isEqualTo("notFound");
-        JsonNode state = call("Mailbox/set", "{\"create\":{\"m\":{\"name\":\"in time\"}}}");
+        JsonNode state = node.call("Mailbox/set", "{\"create\":{\"m\":{\"name\":\"in time\"}}}");
 
         JsonNode change = receiver.await(1).json();
         assertThat(change.path("@type").asText()).isEqualTo("StateChange");
@@ -83,12 +74,13 @@ final class PushSubscriptionTest {
                 List.of(new ObjectChange(0, Optional.of(other.encode()))),
                 Optional.empty());
 
-        assertThat(call("PushSubscription/get", "{\"ids\":null}").get("list")).isEmpty();
+        assertThat(node.call("PushSubscription/get", "{\"ids\":null}").get("list"))
+                .isEmpty();
     }
 
     @Test
     void keepsAddressAndKeysToItselfAndRefusesWhatCannotBePostedTo() throws IOException {
-        JsonNode made = call(
+        JsonNode made = node.call(
                 "PushSubscription/set",
                 "{\"create\":{\"a\":{\"deviceClientId\":\"x\",\"url\":\"http://example.org/\"},"
                         + "\"b\":{\"url\":\"https://example.org/\"},"
@@ -98,16 +90,16 @@ final class PushSubscriptionTest {
         assertThat(made.path("notCreated").properties()).hasSize(3);
         assertThat(made.path("created").path("d").path("expires").asText()).doesNotStartWith("2999");
 
-        JsonNode all = call("PushSubscription/get", "{\"ids\":null}");
+        JsonNode all = node.call("PushSubscription/get", "{\"ids\":null}");
         assertThat(all.path("list")).hasSize(1);
         assertThat(all.path("list").path(0).has("url")).isFalse();
         assertThat(all.has("state") || all.has("accountId")).isFalse();
-        assertThat(call("PushSubscription/get", "{\"properties\":[\"url\"]}")
+        assertThat(node.call("PushSubscription/get", "{\"properties\":[\"url\"]}")
                         .path("type")
                         .asText())
                 .isEqualTo("forbidden");
         String id = all.path("list").path(0).path("id").asText();
-        assertThat(call("PushSubscription/set", "{\"destroy\":[\"" + id + "\"]}")
+        assertThat(node.call("PushSubscription/set", "{\"destroy\":[\"" + id + "\"]}")
                         .path("destroyed"))
                 .hasSize(1);
     }

@@ -8,7 +8,6 @@ import dev.agora.core.wire.jmap.call.Json;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
 /** How clients follow a quota (RFC 9425 §4.3, §6). */
@@ -55,7 +54,7 @@ final class QuotaTest extends OnJmapNode {
         String newer = upload("b".repeat(60)).path("blobId").asText();
 
         assertThat(upload("c".repeat(101)).has("blobId")).isFalse();
-        assertThat(call("Blob/get", "{'ids': ['" + older + "', '" + newer + "']}")
+        assertThat(node.call("Blob/get", "{'ids': ['" + older + "', '" + newer + "']}")
                         .path("notFound"))
                 .extracting(JsonNode::asText)
                 .containsExactly(older);
@@ -78,24 +77,18 @@ final class QuotaTest extends OnJmapNode {
     }
 
     private void write() throws IOException {
-        call("Email/set", "{'create': {'m': {'mailboxIds': {'m1': true}, 'subject': 'x'}}}");
+        node.call("Email/set", "{'create': {'m': {'mailboxIds': {'m1': true}, 'subject': 'x'}}}");
     }
 
     private String state() throws IOException {
-        return call("Quota/get", "{}").path("state").asText();
+        return node.call("Quota/get", "{}").path("state").asText();
     }
 
     private JsonNode changes(String since) throws IOException {
-        return call("Quota/changes", "{'sinceState': '" + since + "'}");
+        return node.call("Quota/changes", "{'sinceState': '" + since + "'}");
     }
 
     private JsonNode queryChanges(String since) throws IOException {
-        return call("Quota/queryChanges", "{'sinceQueryState': '" + since + "'}");
-    }
-
-    private JsonNode call(String method, String arguments) throws IOException {
-        String calls = "[['" + method + "', " + arguments + ", '0']]";
-        return node.call(Json.read(calls.replace('\'', '"').getBytes(StandardCharsets.UTF_8)))
-                .at("/0/1");
+        return node.call("Quota/queryChanges", "{'sinceQueryState': '" + since + "'}");
     }
 }
