@@ -453,6 +453,12 @@ final class RocksDatabase {
             try {
                 List<byte @Nullable []> values = new ArrayList<>(keys.size());
                 values.addAll(db.multiGetAsList(options, Collections.nCopies(keys.size(), handle(table)), keys));
+                // RocksDB's Java API gives null for a damaged row too. Only the read of one row tells them apart.
+                for (int index = 0; index < keys.size(); index++) {
+                    if (values.get(index) == null) {
+                        values.set(index, get(table, keys.get(index)));
+                    }
+                }
                 return values;
             } catch (RocksDBException failed) {
                 throw failure("read", failed);

@@ -18,6 +18,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** When the files of messages are rewritten, and that many rows read at once are those read one by one. */
 class RocksDatabaseTest {
@@ -67,17 +69,31 @@ class RocksDatabaseTest {
     void rewritesNothingAndGoesOnWhenAMessageIsDamaged(@TempDir Path folder) throws IOException {
         RocksDatabase database = RocksDatabase.open(folder, new SpaceWait());
         write(database, 3);
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "*.blob")) {
-            Path file = files.iterator().next();
-            byte[] octets = Files.readAllBytes(file);
-            octets[octets.length / 2]++;
-            Files.write(file, octets);
+        try {
+            damage(folder, "*.blob", 15_000);
 
             assertThatThrownBy(database::rewrite).isInstanceOf(StoreException.class);
 
             write(database, 1);
             assertThat(database.damage()).isPresent();
             assertThat(database.rewrite()).isFalse();
+        } finally {
+            database.close();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"*.sst", "*.blob"})
+    void takesNoDamagedRowAmongManyForAnAbsentOne(String kind, @TempDir Path folder) throws IOException {
+        RocksDatabase database = RocksDatabase.open(folder, new SpaceWait());
+        try {
+            write(database, 10);
+            damage(folder, kind, 100);
+            List<byte[]> keys = List.of(Keys.number(0), Keys.number(7));
+
+            assertThatThrownBy(() -> database.tryRead(state -> state.getAll(Table.BLOBS, keys)))
+                    .isInstanceOf(StoreException.class);
+            assertThat(database.damage()).isPresent();
         } finally {
             database.close();
         }
@@ -114,6 +130,15 @@ class RocksDatabaseTest {
             assertThat(runs).as("lists that were read by a scan").isBetween(200, 400);
         } finally {
             database.close();
+        }
+    }
+
+    private static void damage(Path folder, String kind, int offset) throws IOException {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, kind)) {
+            Path file = files.iterator().next();
+            byte[] octets = Files.readAllBytes(file);
+            octets[offset]++;
+            Files.write(file, octets);
         }
     }
 
