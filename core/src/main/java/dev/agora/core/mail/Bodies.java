@@ -21,8 +21,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.DigestInputStream;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
 
 /** Stores and reads message bytes: small ones as rows, large ones as blobs. Safe for all threads; may block. */
 public final class Bodies {
@@ -135,12 +139,38 @@ public final class Bodies {
         return blobs.check(blob, mayWait);
     }
 
+    /** Reads the bytes of messages in turn. A large one is read alone, and only when it is asked for: it may have to come from another node. */
+    public <M> ReadAhead<M, MessageRead> readAhead(
+            List<M> messages, Function<M, MessageRow.Source> source, ToLongFunction<M> octets) {
+        return new ReadAhead<>(
+                messages,
+                message -> octets.applyAsLong(message) > Body.MOST_INLINE_BYTES
+                        ? ReadAhead.WINDOW_OCTETS
+                        : octets.applyAsLong(message),
+                some -> read(some.stream().map(source).toList()));
+    }
+
     /** The bytes of a message. */
     public MessageRead read(MessageRow.Source source) {
-        Stored found = store.read(reads -> {
-            Optional<byte[]> small = reads.blob(source.blob());
-            return new Stored(small, small.isPresent() ? Optional.empty() : reads.largeBlob(source.blob()));
+        return read(List.of(source)).getFirst();
+    }
+
+    private List<MessageRead> read(List<MessageRow.Source> sources) {
+        List<Stored> found = store.read(reads -> {
+            List<Stored> stored = new ArrayList<>();
+            for (Optional<byte[]> small :
+                    reads.blobs(sources.stream().map(MessageRow.Source::blob).toList())) {
+                MessageRow.Source source = sources.get(stored.size());
+                stored.add(new Stored(
+                        source, small, small.isPresent() ? Optional.empty() : reads.largeBlob(source.blob())));
+            }
+            return stored;
         });
+        return found.stream().map(this::open).toList();
+    }
+
+    private MessageRead open(Stored found) {
+        MessageRow.Source source = found.source;
         if (found.bytes.isPresent()) {
             return new Found(MessageBytes.of(joined(source.header(), found.bytes.get())));
         }
@@ -181,5 +211,5 @@ public final class Bodies {
     }
 
     /** A blob as the rows hold it: its bytes, or a reference to a large blob. */
-    private record Stored(Optional<byte[]> bytes, Optional<LargeBlob> large) {}
+    private record Stored(MessageRow.Source source, Optional<byte[]> bytes, Optional<LargeBlob> large) {}
 }

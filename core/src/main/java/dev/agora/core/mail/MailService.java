@@ -92,10 +92,13 @@ public interface MailService {
     UidSet gone(AccountId account, MailboxId mailbox, Position since, Position upTo);
 
     /** What lists show of messages, without their bytes, in their order; empty for one that is gone. */
-    List<Optional<EncodedSummary>> summaries(AccountId account, List<MessageRow> messages);
+    ReadAhead<MessageRow, Optional<EncodedSummary>> summaries(AccountId account, List<MessageRow> messages);
 
     /** A message's bytes; those of a large one are not loaded. Waits a while when they are fetched from another node. */
     MessageRead bytes(MessageRow message);
+
+    /** The same of many messages, for who reads one after another. */
+    ReadAhead<MessageRow, MessageRead> bytes(List<MessageRow> messages);
 
     /** An empty spool, to be filled with a message for {@link #append} and closed afterwards in any case. */
     Spool spool();

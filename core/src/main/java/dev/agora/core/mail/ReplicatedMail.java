@@ -52,6 +52,9 @@ public final class ReplicatedMail implements MailService {
     /** Messages that are read together, so that no snapshot of the store is held while a client takes them. */
     private static final int PORTION = 200;
 
+    /** Summaries that are read together: mostly 20 KB, half a megabyte at worst. */
+    private static final int SUMMARIES = 32;
+
     /** To read one message takes as long as to go past so many. */
     private static final int FEW_PART = 8;
 
@@ -248,7 +251,12 @@ public final class ReplicatedMail implements MailService {
     }
 
     @Override
-    public List<Optional<EncodedSummary>> summaries(AccountId account, List<MessageRow> messages) {
+    public ReadAhead<MessageRow, Optional<EncodedSummary>> summaries(AccountId account, List<MessageRow> messages) {
+        return new ReadAhead<>(
+                messages, _ -> ReadAhead.WINDOW_OCTETS / SUMMARIES, some -> readSummaries(account, some));
+    }
+
+    private List<Optional<EncodedSummary>> readSummaries(AccountId account, List<MessageRow> messages) {
         List<EmailId> ids = messages.stream().map(MessageRow::email).toList();
         List<byte @Nullable []> rows =
                 store.read(reads -> reads.messages(account).summaries(ids));
@@ -262,6 +270,11 @@ public final class ReplicatedMail implements MailService {
     @Override
     public MessageRead bytes(MessageRow message) {
         return bodies.read(message.source());
+    }
+
+    @Override
+    public ReadAhead<MessageRow, MessageRead> bytes(List<MessageRow> messages) {
+        return bodies.readAhead(messages, MessageRow::source, MessageRow::octets);
     }
 
     @Override

@@ -13,7 +13,8 @@ import java.util.regex.Pattern;
 public record BaseSubject(String text, boolean isReply) {
     private static final int MOST_CHARACTERS = 1000;
     private static final String BLOB = "\\[[^\\[\\]]*+\\]\\s*+";
-    private static final Pattern BLANKS = Pattern.compile("\\s+");
+    private static final Pattern BLANKS = Pattern.compile("\\s{2,}+|[\\t-\\r]");
+    private static final int LONGEST_TRAILER = "(fwd)\u2028".length(); // A $ also matches before a last line separator.
     private static final Pattern TRAILER = Pattern.compile("(?:\\s|\\(fwd\\))$");
     private static final Pattern LEADER =
             Pattern.compile("^(?:\\s|(?:" + BLOB + ")*(?:re|fwd?)\\s*+(?:" + BLOB + ")?:)");
@@ -26,7 +27,7 @@ public record BaseSubject(String text, boolean isReply) {
         boolean isReply = false;
         while (true) {
             Matcher trailer = TRAILER.matcher(text);
-            if (trailer.find()) {
+            if (trailer.find(Math.max(0, text.length() - LONGEST_TRAILER))) {
                 isReply |= !trailer.group().isBlank();
                 text = text.substring(0, trailer.start());
                 continue;

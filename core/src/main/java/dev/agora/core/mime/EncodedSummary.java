@@ -1,21 +1,60 @@
 package dev.agora.core.mime;
 
+import dev.agora.core.wireformat.mime.SummaryRecord;
+import java.util.List;
+import java.util.Optional;
+
 /**
- * A summary as it is stored, of which only what is asked for is decoded. Both methods throw {@link IllegalArgumentException} when what they read is damaged
- * or of another version.
- *
- * @param bytes what {@link Summary#encode} gave; not to be changed
- * @param prefix octets of the header lines that were put before the message since
+ * A {@link Summary} as it is stored. Each method decodes only what it returns, and throws {@link IllegalArgumentException} when that is damaged. Immutable.
  */
-@SuppressWarnings("ArrayRecordComponent") // never compared
-public record EncodedSummary(byte[] bytes, int prefix) {
-    /** All of it. */
-    public Summary decode() {
-        return Summary.decode(bytes).shifted(prefix);
+public final class EncodedSummary {
+    private final SummaryRecord record;
+    private final int prefix;
+
+    /**
+     * Opens a stored summary.
+     *
+     * @param bytes what {@link Summary#encode} gave
+     * @param prefix octets of the header lines that were put before the message since
+     * @throws IllegalArgumentException when it is truncated, damaged or of another version
+     */
+    public EncodedSummary(byte[] bytes, int prefix) {
+        this.record = SummaryCodec.open(bytes);
+        this.prefix = prefix;
     }
 
-    /** The envelope alone, which costs a fraction of that. */
+    /** All of it. */
+    public Summary decode() {
+        return new Summary(envelope(), references(), preview(), hasAttachment(), structure());
+    }
+
+    /** See {@link Summary#envelope}. */
     public Envelope envelope() {
-        return SummaryCodec.decodeEnvelope(bytes);
+        return SummaryCodec.envelopeOf(record);
+    }
+
+    /** See {@link Summary#references}. */
+    public List<String> references() {
+        return record.getReferencesList().stream().map(SummaryCodec::text).toList();
+    }
+
+    /** See {@link Summary#preview}. */
+    public String preview() {
+        return record.getPreview();
+    }
+
+    /** See {@link Summary#hasAttachment}. */
+    public boolean hasAttachment() {
+        return record.getHasAttachment();
+    }
+
+    /** See {@link Summary#isWhole}. */
+    public boolean isWhole() {
+        return record.hasStructure();
+    }
+
+    /** See {@link Summary#structure}; its offsets count from the first line that was put before the message. */
+    public Optional<PartStructure> structure() {
+        return isWhole() ? Optional.of(SummaryCodec.structureOf(record, prefix)) : Optional.empty();
     }
 }

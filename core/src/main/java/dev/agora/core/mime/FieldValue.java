@@ -41,6 +41,15 @@ public record FieldValue(String value, Map<String, String> parameters) {
 
     /** The parameters, where a value that was cut in pieces is one: {@code name*0} and {@code name*1} are {@code name} (RFC 2231 §6). */
     public Map<String, String> joined() {
+        for (String name : parameters.keySet()) {
+            if (name.indexOf('*') >= 0) {
+                return joinPieces();
+            }
+        }
+        return parameters;
+    }
+
+    private Map<String, String> joinPieces() {
         // Only the order of the numbers counts: some programs begin with 1, or write 00.
         Map<String, SortedMap<Integer, String>> pieces = new HashMap<>();
         for (String name : parameters.keySet()) {

@@ -62,14 +62,15 @@ final class PartCodec {
         labels.location().ifPresent(location -> record.setLocation(octets(location)));
     }
 
-    static PartStructure read(PartRecord record, int before) {
+    /** The part that comes after {@code before}, whose header has got {@code prefix} more octets since it was written. */
+    static PartStructure read(PartRecord record, int before, int prefix) {
         int start = Math.addExact(before, record.getGap());
-        int headerEnd = Math.addExact(start, record.getHeaderOctets());
+        int headerEnd = Math.addExact(start, Math.addExact(prefix, record.getHeaderOctets()));
         Place place = new Place(start, headerEnd, Math.addExact(headerEnd, record.getBodyOctets()));
         List<PartStructure> children = new ArrayList<>();
         int end = headerEnd;
         for (PartRecord child : record.getChildrenList()) {
-            PartStructure part = read(child, end);
+            PartStructure part = read(child, end, 0);
             children.add(part);
             end = part.place().bodyEnd();
         }
@@ -83,7 +84,7 @@ final class PartCodec {
                 record.hasEmbedded()
                         ? Optional.of(new Embedded(
                                 SummaryCodec.envelope(record.getEmbeddedEnvelope()),
-                                read(record.getEmbedded(), headerEnd)))
+                                read(record.getEmbedded(), headerEnd, 0)))
                         : Optional.empty());
     }
 

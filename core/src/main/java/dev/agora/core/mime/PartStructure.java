@@ -43,13 +43,6 @@ public record PartStructure(
                         "no part has its header from " + headerStart + " to " + headerEnd + ", its body to " + bodyEnd);
             }
         }
-
-        private Place moved(int octets) {
-            return new Place(
-                    Math.addExact(headerStart, octets),
-                    Math.addExact(headerEnd, octets),
-                    Math.addExact(bodyEnd, octets));
-        }
     }
 
     /**
@@ -118,26 +111,5 @@ public record PartStructure(
                 .map(field -> DecodedText.ofParameter(field, "filename"))
                 .orElse("");
         return name.isEmpty() ? DecodedText.ofParameter(type.parameters(), "name") : name;
-    }
-
-    /** The structure of the same message with {@code prefix} octets of whole header lines put before it; this is the message itself. */
-    PartStructure shifted(int prefix) {
-        Place moved = place.moved(prefix);
-        return withInside(new Place(place.headerStart, moved.headerEnd, moved.bodyEnd), prefix);
-    }
-
-    private PartStructure moved(int octets) {
-        return withInside(place.moved(octets), octets);
-    }
-
-    private PartStructure withInside(Place newPlace, int octets) {
-        return new PartStructure(
-                newPlace,
-                lines,
-                decodedOctets,
-                type,
-                labels,
-                children.stream().map(child -> child.moved(octets)).toList(),
-                embedded.map(inner -> new Embedded(inner.envelope, inner.structure.moved(octets))));
     }
 }

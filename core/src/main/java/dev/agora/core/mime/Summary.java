@@ -58,7 +58,7 @@ public record Summary(
 
     /** Reads an encoded summary. @throws IllegalArgumentException when it is truncated, damaged or of another version */
     public static Summary decode(byte[] bytes) {
-        return SummaryCodec.decode(bytes);
+        return new EncodedSummary(bytes, 0).decode();
     }
 
     /** Its bytes, at most {@value #MOST_OCTETS}. */
@@ -75,11 +75,6 @@ public record Summary(
     public boolean hasAllReferences() {
         return references.size() < MOST_REFERENCES
                 && references.stream().mapToInt(String::length).sum() + LONGEST_ID <= MOST_REFERENCE_CHARACTERS;
-    }
-
-    /** The summary of the same message with {@code prefix} octets of whole header lines put before it. */
-    public Summary shifted(int prefix) {
-        return new Summary(envelope, references, preview, hasAttachment, structure.map(parts -> parts.shifted(prefix)));
     }
 
     /**

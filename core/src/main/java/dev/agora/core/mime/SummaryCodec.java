@@ -1,11 +1,9 @@
 package dev.agora.core.mime;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.ExtensionRegistryLite;
-import com.google.protobuf.WireFormat;
 import dev.agora.core.wireformat.mime.AddressRecord;
 import dev.agora.core.wireformat.mime.EnvelopeRecord;
+import dev.agora.core.wireformat.mime.PartRecord;
 import dev.agora.core.wireformat.mime.SummaryRecord;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -31,34 +29,29 @@ final class SummaryCodec {
         return bytes;
     }
 
-    static Summary decode(byte[] bytes) {
-        return decode(bytes, body -> read(SummaryRecord.parseFrom(body)));
-    }
-
-    static Envelope decodeEnvelope(byte[] bytes) {
-        return decode(bytes, body -> {
-            for (int tag = body.readTag(); tag != 0; tag = body.readTag()) {
-                if (WireFormat.getTagFieldNumber(tag) == SummaryRecord.ENVELOPE_FIELD_NUMBER) {
-                    return envelope(
-                            body.readMessage(EnvelopeRecord.parser(), ExtensionRegistryLite.getEmptyRegistry()));
-                }
-                body.skipField(tag);
-            }
-            return envelope(EnvelopeRecord.getDefaultInstance());
-        });
-    }
-
-    private static <T> T decode(byte[] bytes, Reading<T> reading) {
+    static SummaryRecord open(byte[] bytes) {
         if (bytes.length == 0 || bytes[0] != VERSION) {
             throw new IllegalArgumentException("a summary of " + bytes.length + " bytes has version "
                     + (bytes.length == 0 ? "none" : Byte.toString(bytes[0])) + ", this node reads " + VERSION
                     + ": update this node, or rebuild its data directory from the other nodes");
         }
+        return unlessDamaged(() -> SummaryRecord.parser().parseFrom(bytes, 1, bytes.length - 1));
+    }
+
+    static Envelope envelopeOf(SummaryRecord record) {
+        return unlessDamaged(() -> envelope(EnvelopeRecord.parseFrom(record.getEnvelope())));
+    }
+
+    static PartStructure structureOf(SummaryRecord record, int prefix) {
+        return unlessDamaged(() -> PartCodec.read(PartRecord.parseFrom(record.getStructure()), 0, prefix));
+    }
+
+    private static <T> T unlessDamaged(Reading<T> reading) {
         try {
-            return reading.read(CodedInputStream.newInstance(bytes, 1, bytes.length - 1));
+            return reading.read();
         } catch (IOException | IllegalArgumentException | ArithmeticException damaged) {
             throw new IllegalArgumentException(
-                    "a summary of " + bytes.length + " bytes is damaged (" + damaged.getMessage()
+                    "a summary is damaged (" + damaged.getMessage()
                             + "): rebuild this node's data directory from the other nodes",
                     damaged);
         }
@@ -66,21 +59,14 @@ final class SummaryCodec {
 
     private static SummaryRecord written(Summary summary) {
         SummaryRecord.Builder record = SummaryRecord.newBuilder()
-                .setEnvelope(envelope(summary.envelope()))
+                .setEnvelope(envelope(summary.envelope()).toByteString())
                 .setPreview(summary.preview())
                 .setHasAttachment(summary.hasAttachment());
         summary.references().forEach(id -> record.addReferences(octets(id)));
-        summary.structure().ifPresent(structure -> record.setStructure(PartCodec.written(structure, 0)));
+        summary.structure()
+                .ifPresent(structure ->
+                        record.setStructure(PartCodec.written(structure, 0).toByteString()));
         return record.build();
-    }
-
-    private static Summary read(SummaryRecord record) {
-        return new Summary(
-                envelope(record.getEnvelope()),
-                record.getReferencesList().stream().map(SummaryCodec::text).toList(),
-                record.getPreview(),
-                record.getHasAttachment(),
-                record.hasStructure() ? Optional.of(PartCodec.read(record.getStructure(), 0)) : Optional.empty());
     }
 
     static EnvelopeRecord envelope(Envelope envelope) {
@@ -152,8 +138,8 @@ final class SummaryCodec {
         return ByteString.copyFrom(text, StandardCharsets.ISO_8859_1);
     }
 
-    /** Reads what follows the version. */
+    /** Parses a record. */
     private interface Reading<T> {
-        T read(CodedInputStream body) throws IOException;
+        T read() throws IOException;
     }
 }

@@ -237,6 +237,16 @@ public final class MailReads {
         return Optional.ofNullable(state.get(Table.BLOBS, Keys.blob(blob)));
     }
 
+    /** The same of several blobs, in their order. */
+    public List<Optional<byte[]>> blobs(List<BlobId> blobs) {
+        List<Optional<byte[]>> rows = new ArrayList<>();
+        for (byte[] row :
+                state.getAll(Table.BLOBS, blobs.stream().map(Keys::blob).toList())) {
+            rows.add(Optional.ofNullable(row));
+        }
+        return rows;
+    }
+
     /** A blob that is a file of each replica. */
     public Optional<LargeBlob> largeBlob(BlobId blob) {
         byte[] key = Keys.blob(blob);

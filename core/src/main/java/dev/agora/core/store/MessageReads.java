@@ -10,6 +10,7 @@ import dev.agora.core.model.PositionRange;
 import dev.agora.core.model.ThreadId;
 import dev.agora.core.model.Uid;
 import dev.agora.core.model.UidSet;
+import dev.agora.core.runtime.Portions;
 import dev.agora.core.store.row.EmailCodec;
 import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.StoredEmail;
@@ -17,10 +18,12 @@ import dev.agora.core.store.row.Table;
 import dev.agora.core.store.row.UidBlock;
 import dev.agora.core.store.row.UidBlock.Bit;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.PrimitiveIterator;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
@@ -32,6 +35,12 @@ public final class MessageReads {
     private static final int PORTION = 500;
     /** Changes that are read in one go to narrow a set of messages down. */
     private static final int MOST_CHANGES = 5_000;
+
+    /** Rows that a scan passes before it seeks the next wanted one. */
+    private static final int MOST_PASSED = 32;
+
+    /** Changed messages that are read together; a visitor may stop at the first one. */
+    private static final int CHANGED_PORTION = 200;
 
     private final StateReader state;
     private final AccountId account;
@@ -171,14 +180,33 @@ public final class MessageReads {
         boolean listed(EmailId email, ThreadId thread);
     }
 
-    /** Visits the messages of a thread until they are purged, in ascending order of id. */
-    public void thread(ThreadId thread, Consumer<EmailId> visitor) {
-        byte[] any = Keys.threadEmail(account, thread, new EmailId(1));
-        byte[] prefix = Arrays.copyOf(any, any.length - Long.BYTES);
-        state.scanPrefix(Table.THREAD_PARTS, prefix, (part, empty) -> {
-            visitor.accept(Keys.threadEmailIn(part));
+    /** Visits the messages of threads until they are purged, in ascending order of thread and id. Threads that lie near each other share a scan. */
+    public void threads(Set<ThreadId> threads, Consumer<EmailId> visitor) {
+        NavigableSet<ThreadId> left = new TreeSet<>(threads);
+        while (!left.isEmpty()) {
+            left.headSet(scanThreads(left, visitor), true).clear();
+        }
+    }
+
+    /** Scans from the first of the threads until many rows in succession belong to others. Returns the thread that it came to. */
+    private ThreadId scanThreads(NavigableSet<ThreadId> threads, Consumer<EmailId> visitor) {
+        ThreadId[] reached = {threads.last()};
+        int[] passed = {0};
+        byte[] end = Keys.after(Keys.thread(account, threads.last()));
+        state.scan(Table.THREAD_PARTS, Keys.thread(account, threads.first()), end, (part, _) -> {
+            ThreadId thread = Keys.threadOf(part);
+            if (threads.contains(thread)) {
+                passed[0] = 0;
+                if (Keys.threadKeyIn(part).isEmpty()) {
+                    visitor.accept(Keys.threadEmailIn(part));
+                }
+            } else if (++passed[0] == MOST_PASSED) {
+                reached[0] = thread;
+                return false;
+            }
             return true;
         });
+        return reached[0];
     }
 
     /** The first message with these bytes that passes a test; those behind it are not read. */
@@ -268,17 +296,17 @@ public final class MessageReads {
     }
 
     private boolean changedBetween(Position since, Position end, Predicate<StoredEmail> visitor) {
-        boolean[] goesOn = {true};
-        if (end.isAfter(next(since))) {
-            state.scan(
-                    Table.CHANGES,
-                    Keys.change(account, ChangeType.EMAIL, next(since), 0),
-                    Keys.change(account, ChangeType.EMAIL, end, 0),
-                    (key, value) -> goesOn[0] = email(new EmailId(Keys.changedObject(key)))
-                            .map(visitor::test)
-                            .orElse(true));
+        if (!end.isAfter(next(since))) {
+            return true;
         }
-        return goesOn[0];
+        Portions<EmailId> changed =
+                new Portions<>(CHANGED_PORTION, ids -> emails(ids).stream().allMatch(visitor));
+        state.scan(
+                Table.CHANGES,
+                Keys.change(account, ChangeType.EMAIL, next(since), 0),
+                Keys.change(account, ChangeType.EMAIL, end, 0),
+                (key, _) -> changed.add(new EmailId(Keys.changedObject(key))));
+        return changed.flush();
     }
 
     private static Position next(Position position) {

@@ -4,11 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.model.AccountId;
+import dev.agora.core.model.BlobId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.OperationId;
 import dev.agora.core.model.Position;
+import dev.agora.core.model.Sha256;
 import dev.agora.core.notify.Feed;
 import dev.agora.core.notify.PositionNotifier;
 import dev.agora.core.runtime.RandomSource;
@@ -52,7 +54,7 @@ public final class SingleNodeMail implements AutoCloseable {
     /** The replica. */
     public final RocksStore store;
 
-    /** The replica as {@link #objects}, {@link #delivery} and {@link #accounts} read it. */
+    /** The replica as {@link #mail}, {@link #bodies}, {@link #objects}, {@link #delivery} and {@link #accounts} read it. */
     public final CountingStore counted;
 
     /** Its log. */
@@ -131,14 +133,16 @@ public final class SingleNodeMail implements AutoCloseable {
                 Sources.system());
         store.onBlobs(blobs);
         blobs.start();
-        bodies = new Bodies(store, blobs);
-        mail = new ReplicatedMail(store, writer, bodies, () -> noSpace);
+        bodies = new Bodies(counted, blobs);
+        mail = new ReplicatedMail(counted, writer, bodies, () -> noSpace);
         objects = new MailObjects(counted, writer, bodies, () -> noSpace);
         delivery = new ReplicatedDelivery(counted, writer, bodies, () -> noSpace);
+        Bodies uncounted = new Bodies(store, blobs);
         search = new MailSearch(
                 folder.resolve("index"),
                 store,
-                email -> bodies.read(new MessageRow.Source(
+                email -> uncounted
+                        .read(new MessageRow.Source(
                                 email.content().blob(), email.content().header()))
                         .found());
         accounts = new ReplicatedAccounts(counted, writer, RandomSource.secure(), ReplicatedAccounts.Policy.STANDARD);
@@ -185,6 +189,15 @@ public final class SingleNodeMail implements AutoCloseable {
             assertThat(delivery.deliver("bob@example.net", List.of(recipient), spool))
                     .hasSize(1);
         }
+    }
+
+    /** Puts the messages that {@code texts} makes of 0 up to {@code count} into the inbox, as one entry. */
+    public void fill(AccountId account, int count, IntFunction<String> texts) {
+        var target = new Command.Deliver.Target(account, Optional.empty(), new byte[0], new byte[0]);
+        writeMany(count, number -> {
+            byte[] bytes = texts.apply(number).getBytes(StandardCharsets.UTF_8);
+            return new Command.Deliver(Bodies.take(BlobId.of(Sha256.begin().digest(bytes)), bytes), List.of(target));
+        });
     }
 
     /** The inbox of an account. */

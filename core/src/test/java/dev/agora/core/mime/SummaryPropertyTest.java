@@ -57,8 +57,7 @@ class SummaryPropertyTest {
                     .as(message)
                     .isEqualTo(summary.envelope());
             MessageBytes copy = SampleMessages.bytes(PREFIX + message);
-            Optional<PartStructure> shifted =
-                    Summary.decode(summary.encode()).shifted(PREFIX.length()).structure();
+            Optional<PartStructure> shifted = new EncodedSummary(summary.encode(), PREFIX.length()).structure();
             assertThat(shifted).as(message).contains(MimePart.of(copy).structure());
 
             List<String> before = octets(MimePart.of(SampleMessages.bytes(message)));

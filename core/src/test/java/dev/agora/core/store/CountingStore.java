@@ -4,6 +4,7 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Position;
 import dev.agora.core.store.row.Table;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,7 @@ public final class CountingStore implements Store {
     private final Store store;
     private final AtomicLong rows = new AtomicLong();
     private final AtomicLong scans = new AtomicLong();
+    private final AtomicLong calls = new AtomicLong();
 
     /** Counts nothing yet. */
     public CountingStore(Store store) {
@@ -22,6 +24,11 @@ public final class CountingStore implements Store {
     /** Rows that were asked for or visited since the last call. */
     public long takeRows() {
         return rows.getAndSet(0);
+    }
+
+    /** Reads of rows and scans since the last call: each is a call to another node when a front end reads. */
+    public long takeCalls() {
+        return calls.getAndSet(0);
     }
 
     /** Scans that began since the last call. */
@@ -64,12 +71,21 @@ public final class CountingStore implements Store {
         @Override
         public byte @Nullable [] get(Table table, byte[] key) {
             rows.incrementAndGet();
+            calls.incrementAndGet();
             return state.get(table, key);
+        }
+
+        @Override
+        public List<byte @Nullable []> getAll(Table table, List<byte[]> keys) {
+            rows.addAndGet(keys.size());
+            calls.incrementAndGet();
+            return state.getAll(table, keys);
         }
 
         @Override
         public void scan(Table table, byte[] from, byte[] to, RowVisitor visitor) {
             scans.incrementAndGet();
+            calls.incrementAndGet();
             state.scan(table, from, to, (key, value) -> {
                 rows.incrementAndGet();
                 return visitor.row(key, value);

@@ -45,7 +45,8 @@ final class BlockedEverywhere implements Row {
         List<NodeProcess> nodes = new ArrayList<>(stage.agora(REPLICAS));
         List<Figure> figures =
                 new ArrayList<>(figures("3 nodes, with a coordinator", times(stage, nodes, 1), _ -> Bar.NONE));
-        nodes.addAll(stage.frontEnds(nodes.getFirst(), FRONT_ENDS));
+        // Many on one machine would compile for minutes.
+        nodes.addAll(stage.frontEnds(nodes.getFirst(), FRONT_ENDS, "-XX:TieredStopAtLevel=1"));
         figures.addAll(
                 figures("16 nodes, with a coordinator", times(stage, nodes, 2), p99 -> Bar.atMost(p99, 20, "ms")));
         nodes.getFirst().run("coordinator", "set", "--type", "Disabled");

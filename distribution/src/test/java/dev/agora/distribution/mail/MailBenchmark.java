@@ -25,6 +25,7 @@ public final class MailBenchmark {
             new Notice(),
             new IdleMemory(),
             new LargeMailbox(),
+            new FirstSync(),
             new MillionMailbox(),
             new SearchAndCreate(),
             new JmapRequests(),

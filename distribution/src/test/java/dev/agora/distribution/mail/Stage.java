@@ -101,7 +101,7 @@ final class Stage implements AutoCloseable {
     }
 
     /** Starts nodes without data that join a cluster, and waits until clients may come. */
-    List<NodeProcess> frontEnds(NodeProcess member, int count) throws IOException {
+    List<NodeProcess> frontEnds(NodeProcess member, int count, String javaOptions) throws IOException {
         List<NodeProcess> nodes = new ArrayList<>();
         for (Site site : Site.loopback(count)) {
             NodeProcess node = new NodeProcess(
@@ -112,8 +112,7 @@ final class Stage implements AutoCloseable {
                     List.of(
                             "--cluster.replica=none",
                             "--seed-nodes=" + member.site().seed()));
-            node.environment(
-                    "AGORA_JAVA_OPTIONS", "-XX:TieredStopAtLevel=1"); // Many on one machine would compile for minutes.
+            node.environment("AGORA_JAVA_OPTIONS", javaOptions);
             nodes.add(node);
             keep(node::kill);
             node.start();

@@ -1,7 +1,7 @@
 package dev.agora.core.mail.objects;
 
 import dev.agora.core.mail.MessageRow;
-import dev.agora.core.mime.Summary;
+import dev.agora.core.mime.EncodedSummary;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.EmailId;
@@ -11,6 +11,7 @@ import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.ThreadId;
+import dev.agora.core.runtime.Portions;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.MessageReads;
 import dev.agora.core.store.row.MailboxName;
@@ -166,14 +167,13 @@ public final class AccountView {
     }
 
     /** What lists show of messages, in their order. */
-    public List<Optional<Summary>> summaries(List<EmailObject> emails) {
+    public List<Optional<EncodedSummary>> summaries(List<EmailObject> emails) {
         List<byte @Nullable []> rows =
                 messages.summaries(emails.stream().map(EmailObject::id).toList());
-        List<Optional<Summary>> summaries = new ArrayList<>();
+        List<Optional<EncodedSummary>> summaries = new ArrayList<>();
         for (int index = 0; index < rows.size(); index++) {
             int before = emails.get(index).source().header().length;
-            summaries.add(
-                    Optional.ofNullable(rows.get(index)).map(Summary::decode).map(summary -> summary.shifted(before)));
+            summaries.add(Optional.ofNullable(rows.get(index)).map(row -> new EncodedSummary(row, before)));
         }
         return summaries;
     }
@@ -190,17 +190,14 @@ public final class AccountView {
         boolean visit(EmailId email, ThreadId thread);
     }
 
-    /** Visits the messages of a thread in ascending order of id; none when there is no such thread. Copies can make a thread as long as the account. */
-    public void thread(ThreadId thread, Consumer<EmailObject> visitor) {
-        List<EmailId> portion = new ArrayList<>();
-        messages.thread(thread, email -> {
-            portion.add(email);
-            if (portion.size() == PORTION) {
-                emails(portion).forEach(visitor);
-                portion.clear();
-            }
+    /** Visits the messages of threads in ascending order of thread and id. Copies can make a thread as long as the account. */
+    public void threads(Set<ThreadId> threads, Consumer<EmailObject> visitor) {
+        Portions<EmailId> portions = new Portions<>(PORTION, ids -> {
+            emails(ids).forEach(visitor);
+            return true;
         });
-        emails(portion).forEach(visitor);
+        messages.threads(threads, portions::add);
+        portions.flush();
     }
 
     /** The first message with these bytes that passes a test; those behind it are not read. */

@@ -3,6 +3,7 @@ package dev.agora.core.mail.objects;
 import dev.agora.core.mail.Bodies;
 import dev.agora.core.mail.MessageRead;
 import dev.agora.core.mail.MessageRow;
+import dev.agora.core.mail.ReadAhead;
 import dev.agora.core.mail.Spool;
 import dev.agora.core.mail.WriteResult;
 import dev.agora.core.mail.Writes;
@@ -91,6 +92,11 @@ public final class MailObjects {
     /** A message's bytes; those of a large one are not loaded. Waits a while when they are fetched from another node. */
     public MessageRead bytes(EmailObject email) {
         return bodies.read(email.source());
+    }
+
+    /** The same of many messages, for who reads one after another. */
+    public ReadAhead<EmailObject, MessageRead> bytes(List<EmailObject> emails) {
+        return bodies.readAhead(emails, EmailObject::source, EmailObject::octets);
     }
 
     /** The bytes of a blob, whoever may read it. */

@@ -48,12 +48,17 @@ public sealed interface EmailFilter {
      * The message has a header field whose value contains a text, in any case.
      *
      * @param folded the text as a search compares it; empty for any value
+     * @param text as the client wrote it, for the search index
      * @param hint words that each message with the field has; whether it has the field is seen in the message
      */
-    record HasHeader(String name, String folded, Words hint) implements EmailFilter {
+    record HasHeader(String name, String folded, String text, Words hint) implements EmailFilter {
         /** For a name and a text as the client wrote them. */
         public HasHeader(String name, String text) {
-            this(name, LinearText.folded(text), new Words(Words.Field.HEADERS, "\"" + name.replace("\"", "") + "\""));
+            this(
+                    name,
+                    LinearText.folded(text),
+                    text,
+                    new Words(Words.Field.HEADERS, "\"" + name.replace("\"", "") + "\""));
         }
     }
 

@@ -4,9 +4,9 @@ import dev.agora.core.mail.objects.EmailObject;
 import dev.agora.core.mime.Address;
 import dev.agora.core.mime.BaseSubject;
 import dev.agora.core.mime.DecodedText;
+import dev.agora.core.mime.EncodedSummary;
 import dev.agora.core.mime.Envelope;
 import dev.agora.core.mime.SentDate;
-import dev.agora.core.mime.Summary;
 import dev.agora.core.runtime.SortedRows;
 import java.time.Instant;
 import java.util.List;
@@ -16,10 +16,10 @@ import java.util.function.Function;
 /** The order of a query's result. What decides is read once a message. Confined to its query. */
 final class EmailOrder {
     private final List<EmailSort> rules;
-    private final Function<EmailObject, Optional<Summary>> summaries;
+    private final Function<EmailObject, Optional<EncodedSummary>> summaries;
     private final ThreadFlags threads;
 
-    EmailOrder(List<EmailSort> rules, Function<EmailObject, Optional<Summary>> summaries, ThreadFlags threads) {
+    EmailOrder(List<EmailSort> rules, Function<EmailObject, Optional<EncodedSummary>> summaries, ThreadFlags threads) {
         this.rules = rules;
         this.summaries = summaries;
         this.threads = threads;
@@ -27,10 +27,10 @@ final class EmailOrder {
 
     /** Adds the keys of a message to the present row. */
     void addKeys(SortedRows rows, EmailObject email) {
-        Optional<Summary> summary = rules.stream().anyMatch(rule -> isInSummary(rule.property()))
-                ? summaries.apply(email)
+        Optional<Envelope> envelope = rules.stream().anyMatch(rule -> isInSummary(rule.property()))
+                ? summaries.apply(email).map(EncodedSummary::envelope)
                 : Optional.empty();
-        rules.forEach(rule -> addKey(rows, rule, email, summary.map(Summary::envelope)));
+        rules.forEach(rule -> addKey(rows, rule, email, envelope));
     }
 
     private static boolean isInSummary(EmailSort.Property property) {

@@ -1,14 +1,15 @@
 package dev.agora.core.mail.query;
 
 import dev.agora.core.mail.MessageRead;
+import dev.agora.core.mail.ReadAhead;
 import dev.agora.core.mail.objects.AccountView;
 import dev.agora.core.mail.objects.EmailObject;
 import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.mail.objects.MailboxObject;
 import dev.agora.core.mime.DecodedText;
+import dev.agora.core.mime.EncodedSummary;
 import dev.agora.core.mime.HeaderBlock;
 import dev.agora.core.mime.HeaderField;
-import dev.agora.core.mime.Summary;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.EmailId;
@@ -16,6 +17,7 @@ import dev.agora.core.model.LinearText;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
 import dev.agora.core.runtime.Longs;
+import dev.agora.core.runtime.Portions;
 import dev.agora.core.runtime.SortedRows;
 import dev.agora.core.runtime.Turns;
 import dev.agora.core.runtime.Workspace;
@@ -23,15 +25,13 @@ import dev.agora.core.search.FoundEmails;
 import dev.agora.core.search.WordSearch;
 import dev.agora.core.search.Words;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /**
@@ -89,37 +89,47 @@ public final class EmailQuery {
     /** The same, and {@code then} reads on in the account as it was at that moment. */
     public <T> Optional<T> run(
             AccountId account, Question question, Workspace workspace, BiFunction<AccountView, Found, T> then) {
-        List<Words> wanted = allWords(question.filter);
+        List<EmailFilter> wanted = forIndex(question.filter).distinct().toList();
         // The index answers for this state at least. Mail may arrive before the view below is opened.
         Optional<Position> searched =
                 wanted.isEmpty() ? Optional.empty() : mail.read(account, view -> view.state(ChangeType.EMAIL));
-        Map<Words, FoundEmails> found = new HashMap<>();
-        for (Words words : wanted) {
-            found.put(words, search.find(account, words, searchWait).orElseThrow(SearchNotReadyException::new));
-        }
+        Map<EmailFilter, List<FoundEmails>> found = new HashMap<>();
+        wanted.forEach(filter -> found.put(filter, find(account, filter)));
         return mail.read(account, view -> {
             Position state = searched.orElseGet(() -> view.state(ChangeType.EMAIL));
             return then.apply(view, new Run(view, state, question, found, workspace).run());
         });
     }
 
-    private static List<Words> allWords(EmailFilter filter) {
-        List<Words> words = new ArrayList<>();
-        switch (filter) {
-            case EmailFilter.And(var inner) -> inner.forEach(one -> words.addAll(allWords(one)));
-            case EmailFilter.Or(var inner) -> inner.forEach(one -> words.addAll(allWords(one)));
-            case EmailFilter.Not(var inner) -> inner.forEach(one -> words.addAll(allWords(one)));
-            case EmailFilter.HasWords(Words own) -> words.add(own);
-            case EmailFilter.HasHeader header -> words.add(header.hint());
+    /** What the index says of a condition: a message fits only if it is in each of these. */
+    private List<FoundEmails> find(AccountId account, EmailFilter condition) {
+        if (condition instanceof EmailFilter.HasHeader header) {
+            FoundEmails named = find(account, header.hint());
+            Words value = new Words(Words.Field.HEADERS, header.text());
+            return List.of(search.holding(account, value, searchWait).may(), named);
+        }
+        return condition.words().stream().map(words -> find(account, words)).toList();
+    }
+
+    private FoundEmails find(AccountId account, Words words) {
+        return search.find(account, words, searchWait).orElseThrow(SearchNotReadyException::new);
+    }
+
+    /** The conditions within a filter that the search index is asked for. */
+    private static Stream<EmailFilter> forIndex(EmailFilter filter) {
+        return switch (filter) {
+            case EmailFilter.And(var inner) -> inner.stream().flatMap(EmailQuery::forIndex);
+            case EmailFilter.Or(var inner) -> inner.stream().flatMap(EmailQuery::forIndex);
+            case EmailFilter.Not(var inner) -> inner.stream().flatMap(EmailQuery::forIndex);
+            case EmailFilter.HasWords _, EmailFilter.HasHeader _ -> Stream.of(filter);
             case EmailFilter.InMailbox _,
                     EmailFilter.InOther _,
                     EmailFilter.Received _,
                     EmailFilter.Size _,
                     EmailFilter.HasFlag _,
                     EmailFilter.ThreadHasFlag _,
-                    EmailFilter.HasAttachment _ -> {}
-        }
-        return words;
+                    EmailFilter.HasAttachment _ -> Stream.empty();
+        };
     }
 
     /** One query over one moment of an account. */
@@ -131,14 +141,26 @@ public final class EmailQuery {
         private final Set<Long> late;
 
         private final Question question;
-        private final Map<Words, FoundEmails> found;
+        private final Map<EmailFilter, List<FoundEmails>> found;
         private final Workspace workspace;
         private final ThreadFlags threads;
         private final Turns turns = new Turns();
-        private final Map<EmailId, Optional<Summary>> summaries = new HashMap<>();
+
+        /** The portion that is being visited, with what is read of it on demand. */
         private List<EmailObject> visited = List.of();
 
-        Run(AccountView view, Position state, Question question, Map<Words, FoundEmails> found, Workspace workspace) {
+        private List<Optional<EncodedSummary>> summaries = List.of();
+        private ReadAhead<EmailObject, MessageRead> bytes = mail.bytes(List.of());
+
+        /** The index of the message that is being visited. */
+        private int place;
+
+        Run(
+                AccountView view,
+                Position state,
+                Question question,
+                Map<EmailFilter, List<FoundEmails>> found,
+                Workspace workspace) {
             this.view = view;
             this.state = state;
             this.late = view.state(ChangeType.EMAIL).isAfter(state)
@@ -147,7 +169,7 @@ public final class EmailQuery {
             this.workspace = workspace;
             this.question = question;
             this.found = found;
-            this.threads = new ThreadFlags(view::thread, workspace);
+            this.threads = new ThreadFlags(view::threads, workspace);
         }
 
         Found run() {
@@ -202,7 +224,7 @@ public final class EmailQuery {
         }
 
         private Found sorted(Optional<MailboxId> mailbox) {
-            EmailOrder order = new EmailOrder(question.sort, this::summary, threads);
+            EmailOrder order = new EmailOrder(question.sort, _ -> summary(), threads);
             SortedRows rows = new SortedRows(workspace);
             candidates(mailbox, email -> {
                 if (fits(question.filter, email)) {
@@ -234,35 +256,29 @@ public final class EmailQuery {
                 }
                 return;
             }
-            List<EmailId> portion = new ArrayList<>();
-            boolean[] goesOn = {true};
-            view.list(mailbox, (email, thread) -> {
-                portion.add(email);
-                if (portion.size() == PORTION) {
-                    goesOn[0] = visit(view.emails(portion), visitor);
-                    portion.clear();
-                }
-                return goesOn[0];
-            });
-            if (goesOn[0]) {
-                visit(view.emails(portion), visitor);
-            }
+            Portions<EmailId> portions = new Portions<>(PORTION, ids -> visit(view.emails(ids), visitor));
+            view.list(mailbox, (email, _) -> portions.add(email));
+            portions.flush();
         }
 
         private Optional<List<EmailId>> withWords(EmailFilter filter) {
             return switch (filter) {
                 case EmailFilter.And(var filters) ->
                     filters.stream().flatMap(inner -> withWords(inner).stream()).findFirst();
-                case EmailFilter.HasWords(Words words) ->
-                    Optional.ofNullable(found.get(words)).flatMap(FoundEmails::latest);
-                default -> Optional.empty();
+                default ->
+                    hits(filter).stream()
+                            .flatMap(some -> some.latest().stream())
+                            .findFirst();
             };
         }
 
         private boolean visit(List<EmailObject> emails, Visitor visitor) {
             visited = emails;
-            summaries.clear();
-            for (EmailObject email : emails) {
+            summaries = List.of();
+            bytes = mail.bytes(emails);
+            threads.expect(emails);
+            for (place = 0; place < emails.size(); place++) {
+                EmailObject email = emails.get(place);
                 turns.next();
                 if (!late.contains(email.id().value()) && !visitor.visit(email)) {
                     return false;
@@ -271,13 +287,12 @@ public final class EmailQuery {
             return true;
         }
 
-        /** Of a message that is being visited; those of its portion are read with it. */
-        private Optional<Summary> summary(EmailObject email) {
+        /** Of the message that is being visited; those of its portion are read with it. */
+        private Optional<EncodedSummary> summary() {
             if (summaries.isEmpty()) {
-                Iterator<Optional<Summary>> read = view.summaries(visited).iterator();
-                visited.forEach(each -> summaries.put(each.id(), read.next()));
+                summaries = view.summaries(visited);
             }
-            return Objects.requireNonNull(summaries.get(email.id()));
+            return summaries.get(place);
         }
 
         private boolean fits(EmailFilter filter, EmailObject email) {
@@ -298,19 +313,22 @@ public final class EmailQuery {
                 case EmailFilter.ThreadHasFlag(String flag, boolean all) ->
                     all ? threads.allHave(email.thread(), flag) : threads.someHave(email.thread(), flag);
                 case EmailFilter.HasAttachment _ ->
-                    summary(email).filter(Summary::hasAttachment).isPresent();
-                case EmailFilter.HasWords(Words words) -> has(words, email);
-                case EmailFilter.HasHeader header -> has(header.hint(), email) && hasHeader(header, email);
+                    summary().filter(EncodedSummary::hasAttachment).isPresent();
+                case EmailFilter.HasWords _ -> isHit(filter, email);
+                case EmailFilter.HasHeader header -> isHit(filter, email) && hasHeader(header, bytes.get(place));
             };
         }
 
-        private boolean has(Words words, EmailObject email) {
-            FoundEmails ids = found.get(words);
-            return ids != null && ids.test(email.id().value());
+        private List<FoundEmails> hits(EmailFilter condition) {
+            return found.getOrDefault(condition, List.of());
         }
 
-        private boolean hasHeader(EmailFilter.HasHeader wanted, EmailObject email) {
-            MessageRead read = mail.bytes(email);
+        private boolean isHit(EmailFilter condition, EmailObject email) {
+            return hits(condition).stream()
+                    .allMatch(some -> some.test(email.id().value()));
+        }
+
+        private static boolean hasHeader(EmailFilter.HasHeader wanted, MessageRead read) {
             if (read instanceof MessageRead.Unavailable(String reason)) {
                 throw new SearchNotReadyException(reason);
             }

@@ -3,12 +3,16 @@ package dev.agora.core.mail.query;
 import dev.agora.core.mail.objects.EmailObject;
 import dev.agora.core.model.ThreadId;
 import dev.agora.core.runtime.Workspace;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /**
@@ -19,18 +23,29 @@ final class ThreadFlags {
     private static final int FLAG_OCTETS = 2048;
     private static final int THREAD_OCTETS = 4;
 
-    private final BiConsumer<ThreadId, Consumer<EmailObject>> threads;
+    private final BiConsumer<Set<ThreadId>, Consumer<EmailObject>> threads;
     private final Workspace workspace;
     private final Roaring64Bitmap known = new Roaring64Bitmap();
     private final Map<String, Holders> byFlag = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
+    /** Messages whose threads are read together. */
+    private List<EmailObject> expected = List.of();
+
+    /** Of the first message of the thread that is being read: only these can be flags that all have. */
+    private Set<String> firstFlags = Set.of();
+
     /** The threads in which some messages have a flag, and those in which all have it. */
     private record Holders(Roaring64Bitmap some, Roaring64Bitmap all) {}
 
-    /** {@code threads} visits the messages of a thread. */
-    ThreadFlags(BiConsumer<ThreadId, Consumer<EmailObject>> threads, Workspace workspace) {
+    /** {@code threads} visits the messages of threads, one thread after another. */
+    ThreadFlags(BiConsumer<Set<ThreadId>, Consumer<EmailObject>> threads, Workspace workspace) {
         this.threads = threads;
         this.workspace = workspace;
+    }
+
+    /** Says of which messages the next questions will be. */
+    void expect(List<EmailObject> emails) {
+        expected = emails;
     }
 
     boolean allHave(ThreadId thread, String flag) {
@@ -47,30 +62,37 @@ final class ThreadFlags {
 
     private Optional<Holders> holders(ThreadId thread, String flag) {
         if (!known.contains(thread.value())) {
-            known.addLong(thread.value());
-            learn(thread);
+            Set<ThreadId> unknown = Stream.concat(
+                            Stream.of(thread), expected.stream().map(EmailObject::thread))
+                    .filter(other -> !known.contains(other.value()))
+                    .collect(Collectors.toSet());
+            threads.accept(unknown, this::learn);
         }
         return Optional.ofNullable(byFlag.get(flag));
     }
 
-    private void learn(ThreadId thread) {
-        int[] emails = {0};
-        Map<String, Integer> counts = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-        threads.accept(thread, email -> {
-            emails[0]++;
-            for (String flag : email.flags()) {
-                byFlag.computeIfAbsent(flag, _ -> newHolders());
-                counts.merge(flag, 1, Integer::sum);
+    private void learn(EmailObject email) {
+        long thread = email.thread().value();
+        boolean isFirst = !known.contains(thread);
+        known.addLong(thread);
+        for (String flag : email.flags()) {
+            Holders holders = byFlag.computeIfAbsent(flag, _ -> newHolders());
+            if (!holders.some.contains(thread)) {
+                workspace.take(THREAD_OCTETS);
+                holders.some.addLong(thread);
             }
-        });
-        workspace.take((long) THREAD_OCTETS * counts.size());
-        counts.forEach((flag, count) -> {
-            Holders holders = Objects.requireNonNull(byFlag.get(flag));
-            holders.some.addLong(thread.value());
-            if (count == emails[0]) {
-                holders.all.addLong(thread.value());
+            if (isFirst) {
+                holders.all.addLong(thread);
             }
-        });
+        }
+        if (isFirst) {
+            firstFlags = email.flags();
+        }
+        for (String flag : firstFlags) {
+            if (!email.flags().contains(flag)) {
+                Objects.requireNonNull(byFlag.get(flag)).all.removeLong(thread);
+            }
+        }
     }
 
     private Holders newHolders() {

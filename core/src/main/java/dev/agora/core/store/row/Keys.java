@@ -229,6 +229,11 @@ public final class Keys {
         return numbers(account.value(), thread.value());
     }
 
+    /** The thread that a part belongs to. */
+    public static ThreadId threadOf(byte[] part) {
+        return new ThreadId(numberAfterAccount(part));
+    }
+
     /** A message as part of a thread. */
     public static byte[] threadEmail(AccountId account, ThreadId thread, EmailId email) {
         return join(thread(account, thread), oneByte(0), number(email.value()));

@@ -279,7 +279,7 @@ class MailTransferTest {
         node.mail.messages(account, inbox, UidSet.range(1, 1_000), row -> {
             Summary summary = node.mail
                     .summaries(account, List.of(row))
-                    .getFirst()
+                    .get(0)
                     .orElseThrow()
                     .decode();
             return subjects.add(Integer.valueOf(summary.envelope().subject().orElseThrow()));

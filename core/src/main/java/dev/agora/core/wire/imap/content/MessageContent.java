@@ -1,12 +1,13 @@
 package dev.agora.core.wire.imap.content;
 
+import dev.agora.core.mime.EncodedSummary;
 import dev.agora.core.mime.Envelope;
+import dev.agora.core.mime.HeaderBlock;
 import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.mime.MimePart;
 import dev.agora.core.mime.PartStructure;
 import dev.agora.core.mime.Preview;
 import dev.agora.core.mime.Slice;
-import dev.agora.core.mime.Summary;
 import dev.agora.core.wire.imap.command.Section;
 import java.util.List;
 import java.util.Optional;
@@ -18,17 +19,18 @@ import org.jspecify.annotations.Nullable;
  * most once. Confined to one connection.
  */
 public final class MessageContent {
-    private final @Nullable Summary summary;
+    private final @Nullable EncodedSummary summary;
     private final Supplier<MessageBytes> source;
     private @Nullable MessageBytes bytes;
-    private @Nullable MimePart root;
+    private @Nullable Envelope envelope;
+    private @Nullable PartStructure structure;
 
     /** The part that was decoded last. A client may fetch it in pieces, and its decoder then goes on where it stopped. */
     private List<Integer> decodedPath = List.of();
 
     private Optional<Slice> decoded = Optional.empty();
 
-    private MessageContent(@Nullable Summary summary, Supplier<MessageBytes> source) {
+    private MessageContent(@Nullable EncodedSummary summary, Supplier<MessageBytes> source) {
         this.summary = summary;
         this.source = source;
     }
@@ -38,21 +40,14 @@ public final class MessageContent {
         return new MessageContent(null, () -> message);
     }
 
-    /** The content of a message by its summary, which is shifted by what precedes it in this copy. */
-    public static MessageContent of(Summary summary, Supplier<MessageBytes> bytes) {
+    /** The content of a message by its summary. */
+    public static MessageContent of(EncodedSummary summary, Supplier<MessageBytes> bytes) {
         return new MessageContent(summary, bytes);
     }
 
     /** The whole message as a part; needs its bytes. */
     public MimePart root() {
-        if (root == null) {
-            root = summary == null
-                    ? MimePart.of(message())
-                    : summary.structure()
-                            .map(structure -> new MimePart(message(), structure))
-                            .orElseGet(() -> MimePart.of(message()));
-        }
-        return root;
+        return view(structure());
     }
 
     private MessageBytes message() {
@@ -64,12 +59,20 @@ public final class MessageContent {
 
     /** Its envelope. */
     public Envelope envelope() {
-        return summary != null && summary.isWhole() ? summary.envelope() : root().envelope();
+        if (envelope == null) {
+            envelope = summary != null && summary.isWhole() ? summary.envelope() : root().envelope();
+        }
+        return envelope;
     }
 
     /** The tree of its parts. */
     public PartStructure structure() {
-        return summary != null && summary.isWhole() ? summary.structure().orElseThrow() : root().structure();
+        if (structure == null) {
+            structure = Optional.ofNullable(summary)
+                    .flatMap(EncodedSummary::structure)
+                    .orElseGet(() -> MimePart.of(message()).structure());
+        }
+        return structure;
     }
 
     /** Its first words. */
@@ -80,9 +83,11 @@ public final class MessageContent {
     /** The octets of a section; empty when the message has no such part (RFC 9051 §6.4.5.1). */
     public Optional<Slice> section(Section section) {
         if (section.part().isEmpty()) {
-            return section.text() == Section.Text.ALL
-                    ? Optional.of(Slice.of(message()))
-                    : ofMessage(structure(), section);
+            return switch (section.text()) {
+                case ALL -> Optional.of(Slice.of(message()));
+                case HEADER_FIELDS, HEADER_FIELDS_NOT -> Optional.of(fields(HeaderBlock.of(message()), section));
+                case HEADER, TEXT, MIME -> ofMessage(structure(), section);
+            };
         }
         Optional<PartStructure> part = part(section.part());
         return switch (section.text()) {
@@ -99,11 +104,13 @@ public final class MessageContent {
             case ALL, MIME -> Optional.empty();
             case HEADER -> Optional.of(part.header());
             case TEXT -> Optional.of(part.body());
-            case HEADER_FIELDS ->
-                Optional.of(part.headerBlock().fields(name -> containsIgnoringCase(section.fields(), name)));
-            case HEADER_FIELDS_NOT ->
-                Optional.of(part.headerBlock().fields(name -> !containsIgnoringCase(section.fields(), name)));
+            case HEADER_FIELDS, HEADER_FIELDS_NOT -> Optional.of(fields(part.headerBlock(), section));
         };
+    }
+
+    private static Slice fields(HeaderBlock header, Section section) {
+        boolean areWanted = section.text() == Section.Text.HEADER_FIELDS;
+        return header.fields(name -> containsIgnoringCase(section.fields(), name) == areWanted);
     }
 
     private MimePart view(PartStructure part) {
@@ -111,7 +118,13 @@ public final class MessageContent {
     }
 
     private static boolean containsIgnoringCase(List<String> names, String name) {
-        return names.stream().anyMatch(name::equalsIgnoreCase);
+        // No stream: this runs for each field of each message.
+        for (String named : names) {
+            if (named.equalsIgnoreCase(name)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Whether a part can be had without its transfer encoding, or is not there; if not: NO [UNKNOWN-CTE] (RFC 3516 §4.3). */

@@ -4,10 +4,10 @@ import dev.agora.core.mail.query.Collation;
 import dev.agora.core.mime.Address;
 import dev.agora.core.mime.BaseSubject;
 import dev.agora.core.mime.DecodedText;
+import dev.agora.core.mime.EncodedSummary;
 import dev.agora.core.mime.Envelope;
 import dev.agora.core.mime.MessageIds;
 import dev.agora.core.mime.SentDate;
-import dev.agora.core.mime.Summary;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -30,12 +30,12 @@ public record SortFields(String subject, boolean isReply, Instant sent, String m
     }
 
     /** Of a message's summary; {@code arrived} stands for a Date field that cannot be read. */
-    public static SortFields of(Summary summary, Instant arrived) {
+    public static SortFields of(EncodedSummary summary, Instant arrived) {
         Envelope envelope = summary.envelope();
         BaseSubject subject = baseSubject(envelope);
-        List<String> references = summary.references().isEmpty()
-                ? firstId(envelope.inReplyTo()).stream().toList()
-                : summary.references();
+        List<String> named = summary.references();
+        List<String> references =
+                named.isEmpty() ? firstId(envelope.inReplyTo()).stream().toList() : named;
         return new SortFields(
                 Collation.key(subject.text()),
                 subject.isReply(),

@@ -4,7 +4,6 @@ import dev.agora.core.mime.ByteScan;
 import dev.agora.core.mime.Slice;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.wire.imap.command.ModifiedUtf7;
-import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
@@ -12,6 +11,7 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -23,6 +23,8 @@ import java.util.function.Consumer;
  * views of their arrays, not copied. Confined to its connection. Source: RFC 9051 §4, §7, §9.
  */
 public final class ImapWriter {
+    private static final byte[] NOTHING = {};
+    private static final int FIRST_BYTES = 256;
     private static final int LONGEST_QUOTED = 1024;
     private static final int SMALLEST_VIEW = 8 * 1024;
     private static final int PIECE_BYTES = 64 * 1024;
@@ -36,7 +38,11 @@ public final class ImapWriter {
             List.of("Jan", "Feb", "Mar", "Apr", "May", "Jun", "Jul", "Aug", "Sep", "Oct", "Nov", "Dec");
 
     private final List<ByteBuffer> done = new ArrayList<>(1);
-    private ByteArrayOutputStream current = new ByteArrayOutputStream();
+
+    /** Its first {@link #filled} octets come behind {@link #done}. A stream would take a lock for each word. */
+    private byte[] current = NOTHING;
+
+    private int filled;
     private boolean utf8;
     private long size;
 
@@ -74,9 +80,10 @@ public final class ImapWriter {
     }
 
     private void cut() {
-        if (current.size() > 0) {
-            done.add(ByteBuffer.wrap(current.toByteArray()).asReadOnlyBuffer());
-            current = new ByteArrayOutputStream(); // The old one would stay as large as the longest answer.
+        if (filled > 0) {
+            done.add(ByteBuffer.wrap(Arrays.copyOf(current, filled)).asReadOnlyBuffer());
+            current = NOTHING; // It would stay as large as the longest answer.
+            filled = 0;
         }
     }
 
@@ -86,9 +93,18 @@ public final class ImapWriter {
     }
 
     private ImapWriter octets(byte[] octets) {
-        current.writeBytes(octets);
-        size += octets.length;
+        append(octets, 0, octets.length);
         return passedOnWhenLarge();
+    }
+
+    private void append(byte[] octets, int from, int to) {
+        int count = to - from;
+        if (count > current.length - filled) {
+            current = Arrays.copyOf(current, Math.max(filled + count, Math.max(FIRST_BYTES, 2 * filled)));
+        }
+        System.arraycopy(octets, from, current, filled, count);
+        filled += count;
+        size += count;
     }
 
     /** One command may multiply what it asks for, so an answer is never whole in memory. */
@@ -152,13 +168,12 @@ public final class ImapWriter {
         int written = 0;
         for (int at = 0; at < octets.length; at++) {
             if (octets[at] == '"' || octets[at] == '\\') {
-                current.write(octets, written, at - written);
+                append(octets, written, at);
                 written = at;
                 raw("\\");
             }
         }
-        current.write(octets, written, octets.length - written);
-        size += octets.length;
+        append(octets, written, octets.length);
         return raw("\"");
     }
 
@@ -187,9 +202,13 @@ public final class ImapWriter {
 
     /** US-ASCII text as an atom where it is one: clients compare it with what they sent. */
     public ImapWriter astring(String text) {
-        boolean isAtom = !text.isEmpty()
-                && text.chars().allMatch(letter -> letter > 0x20 && letter < 0x7F && "(){%*\"\\]".indexOf(letter) < 0);
-        return isAtom ? raw(text) : string(text);
+        for (int at = 0; at < text.length(); at++) {
+            char letter = text.charAt(at);
+            if (letter <= 0x20 || letter >= 0x7F || "(){%*\"\\]".indexOf(letter) >= 0) {
+                return string(text);
+            }
+        }
+        return text.isEmpty() ? string(text) : raw(text);
     }
 
     /** A string or NIL. */
@@ -244,8 +263,10 @@ public final class ImapWriter {
 
     private static byte[] piece(Slice octets, int from, boolean mayHoldNul) {
         byte[] piece = octets.toByteArray(from, Math.min(PIECE_BYTES, octets.size() - from));
-        for (int at = 0; at < piece.length && !mayHoldNul; at++) {
-            piece[at] = piece[at] == 0 ? IN_PLACE_OF_NUL : piece[at];
+        if (!mayHoldNul && holdsNul(ByteBuffer.wrap(piece))) {
+            for (int at = 0; at < piece.length; at++) {
+                piece[at] = piece[at] == 0 ? IN_PLACE_OF_NUL : piece[at];
+            }
         }
         return piece;
     }

@@ -4,7 +4,6 @@ import dev.agora.core.mail.FlagChange;
 import dev.agora.core.mail.FlagsStored;
 import dev.agora.core.mail.MessageRow;
 import dev.agora.core.mail.WriteResult;
-import dev.agora.core.mime.EncodedSummary;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.wire.imap.command.FetchItem;
@@ -15,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Supplier;
 
 /** One FETCH (RFC 9051 §6.4.5, RFC 7162 §3.1.4, §3.2.6). Confined to its connection. */
 final class FetchCommand {
@@ -50,9 +48,9 @@ final class FetchCommand {
         UidSet wanted = fetch.page().map(page -> page.of(named.get())).orElse(named.get());
         UidSet changed = mailbox.changedAmong(wanted, fetch.changedSince().orElse(0));
         UidSet seen = markSeen(changed);
-        mailbox.withSummaries(changed, (row, summary) -> {
-            if (isChanged(row)) {
-                tell(row, summary, seen.contains(row.uid()));
+        mailbox.withContents(changed, message -> {
+            if (isChanged(message.row())) {
+                tell(message, seen.contains(message.row().uid()));
             }
         });
         client.news.tellAfter(fetch.uid());
@@ -63,14 +61,14 @@ final class FetchCommand {
         return row.modSeq().value() > fetch.changedSince().orElse(-1);
     }
 
-    private void tell(MessageRow row, Supplier<Optional<EncodedSummary>> summary, boolean isNewlySeen) {
+    private void tell(LazyMessage message, boolean isNewlySeen) {
         List<FetchItem> items = new ArrayList<>(fetch.items());
         if (isNewlySeen) {
             mailbox.updates().flagItems(false, false).stream()
                     .filter(item -> !fetch.items().contains(item))
                     .forEach(items::add);
         }
-        telling.tell(row, summary, items);
+        telling.tell(message, items);
     }
 
     /** Those that CHANGEDSINCE lets through. */

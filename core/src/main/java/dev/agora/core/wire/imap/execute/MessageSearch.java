@@ -1,10 +1,7 @@
 package dev.agora.core.wire.imap.execute;
 
 import dev.agora.core.mail.MessageRead;
-import dev.agora.core.mail.MessageRow;
-import dev.agora.core.mime.EncodedSummary;
 import dev.agora.core.mime.MessageBytes;
-import dev.agora.core.mime.Summary;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.wire.imap.command.SearchKey;
 import dev.agora.core.wire.imap.content.MessageContent;
@@ -62,9 +59,9 @@ final class MessageSearch {
                 hints::of);
         SearchMatcher matcher = new SearchMatcher(key, context);
         UidSet.Builder found = new UidSet.Builder();
-        mailbox.withSummaries(scope.uids(), (row, summary) -> {
-            if (matches(matcher, row, summary)) {
-                found.add(row.uid().value());
+        mailbox.withContents(scope.uids(), message -> {
+            if (matches(matcher, message)) {
+                found.add(message.row().uid().value());
             }
         });
         if (unavailable != null) {
@@ -74,24 +71,24 @@ final class MessageSearch {
     }
 
     /** A message whose bytes are needed and not to be had matches nothing. */
-    private boolean matches(SearchMatcher matcher, MessageRow row, Supplier<Optional<EncodedSummary>> summary) {
+    private boolean matches(SearchMatcher matcher, LazyMessage message) {
         try {
-            return matcher.matches(
-                    mailbox.view().numberOf(row.uid()),
-                    row,
-                    () -> content(row, summary.get().map(EncodedSummary::decode)));
+            return matcher.matches(mailbox.view().numberOf(message.row().uid()), message.row(), () -> content(message));
         } catch (NoBytes absent) {
             return false;
         }
     }
 
-    private MessageContent content(MessageRow row, Optional<Summary> summary) {
-        Supplier<MessageBytes> bytes = () -> bytes(row);
-        return summary.map(known -> MessageContent.of(known, bytes)).orElseGet(() -> MessageContent.of(bytes.get()));
+    private MessageContent content(LazyMessage message) {
+        Supplier<MessageBytes> bytes = () -> bytes(message.bytes().get());
+        return message.summary()
+                .get()
+                .map(known -> MessageContent.of(known, bytes))
+                .orElseGet(() -> MessageContent.of(bytes.get()));
     }
 
-    private MessageBytes bytes(MessageRow row) {
-        return switch (client.mail.bytes(row)) {
+    private MessageBytes bytes(MessageRead read) {
+        return switch (read) {
             case MessageRead.Found(MessageBytes bytes) -> bytes;
             case MessageRead.Gone _ -> throw new NoBytes();
             case MessageRead.Unavailable(String text) -> {

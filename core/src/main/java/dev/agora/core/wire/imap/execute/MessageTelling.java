@@ -1,17 +1,14 @@
 package dev.agora.core.wire.imap.execute;
 
 import dev.agora.core.mail.MessageRead;
-import dev.agora.core.mail.MessageRow;
 import dev.agora.core.mime.EncodedSummary;
 import dev.agora.core.mime.MessageBytes;
-import dev.agora.core.mime.Summary;
 import dev.agora.core.wire.imap.command.FetchItem;
 import dev.agora.core.wire.imap.content.MessageContent;
 import dev.agora.core.wire.imap.encode.FetchWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Supplier;
 
 /**
  * Writes FETCH responses for messages of the selected mailbox, and remembers failures for the tagged reply. Confined to
@@ -30,7 +27,7 @@ final class MessageTelling {
     }
 
     /** Tells items of one message; to a client that knows MODSEQ flags with theirs (RFC 7162 §3.2). */
-    void tell(MessageRow row, Supplier<Optional<EncodedSummary>> summary, List<FetchItem> wanted) {
+    void tell(LazyMessage message, List<FetchItem> wanted) {
         List<FetchItem> items = new ArrayList<>(wanted);
         if (client.enabled.isCondstore
                 && items.contains(FetchItem.Simple.FLAGS)
@@ -38,9 +35,9 @@ final class MessageTelling {
             items.add(FetchItem.Simple.MODSEQ);
         }
         FetchWriter.Need need = FetchWriter.need(items);
-        Optional<MessageContent> content = content(row, summary, need);
+        Optional<MessageContent> content = content(message, need);
         if (content.isPresent() || need == FetchWriter.Need.ROW) {
-            isComplete &= mailbox.updates().fetch(row, items, content);
+            isComplete &= mailbox.updates().fetch(message.row(), items, content);
         }
     }
 
@@ -55,27 +52,28 @@ final class MessageTelling {
         return allThere ? "OK FETCH completed" : "NO [EXPUNGEISSUED] Some of the messages are gone";
     }
 
-    private Optional<MessageContent> content(
-            MessageRow row, Supplier<Optional<EncodedSummary>> stored, FetchWriter.Need need) {
-        Optional<MessageContent> before =
-                need == FetchWriter.Need.ROW ? Optional.empty() : mailbox.readBefore(row.uid());
+    private Optional<MessageContent> content(LazyMessage message, FetchWriter.Need need) {
+        Optional<MessageContent> before = need == FetchWriter.Need.ROW
+                ? Optional.empty()
+                : mailbox.readBefore(message.row().uid());
         if (before.isPresent() || need == FetchWriter.Need.ROW) {
             return before;
         }
-        Optional<Summary> summary = stored.get().map(EncodedSummary::decode);
-        if (need == FetchWriter.Need.SUMMARY && summary.filter(Summary::isWhole).isPresent()) {
+        Optional<EncodedSummary> summary = message.summary().get();
+        if (need == FetchWriter.Need.SUMMARY
+                && summary.filter(EncodedSummary::isWhole).isPresent()) {
             return summary.map(whole -> MessageContent.of(whole, () -> {
                 throw new IllegalStateException("the summary of a message should have been enough");
             }));
         }
-        return load(row, summary);
+        return load(message, summary);
     }
 
-    private Optional<MessageContent> load(MessageRow row, Optional<Summary> summary) {
-        return switch (client.mail.bytes(row)) {
+    private Optional<MessageContent> load(LazyMessage message, Optional<EncodedSummary> summary) {
+        return switch (message.bytes().get()) {
             case MessageRead.Found(MessageBytes bytes) ->
                 Optional.of(mailbox.read(
-                        row.uid(),
+                        message.row().uid(),
                         summary.map(known -> MessageContent.of(known, () -> bytes))
                                 .orElseGet(() -> MessageContent.of(bytes))));
             case MessageRead.Gone _ -> {

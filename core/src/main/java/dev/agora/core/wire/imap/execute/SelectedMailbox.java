@@ -6,6 +6,7 @@ import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.Uid;
 import dev.agora.core.model.UidSet;
+import dev.agora.core.runtime.Portions;
 import dev.agora.core.runtime.Turns;
 import dev.agora.core.search.FoundEmails;
 import dev.agora.core.session.MailboxView;
@@ -23,6 +24,9 @@ import java.util.function.Consumer;
  * to its connection.
  */
 final class SelectedMailbox {
+    /** Messages that may share a read of their summaries, or of their bytes. */
+    private static final int PORTION = 64;
+
     private final Client client;
     private final MailboxView view;
     private final Updates updates;
@@ -175,18 +179,22 @@ final class SelectedMailbox {
         });
     }
 
-    /** The same for a visitor that may ask for their summaries. */
-    void withSummaries(UidSet uids, SummaryBatch.Visitor visitor) {
+    /** The same for a visitor that may ask for their summaries and bytes. */
+    void withContents(UidSet uids, Consumer<LazyMessage> visitor) {
         Turns turns = new Turns();
-        SummaryBatch batch = new SummaryBatch(rows -> client.mail.summaries(client.account(), rows), (row, summary) -> {
-            if (!client.connection.isClosing()) {
+        Portions<MessageRow> portions = new Portions<>(PORTION, rows -> {
+            for (LazyMessage message : LazyMessage.of(client.mail, client.account(), rows)) {
+                if (client.connection.isClosing()) {
+                    return false;
+                }
                 turns.next();
-                visitor.message(row, summary);
+                visitor.accept(message);
                 client.drainWhenLarge();
             }
+            return true;
         });
-        messages(uids, batch::add);
-        batch.flush();
+        client.mail.messages(client.account(), id(), uids, portions::add);
+        portions.flush();
     }
 
     /**

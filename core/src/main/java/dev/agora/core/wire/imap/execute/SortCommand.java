@@ -22,7 +22,8 @@ import java.util.function.Supplier;
 
 /** SORT and THREAD (RFC 5256). */
 final class SortCommand {
-    private static final Summary NOTHING = Summary.of(MessageBytes.of(new byte[0]));
+    private static final EncodedSummary NOTHING =
+            new EncodedSummary(Summary.of(MessageBytes.of(new byte[0])).encode(), 0);
 
     private final Client client;
     private final SelectedMailbox mailbox;
@@ -45,9 +46,9 @@ final class SortCommand {
             List<SortKey> keys =
                     sort.order().stream().filter(key -> named.add(key.field())).toList();
             SortedRows rows = new SortedRows(client.workspace());
-            mailbox.withSummaries(found.get(), (row, summary) -> {
-                keys.forEach(key -> addKey(rows, key, row, summary));
-                rows.end(number(row, sort.uid()));
+            mailbox.withContents(found.get(), message -> {
+                keys.forEach(key -> addKey(rows, key, message.row(), message.summary()));
+                rows.end(number(message.row(), sort.uid()));
             });
             // RFC 7162 §3.1.9.
             OptionalLong modSeq =
@@ -64,12 +65,13 @@ final class SortCommand {
                     threads.algorithm(),
                     client.workspace(),
                     client.services.sources().random());
-            mailbox.withSummaries(
+            mailbox.withContents(
                     found.get(),
-                    (row, summary) -> threading.add(
-                            number(row, threads.uid()),
+                    message -> threading.add(
+                            number(message.row(), threads.uid()),
                             SortFields.of(
-                                    summary.get().map(EncodedSummary::decode).orElse(NOTHING), row.internalDate())));
+                                    message.summary().get().orElse(NOTHING),
+                                    message.row().internalDate())));
             writer.threads(threading.threads());
             messages.ok(threads.tag(), "THREAD");
         }
@@ -99,6 +101,6 @@ final class SortCommand {
     }
 
     private static Envelope envelope(Supplier<Optional<EncodedSummary>> summary) {
-        return summary.get().map(EncodedSummary::envelope).orElse(NOTHING.envelope());
+        return summary.get().orElse(NOTHING).envelope();
     }
 }

@@ -154,7 +154,7 @@ final class Updates {
         List<FetchItem> items = client.news.itemsOfArrivals();
         if (!items.isEmpty()) {
             MessageTelling telling = new MessageTelling(client, mailbox);
-            mailbox.withSummaries(unfetched.and(mailbox.uids()), (row, summary) -> telling.tell(row, summary, items));
+            mailbox.withContents(unfetched.and(mailbox.uids()), message -> telling.tell(message, items));
         }
         unfetched = UidSet.EMPTY;
     }

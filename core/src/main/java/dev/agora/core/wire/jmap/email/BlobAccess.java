@@ -7,11 +7,11 @@ import dev.agora.core.mail.Spool;
 import dev.agora.core.mail.objects.AccountView;
 import dev.agora.core.mail.objects.EmailObject;
 import dev.agora.core.mail.objects.MailObjects;
+import dev.agora.core.mime.EncodedSummary;
 import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.mime.MimePart;
 import dev.agora.core.mime.PartStructure;
 import dev.agora.core.mime.Slice;
-import dev.agora.core.mime.Summary;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.wire.jmap.call.MethodError;
@@ -95,7 +95,7 @@ public final class BlobAccess {
                         name,
                         email -> name.email().isPresent() || email.source().header().length == 0)
                 .flatMap(email -> view.summaries(List.of(email)).getFirst())
-                .flatMap(Summary::structure);
+                .flatMap(EncodedSummary::structure);
     }
 
     /** Bytes to be read once the view is left, and their structure if it is stored. */

@@ -3,8 +3,10 @@ package dev.agora.core.wire.jmap.email;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.mail.MessageRead;
 import dev.agora.core.mail.objects.AccountView;
 import dev.agora.core.mail.objects.EmailObject;
+import dev.agora.core.mime.EncodedSummary;
 import dev.agora.core.mime.Summary;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
@@ -22,13 +24,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** {@code Email/get} (RFC 8621 §4.2). */
 final class EmailGet {
-    /** A message with its summary, to be written once the view is left. */
-    private record Read(EmailObject email, Optional<Summary> summary) {}
-
-    private record Answer(String state, List<Read> emails) {}
+    /** Messages with their summaries, to be written once the view is left. */
+    private record Answer(String state, List<EmailObject> emails, List<Optional<EncodedSummary>> summaries) {}
 
     ObjectNode call(Arguments arguments, CallContext context) {
         AccountId account = arguments.account(context);
@@ -39,12 +40,16 @@ final class EmailGet {
         ArrayNode list = response.putArray("list");
         Set<String> missing = new LinkedHashSet<>(ids.orElse(Set.of()));
         EmailWriter writer = new EmailWriter(wanted, context);
-        for (Read read : answer.emails) {
-            context.hold(wanted.values().areWanted() ? read.email.octets() : 0);
-            ObjectNode json = stored(read.email, wanted.properties());
-            writer.write(content(read, context), json);
+        var bytes = context.mail().bytes(answer.emails);
+        for (EmailObject email : answer.emails) {
+            int place = list.size();
+            context.hold(wanted.values().areWanted() ? email.octets() : 0);
+            ObjectNode json = stored(email, wanted.properties());
+            writer.write(
+                    content(email, answer.summaries.get(place).map(EncodedSummary::decode), () -> bytes.get(place)),
+                    json);
             list.add(json);
-            missing.remove(Ids.of(read.email.id()));
+            missing.remove(Ids.of(email.id()));
         }
         response.set("notFound", Json.array(missing, id -> id));
         return response;
@@ -53,12 +58,7 @@ final class EmailGet {
     private static Answer read(AccountView view, Optional<Set<String>> ids) {
         List<EmailId> wanted = ids.isPresent() ? emails(ids.get()) : all(view);
         List<EmailObject> emails = view.emails(wanted);
-        List<Optional<Summary>> summaries = view.summaries(emails);
-        List<Read> read = new ArrayList<>();
-        for (int index = 0; index < emails.size(); index++) {
-            read.add(new Read(emails.get(index), summaries.get(index)));
-        }
-        return new Answer(ChangesMethod.State.of(view, ChangeType.EMAIL), read);
+        return new Answer(ChangesMethod.State.of(view, ChangeType.EMAIL), emails, view.summaries(emails));
     }
 
     /** The messages that ids name. */
@@ -84,16 +84,17 @@ final class EmailGet {
     static Optional<JsonNode> value(String property, EmailObject email, CallContext context) {
         return Wanted.of(property).map(wanted -> {
             ObjectNode json = stored(email, wanted.properties());
-            new EmailWriter(wanted, context).write(content(new Read(email, Optional.empty()), context), json);
+            new EmailWriter(wanted, context)
+                    .write(content(email, Optional.empty(), () -> context.mail().bytes(email)), json);
             return json.path(property);
         });
     }
 
-    private static EmailContent content(Read read, CallContext context) {
+    private static EmailContent content(EmailObject email, Optional<Summary> summary, Supplier<MessageRead> bytes) {
         return new EmailContent(
-                BlobName.of(read.email),
-                read.summary,
-                () -> BlobAccess.bytes(context.mail().bytes(read.email))
+                BlobName.of(email),
+                summary,
+                () -> BlobAccess.bytes(bytes.get())
                         .orElseThrow(() -> new MethodError("serverUnavailable", "a message has just gone: try again")));
     }
 

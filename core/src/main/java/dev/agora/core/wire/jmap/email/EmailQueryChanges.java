@@ -119,11 +119,11 @@ record EmailQueryChanges(EmailQuery query) {
         // Threads that a message left.
         changes(view, ChangeType.THREAD, state, context).updated().forEach(id -> threads.add(new ThreadId(id)));
         Set<Long> members = new TreeSet<>();
-        threads.forEach(thread -> view.thread(thread, email -> {
+        view.threads(threads, email -> {
             context.takeTurn();
             context.workspace().take(CHANGE_OCTETS);
             members.add(email.id().value());
-        }));
+        });
         return members;
     }
 }

@@ -33,12 +33,13 @@ final class SnippetGet {
         ObjectNode response = Json.object().put("accountId", Ids.of(account));
         ArrayNode list = response.putArray("list");
         Set<String> missing = new LinkedHashSet<>(ids);
+        var read = context.mail().bytes(emails);
         for (EmailObject email : emails) {
             context.takeTurn();
             missing.remove(Ids.of(email.id()));
             Optional<MimePart> message = words.isEmpty()
                     ? Optional.empty()
-                    : BlobAccess.bytes(context.mail().bytes(email)).map((MessageBytes bytes) -> MimePart.of(bytes));
+                    : BlobAccess.bytes(read.get(list.size())).map((MessageBytes bytes) -> MimePart.of(bytes));
             list.addObject()
                     .put("emailId", Ids.of(email.id()))
                     .put("subject", message.flatMap(own -> subject(own, words)).orElse(null))

@@ -1,6 +1,5 @@
 package dev.agora.core.wire.jmap.email;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.mail.objects.AccountView;
 import dev.agora.core.model.AccountId;
@@ -16,10 +15,13 @@ import dev.agora.core.wire.jmap.call.MethodError;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Reads threads: their messages, the oldest first (RFC 8621 §3). */
 final class ThreadGet implements GetMethod.Reader {
@@ -33,27 +35,25 @@ final class ThreadGet implements GetMethod.Reader {
     @Override
     public GetMethod.Objects read(AccountId account, Optional<Set<String>> ids, CallContext context) {
         return context.read(account, view -> {
-            List<ObjectNode> list = new ArrayList<>();
-            for (ThreadId thread : ids.map(ThreadGet::threads).orElseGet(() -> all(view))) {
-                ArrayNode emails = emails(view, thread, context);
-                if (!emails.isEmpty()) {
-                    ObjectNode json = Json.object().put("id", Ids.of(thread));
-                    json.set("emailIds", emails);
-                    list.add(json);
-                }
-            }
+            Set<ThreadId> threads = ids.map(ThreadGet::threads).orElseGet(() -> all(view));
+            Map<ThreadId, List<Arrival>> arrivals = new HashMap<>();
+            view.threads(threads, email -> {
+                context.hold(EMAIL_OCTETS);
+                arrivals.computeIfAbsent(email.thread(), _ -> new ArrayList<>())
+                        .add(new Arrival(email.received(), email.id()));
+            });
+            List<ObjectNode> list = threads.stream()
+                    .flatMap(thread -> Stream.ofNullable(arrivals.get(thread)).map(own -> json(thread, own)))
+                    .toList();
             return new GetMethod.Objects(ChangesMethod.State.of(view, ChangeType.THREAD), list);
         });
     }
 
-    private static ArrayNode emails(AccountView view, ThreadId thread, CallContext context) {
-        List<Arrival> arrivals = new ArrayList<>();
-        view.thread(thread, email -> {
-            context.hold(EMAIL_OCTETS);
-            arrivals.add(new Arrival(email.received(), email.id()));
-        });
+    private static ObjectNode json(ThreadId thread, List<Arrival> arrivals) {
         arrivals.sort(Comparator.comparing(Arrival::received).thenComparing(Arrival::email));
-        return Json.array(arrivals, arrival -> Ids.of(arrival.email));
+        return Json.object()
+                .put("id", Ids.of(thread))
+                .set("emailIds", Json.array(arrivals, arrival -> Ids.of(arrival.email)));
     }
 
     private static Set<ThreadId> threads(Set<String> ids) {

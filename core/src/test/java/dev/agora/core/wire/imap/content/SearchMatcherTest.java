@@ -3,6 +3,7 @@ package dev.agora.core.wire.imap.content;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.mail.MessageRow;
+import dev.agora.core.mime.EncodedSummary;
 import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.mime.Summary;
 import dev.agora.core.model.BlobId;
@@ -216,7 +217,7 @@ class SearchMatcherTest {
     @Test
     void looksIntoTheSummaryForWhatTheEnvelopeHas() {
         Summary summary = Summary.of(MessageBytes.of(MESSAGE.getBytes(StandardCharsets.ISO_8859_1)));
-        MessageContent content = MessageContent.of(summary, () -> {
+        MessageContent content = MessageContent.of(new EncodedSummary(summary.encode(), 0), () -> {
             throw new IllegalStateException("the message's bytes were asked for");
         });
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.agora.core.mime.Address;
 import dev.agora.core.mime.BaseSubject;
+import dev.agora.core.mime.EncodedSummary;
 import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.mime.Summary;
 import dev.agora.core.runtime.Allowance;
@@ -175,7 +176,10 @@ class ThreadingTest {
         return new Member(
                 number,
                 SortFields.of(
-                        Summary.of(MessageBytes.of(text.getBytes(StandardCharsets.US_ASCII))),
+                        new EncodedSummary(
+                                Summary.of(MessageBytes.of(text.getBytes(StandardCharsets.US_ASCII)))
+                                        .encode(),
+                                0),
                         Instant.ofEpochSecond(number)));
     }
 

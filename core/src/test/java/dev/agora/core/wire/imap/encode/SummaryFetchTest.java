@@ -2,6 +2,7 @@ package dev.agora.core.wire.imap.encode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agora.core.mime.EncodedSummary;
 import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.mime.Summary;
 import dev.agora.core.wire.imap.command.ImapCommand;
@@ -58,7 +59,7 @@ class SummaryFetchTest {
 
     private MessageContent byStored(Summary stored, MessageBytes copy) {
         int prefix = copy.at(0) == 'R' ? PREFIX.length() : 0;
-        return MessageContent.of(stored.shifted(prefix), () -> {
+        return MessageContent.of(new EncodedSummary(stored.encode(), prefix), () -> {
             loads.incrementAndGet();
             return copy;
         });

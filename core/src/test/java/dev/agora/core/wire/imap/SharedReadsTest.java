@@ -1,0 +1,71 @@
+package dev.agora.core.wire.imap;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.agora.core.store.command.Command;
+import java.io.IOException;
+import java.net.Socket;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A command about many messages asks the store far less often than once for each: on a front end each read is a call to another node. */
+class SharedReadsTest extends OneImapNode {
+    private static final int MESSAGES = 1000;
+
+    @BeforeEach
+    void fill() {
+        node.write(new Command.SetQuota("anna", 0));
+        node.fill(account, MESSAGES, number -> "Subject: n" + (number + 1) + ".\r\n\r\nn" + (number + 1) + ".");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"ENVELOPE", "BODY.PEEK[]", "BODY.PEEK[HEADER.FIELDS (Subject)]", "BINARY.PEEK[1]"})
+    void givesEachMessageItsOwnContent(String item) throws IOException {
+        try (Socket socket = select()) {
+            var _ = node.counted.takeCalls();
+
+            String answer = ask(socket, "c FETCH 1:* " + item, "c OK");
+
+            assertThat(node.counted.takeCalls()).isLessThan(MESSAGES / 10);
+            assertThat(Pattern.compile("\\* (\\d+) FETCH[^*]*n\\1\\.")
+                            .matcher(answer)
+                            .results())
+                    .hasSize(MESSAGES);
+        }
+    }
+
+    @Test
+    void readsNeitherSummariesNorBytesForFlags() throws IOException {
+        try (Socket socket = select()) {
+            var _ = node.counted.takeRows();
+
+            ask(socket, "c FETCH 1:* FLAGS", "c OK");
+
+            assertThat(node.counted.takeRows()).isBetween(2L * MESSAGES, 2L * MESSAGES + 20);
+        }
+    }
+
+    @Test
+    void tellsOfManyChangesOfAnotherSession() throws IOException {
+        try (Socket reader = select();
+                Socket writer = select()) {
+            var _ = node.counted.takeCalls();
+            ask(writer, "c STORE 1:* +FLAGS.SILENT \\Answered", "c OK");
+
+            String answer = ask(reader, "c NOOP", "c OK");
+
+            assertThat(node.counted.takeCalls()).isLessThan(MESSAGES / 10);
+            assertThat(answer.lines().filter(line -> line.contains("FETCH (FLAGS (\\Answered")))
+                    .hasSize(MESSAGES);
+        }
+    }
+
+    private Socket select() throws IOException {
+        Socket socket = connect();
+        ask(socket, "a LOGIN anna secret\r\nb SELECT INBOX", "b OK");
+        return socket;
+    }
+}

@@ -1,0 +1,97 @@
+package dev.agora.core.wire.jmap;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/**
+ * A method about many messages asks the store far less often than once for each: on a front end each read is a call to another node. Message {@code n} and
+ * message {@code n + 250} are thread {@code n}.
+ */
+final class SharedReadsTest extends OnJmapNode {
+    private static final int THREADS = 250;
+    private static final int MESSAGES = 2 * THREADS;
+
+    @BeforeEach
+    void fill() {
+        node.node.fill(
+                node.account,
+                MESSAGES,
+                number -> "Message-ID: <e%1$d@x>\r\nReferences: <t%2$d@x>\r\n\r\nof e%1$d"
+                        .formatted(number + 1, number % THREADS));
+    }
+
+    @Test
+    void givesEachMessageItsOwnText() throws IOException {
+        JsonNode list =
+                call("Email/get", "{'ids':null,'fetchTextBodyValues':true}").path("list");
+
+        assertThat(list)
+                .hasSize(MESSAGES)
+                .allSatisfy(email -> assertThat(
+                                email.path("bodyValues").findPath("value").asText())
+                        .isEqualTo("of " + email.path("id").asText()));
+    }
+
+    /** With a step of 1 all threads share a scan, and with one of 40 none do. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 7, 8, 40})
+    void givesEachThreadItsOwnMessages(int step) throws IOException {
+        List<Integer> threads = IntStream.iterate(THREADS, thread -> thread > 0, thread -> thread - step)
+                .boxed()
+                .toList();
+
+        JsonNode list = call(
+                        "Thread/get",
+                        "{'ids':" + threads.stream().map("'t%d'"::formatted).toList() + "}")
+                .path("list");
+
+        assertThat(list)
+                .map(thread -> thread.path("emailIds").toString())
+                .isEqualTo(threads.stream()
+                        .map(thread -> "[\"e%d\",\"e%d\"]".formatted(thread, thread + THREADS))
+                        .toList());
+    }
+
+    @Test
+    void findsThreadsByTheirKeywords() throws IOException {
+        node.call(
+                "Email/set",
+                "{'update':{'e7':%1$s,'e258':%1$s,'e9':%1$s,'e259':%1$s}}".formatted("{'keywords/x':true}"));
+
+        assertThat(query("{'someInThreadHaveKeyword':'x'}"))
+                .containsExactlyInAnyOrder("e7", "e257", "e8", "e258", "e9", "e259");
+        assertThat(query("{'allInThreadHaveKeyword':'x'}")).containsExactlyInAnyOrder("e9", "e259");
+    }
+
+    @Test
+    void readsOnlyTheMessagesThatMayHaveAHeadersValue() throws IOException {
+        var _ = node.node.counted.takeRows();
+
+        assertThat(query("{'header':['Message-ID','77@X']}"))
+                .containsExactlyInAnyOrder("e77", "e177", "e277", "e377", "e477");
+        assertThat(node.node.counted.takeRows()).isLessThan(MESSAGES / 10);
+    }
+
+    private List<String> query(String filter) throws IOException {
+        return call("Email/query", "{'filter':" + filter + "}")
+                .path("ids")
+                .valueStream()
+                .map(JsonNode::asText)
+                .toList();
+    }
+
+    private JsonNode call(String method, String arguments) throws IOException {
+        var _ = node.node.counted.takeCalls();
+        JsonNode answer = node.call(method, arguments);
+        assertThat(node.node.counted.takeCalls()).isLessThan(MESSAGES / 10);
+        return answer;
+    }
+}

@@ -1,0 +1,81 @@
+package dev.agora.distribution.mail;
+
+import dev.agora.distribution.Imap;
+import dev.agora.distribution.NodeProcess;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** What mail programs ask of a mailbox that they see for the first time: of a follower, and of a front end. */
+final class FirstSync implements Row {
+    private static final int NODES = 3;
+    private static final int REPEATS = 5;
+
+    private static final List<String> COMMANDS = List.of(
+            "UID FETCH 1:* FLAGS",
+            "UID FETCH 1:* (ENVELOPE BODYSTRUCTURE)",
+            "UID FETCH 1:* BODY.PEEK[HEADER.FIELDS (From To Cc Subject Date Message-ID References)]",
+            "UID FETCH 1:* BODY.PEEK[]",
+            "UID THREAD REFERENCES UTF-8 ALL");
+
+    @Override
+    public String name() {
+        return "sync";
+    }
+
+    @Override
+    public List<Figure> measure(Stage stage) throws Exception {
+        Door dovecot = stage.dovecot();
+        fill(stage, dovecot);
+        List<Double> theirs = measure(dovecot);
+        List<NodeProcess> nodes = stage.agora(NODES);
+        fill(stage, Stage.door(nodes.getFirst()));
+        Door frontEnd = Stage.door(stage.frontEnds(nodes.getFirst(), 1, "").getFirst());
+        stage.pass(stage.scale().rest()); // The search index reads the new mail.
+        List<Figure> figures = new ArrayList<>(figures(stage, "a follower", theirs, Stage.door(nodes.getLast())));
+        figures.addAll(figures(stage, "a front end", theirs, frontEnd));
+        return figures;
+    }
+
+    private static List<Figure> figures(Stage stage, String place, List<Double> theirs, Door node) throws IOException {
+        List<Double> ours = measure(node);
+        String what = Figure.number(stage.scale().searched()) + " messages on " + place + ": `";
+        return IntStream.range(0, COMMANDS.size())
+                .mapToObj(index -> Figure.of(
+                        what + COMMANDS.get(index).replaceAll("\\(From.*\\)", "…") + "`",
+                        "ms",
+                        theirs.get(index),
+                        ours.get(index),
+                        Bar.NONE))
+                .toList();
+    }
+
+    private static void fill(Stage stage, Door server) throws Exception {
+        String account = Stage.accounts().getFirst();
+        LmtpLoad.fill(
+                server, account, stage.scale().searched(), _ -> stage.letters().next(account, Letters.USUAL_BYTES));
+    }
+
+    /** The median milliseconds of each command. */
+    private static List<Double> measure(Door server) throws IOException {
+        List<Double> medians = new ArrayList<>();
+        try (Imap session = server.open(Stage.accounts().getFirst())) {
+            for (String command : COMMANDS) {
+                Times times = new Times();
+                for (int repeat = 0; repeat < REPEATS; repeat++) {
+                    times.take(() -> ask(session, command));
+                }
+                medians.add(times.median());
+            }
+        }
+        return medians;
+    }
+
+    private static void ask(Imap session, String command) throws IOException {
+        int answers = session.command(command).size();
+        if (answers < (command.contains("FETCH") ? session.exists() : 1)) {
+            throw new IOException(command + " had only " + answers + " answers");
+        }
+    }
+}
