@@ -161,8 +161,9 @@ public final class Bodies {
             for (Optional<byte[]> small :
                     reads.blobs(sources.stream().map(MessageRow.Source::blob).toList())) {
                 MessageRow.Source source = sources.get(stored.size());
-                stored.add(new Stored(
-                        source, small, small.isPresent() ? Optional.empty() : reads.largeBlob(source.blob())));
+                Optional<LargeBlob> large = small.isPresent() ? Optional.empty() : reads.largeBlob(source.blob());
+                boolean isDamaged = small.isEmpty() && large.isEmpty() && reads.isUsed(source.blob());
+                stored.add(new Stored(source, small, large, isDamaged));
             }
             return stored;
         });
@@ -175,7 +176,9 @@ public final class Bodies {
             return new Found(MessageBytes.of(joined(source.header(), found.bytes.get())));
         }
         if (found.large.isEmpty()) {
-            return new Gone();
+            return found.isDamaged
+                    ? new Unavailable("the message is damaged on the disk, and no node gave a sound copy")
+                    : new Gone();
         }
         Optional<ByteBuffer> file = found.large.flatMap(blobs::open);
         return file.isPresent()
@@ -211,5 +214,6 @@ public final class Bodies {
     }
 
     /** A blob as the rows hold it: its bytes, or a reference to a large blob. */
-    private record Stored(MessageRow.Source source, Optional<byte[]> bytes, Optional<LargeBlob> large) {}
+    private record Stored(
+            MessageRow.Source source, Optional<byte[]> bytes, Optional<LargeBlob> large, boolean isDamaged) {}
 }

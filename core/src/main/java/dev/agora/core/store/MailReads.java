@@ -232,7 +232,7 @@ public final class MailReads {
         return new Position(Long.MAX_VALUE); // No operation was applied since.
     }
 
-    /** The bytes of a blob that is a row; empty of one that is a file. */
+    /** The bytes of a blob that is a row; empty of one that is a file, or is damaged beyond repair. */
     public Optional<byte[]> blob(BlobId blob) {
         return Optional.ofNullable(state.get(Table.BLOBS, Keys.blob(blob)));
     }
@@ -245,6 +245,11 @@ public final class MailReads {
             rows.add(Optional.ofNullable(row));
         }
         return rows;
+    }
+
+    /** Whether a message or an upload names a blob. */
+    public boolean isUsed(BlobId blob) {
+        return !state.isEmpty(Table.BLOB_USES, Keys.blob(blob));
     }
 
     /** A blob that is a file of each replica. */

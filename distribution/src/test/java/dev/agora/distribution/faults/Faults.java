@@ -43,6 +43,7 @@ final class Faults {
             new BitFlipped(BitFlipped.Place.SNAPSHOT),
             new BitFlipped(BitFlipped.Place.TABLE),
             new BitFlipped(BitFlipped.Place.IDENTITY),
+            new MailDamaged(),
             new ClockJump(),
             new AddressesChanged(),
             new EdgeFault("edge-leader-killed", Scene::leader, Harm.KILLED),

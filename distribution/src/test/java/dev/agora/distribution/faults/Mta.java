@@ -32,6 +32,9 @@ final class Mta implements AutoCloseable {
 
     private static final int LARGE_CHARACTERS = 80 * 1024;
 
+    /** Each second mail has the size of most real ones, which the store keeps in other files than the short ones. */
+    private static final int USUAL_CHARACTERS = 5 * 1024;
+
     private final String name;
     private final List<NodeProcess> nodes;
     private final List<String> recipients;
@@ -66,7 +69,8 @@ final class Mta implements AutoCloseable {
 
     /** Sends the next account a mail, and tries the next node first; also while the queue is held. Completes when the mail has left the queue. */
     CompletableFuture<Void> sendNext() {
-        return send(numbers.get() % LARGE_EACH == LARGE_EACH - 1 ? LARGE_CHARACTERS : 0);
+        int number = numbers.get();
+        return send(number % LARGE_EACH == LARGE_EACH - 1 ? LARGE_CHARACTERS : number % 2 * USUAL_CHARACTERS);
     }
 
     /** The same with so many characters added to the body. */

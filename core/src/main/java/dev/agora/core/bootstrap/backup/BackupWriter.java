@@ -186,6 +186,11 @@ public final class BackupWriter implements AutoCloseable {
         return true;
     }
 
+    /** Whether {@link #commit} would remove a former backup. */
+    public boolean replacesOne() {
+        return !formerDigests.isEmpty();
+    }
+
     /** Makes this the backup that the directory holds, and removes what belongs to the former one only. */
     public void commit() throws IOException {
         sums.write(BackupDirectory.END + "\n");

@@ -59,8 +59,8 @@ final class BackupCommand extends NodeCommand implements Runnable {
                                 + outcome.path("copied").asText() + " of them copied\n");
         if (outcome.path("lacking").asLong() > 0) {
             throw new CommandFailure(outcome.path("lacking").asText()
-                    + " large messages are lost or damaged on all nodes, and are not in the backup;"
-                    + " 'agora cluster verify' names them");
+                    + " messages are lost or damaged on all nodes, and are not in the backup;"
+                    + " see 'agora cluster verify'");
         }
     }
 
@@ -74,7 +74,8 @@ final class BackupCommand extends NodeCommand implements Runnable {
         long lacking = 0;
         Meter meter = Meter.of(environment(), "files", 0);
         try (BackupWriter writer = new BackupWriter(directory, words)) {
-            for (JsonNode offer = valid(parts.require()); !offer.has("result"); offer = valid(parts.require())) {
+            JsonNode offer = valid(parts.require());
+            for (; !offer.has("result"); offer = valid(parts.require())) {
                 BackupWriter.Offer file = new BackupWriter.Offer(
                         offer.path("file").asText(),
                         offer.path("octets").asLong(),
@@ -91,6 +92,13 @@ final class BackupCommand extends NodeCommand implements Runnable {
                 }
                 meter.count(++files);
             }
+            int unreadable = offer.at("/result/unreadable").asInt();
+            if (unreadable > 0 && writer.replacesOne()) {
+                throw new IOException(
+                        unreadable
+                                + " messages are damaged on all nodes, and the former backup may have them: repair them from it by 'agora restore', or back up into a new directory");
+            }
+            lacking += unreadable;
             writer.commit();
         }
         meter.end();

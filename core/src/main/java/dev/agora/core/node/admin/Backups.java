@@ -21,7 +21,9 @@ import dev.agora.core.runtime.WallClock;
 import dev.agora.core.store.blob.BlobFiles;
 import dev.agora.core.store.command.Applied;
 import dev.agora.core.store.command.Command;
+import dev.agora.core.store.rocks.DamagedMessages;
 import dev.agora.core.store.rocks.RocksStore;
+import dev.agora.core.store.rocks.StoreException;
 import dev.agora.core.store.row.LargeBlob;
 import dev.agora.core.store.row.StoredAccount;
 import dev.agora.core.store.write.OperationWriter;
@@ -88,6 +90,7 @@ final class Backups {
             Files.createDirectories(scratch);
             // What is named at the moment of the copy was named before it, or is named behind it.
             link(false);
+            BackupCheck check = new BackupCheck(parts.store);
             long entry = parts.store.copyTo(scratch.resolve(DataDirectory.STORE));
             link(true);
             ObjectNode label =
@@ -98,14 +101,16 @@ final class Backups {
                             .read(reads -> reads.ofEachAccount(StoredAccount::id))
                             .size());
             if (parts.secret.hasClusterKey()) {
-                byte[] check = sealer().seal(cluster.toString().getBytes(StandardCharsets.US_ASCII), PURPOSE);
-                label.put("key", HexFormat.of().formatHex(check));
+                byte[] sealed = sealer().seal(cluster.toString().getBytes(StandardCharsets.US_ASCII), PURPOSE);
+                label.put("key", HexFormat.of().formatHex(sealed));
             } else {
                 Files.copy(scratch.resolveSibling(StoreSecret.FILE), scratch.resolve(StoreSecret.FILE));
             }
             client.send(label);
-            offerAll(client);
-            return JSON.nullNode();
+            offerAll(client, check);
+            return JSON.objectNode().put("unreadable", check.unreadable());
+        } catch (StoreException failed) {
+            throw new AdminException(failed.getMessage(), failed);
         } finally {
             end();
         }
@@ -156,17 +161,17 @@ final class Backups {
         }
     }
 
-    private void offerAll(PartChannel client) throws IOException {
+    private void offerAll(PartChannel client, BackupCheck check) throws IOException {
         for (Path file : sorted(scratch)) {
             if (!Files.isDirectory(file)) {
-                offer(file, client);
+                offer(file, client, check);
             }
         }
         for (String part : List.of(DataDirectory.STORE, BlobFiles.FOLDER)) {
             Path folder = scratch.resolve(part);
             for (Path entry : Files.exists(folder) ? sorted(folder) : List.<Path>of()) {
                 for (Path file : Files.isDirectory(entry) ? sorted(entry) : List.of(entry)) {
-                    offer(file, client);
+                    offer(file, client, check);
                 }
             }
         }
@@ -181,7 +186,7 @@ final class Backups {
         return entries;
     }
 
-    private void offer(Path file, PartChannel client) throws IOException {
+    private void offer(Path file, PartChannel client, BackupCheck check) throws IOException {
         ObjectNode offer = JSON.objectNode()
                 .put("file", scratch.relativize(file).toString())
                 .put("octets", Files.size(file))
@@ -190,6 +195,7 @@ final class Backups {
         if (!client.require().path("want").asBoolean()) {
             return;
         }
+        check.add(file);
         client.begin(offer);
         byte[] chunk = new byte[CHUNK_BYTES];
         try (InputStream input = Files.newInputStream(file)) {
@@ -226,12 +232,30 @@ final class Backups {
                 parts.imports.restored();
             } else {
                 summary = parts.imports.merge(scratch, theirs, new Told(client))
+                        + repair()
                         + (theirs.equals(cluster) ? STAYS_DELETED : "");
             }
             return JSON.objectNode().put("summary", summary);
         } finally {
             end();
         }
+    }
+
+    /** Replaces the damaged messages that the backup has; returns what is to be said of it. */
+    private String repair() {
+        DamagedMessages before = parts.store.damagedMessages();
+        if (before.unreadable() == 0) {
+            return "";
+        }
+        try (RocksStore source = openReceived()) {
+            parts.store.repairFrom(source::soundCopy);
+        }
+        return ", " + (parts.store.damagedMessages().repaired() - before.repaired()) + " of " + before.unreadable()
+                + " damaged ones repaired";
+    }
+
+    private RocksStore openReceived() {
+        return RocksStore.open(scratch.resolve(DataDirectory.STORE), (account, types, position) -> {});
     }
 
     private SecretSealer sealer() {
@@ -243,8 +267,7 @@ final class Backups {
      * with it, for push services know the cluster by the first.
      */
     private void restoreSecrets(Told told) throws IOException {
-        try (RocksStore source =
-                RocksStore.open(scratch.resolve(DataDirectory.STORE), (account, types, position) -> {})) {
+        try (RocksStore source = openReceived()) {
             SecretSealer theirs = Files.exists(scratch.resolve(StoreSecret.FILE))
                     ? StoreSecret.kept(scratch, RandomSource.secure())
                     : parts.secret.secretsOf(source, parts.store);

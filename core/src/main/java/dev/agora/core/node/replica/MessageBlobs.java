@@ -7,6 +7,7 @@ import dev.agora.core.runtime.Sources;
 import dev.agora.core.store.blob.BlobFiles;
 import dev.agora.core.store.blob.BlobSettings;
 import dev.agora.core.store.blob.Blobs;
+import dev.agora.core.store.blob.PeerCopies;
 import dev.agora.core.store.write.OperationWriter;
 import java.io.IOException;
 import java.time.Duration;
@@ -30,6 +31,7 @@ public final class MessageBlobs {
         BlobSettings settings = BlobSettings.standard(timeout, timeout.multipliedBy(SILENT_CALLS));
         Blobs blobs = closing.add("blobs", new Blobs(files, replica, settings, sources));
         replication.store().onBlobs(blobs);
+        replication.store().takeCopiesFrom(new PeerCopies(replica, replication.store()::soundCopy, timeout));
         blobs.start();
         raft.prepareJoin(blobs::prefetch);
         raft.prepareRemoval(blobs::needOf);

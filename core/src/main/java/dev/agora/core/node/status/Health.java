@@ -66,7 +66,7 @@ public record Health(Signs signs, WallClock clock) implements Supplier<List<Heal
         Signs signs = new Signs(
                 raft.readiness()::now,
                 replication.store()::damage,
-                blobs::trouble,
+                () -> blobs.trouble().or(replication.store().damagedMessages()::trouble),
                 raft::lag,
                 raft::failure,
                 replication.membership()::view,

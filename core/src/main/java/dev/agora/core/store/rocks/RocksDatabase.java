@@ -1,14 +1,16 @@
 package dev.agora.core.store.rocks;
 
+import dev.agora.core.model.BlobId;
 import dev.agora.core.runtime.OpenFiles;
+import dev.agora.core.store.MessageCopies;
 import dev.agora.core.store.StateReader;
 import dev.agora.core.store.apply.WriteSet;
+import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.Table;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +18,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,16 +33,10 @@ import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.LRUCache;
-import org.rocksdb.LiveFileMetaData;
-import org.rocksdb.MutableColumnFamilyOptions;
-import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.RocksIterator;
-import org.rocksdb.Slice;
 import org.rocksdb.Snapshot;
-import org.rocksdb.SstFileReader;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
 import org.slf4j.Logger;
@@ -60,8 +58,6 @@ final class RocksDatabase {
     /** Bits a key that tell, for one key of a hundred wrongly, that a file may have it. Each delivery asks for keys that are new. */
     private static final double FILTER_BITS = 10;
 
-    private static final double GARBAGE_SHARE = 0.2;
-
     /** Size of each of the two files in which RocksDB reports. By itself it begins a new one only at a start. */
     private static final long REPORT_BYTES = 1024 * 1024;
     /** Rows that only memory and RocksDB's own log hold, of all tables together; a start reads them again. */
@@ -73,7 +69,9 @@ final class RocksDatabase {
     private final RocksDB db;
     private final Map<Table, ColumnFamilyHandle> handles = new EnumMap<>(Table.class);
     private final List<AutoCloseable> owned = new ArrayList<>();
-    private final Rewrite rewrite = new Rewrite();
+    private final Lock writing = new ReentrantLock();
+    private final MessageRepair repair;
+    private final Upkeep upkeep;
     /** Users plus one while open; {@link #CLOSED} when ended. */
     private final AtomicInteger users = new AtomicInteger(1);
 
@@ -102,7 +100,6 @@ final class RocksDatabase {
         }
         owned.add(filter);
         owned.add(cache);
-        owned.add(rewrite);
         List<ColumnFamilyHandle> opened = new ArrayList<>();
         try {
             this.db = RocksDB.open(options, path.toString(), families, opened);
@@ -116,6 +113,9 @@ final class RocksDatabase {
         for (Table table : Table.values()) {
             handles.put(table, opened.get(next++));
         }
+        this.repair = new MessageRepair(db, handle(Table.BLOBS), writing);
+        this.upkeep = new Upkeep(db, handle(Table.BLOBS), repair);
+        owned.add(upkeep);
     }
 
     /** Opens or creates a database. @throws StoreException when it is damaged or cannot be used */
@@ -135,7 +135,7 @@ final class RocksDatabase {
         }
         Snapshot snapshot = db.getSnapshot();
         try (ReadOptions atSnapshot = new ReadOptions().setSnapshot(snapshot)) {
-            return Optional.of(read.apply(new Reader(atSnapshot)));
+            return Optional.of(read.apply(reader(atSnapshot)));
         } finally {
             db.releaseSnapshot(snapshot);
             leave();
@@ -149,6 +149,7 @@ final class RocksDatabase {
 
     /** Stores a write set in one batch. The log is fsynced, so the batch is not: what a crash takes is applied again. */
     void write(WriteSet writes) {
+        writing.lock();
         try (WriteBatch batch = new WriteBatch();
                 WriteOptions unsynced = new WriteOptions()) {
             for (Table table : Table.values()) {
@@ -164,6 +165,8 @@ final class RocksDatabase {
             space.run(() -> db.write(unsynced, batch));
         } catch (RocksDBException failed) {
             throw failure("written", failed);
+        } finally {
+            writing.unlock();
         }
     }
 
@@ -178,76 +181,109 @@ final class RocksDatabase {
 
     /** Writes into tables what only memory and RocksDB's own log hold. */
     void flush() {
-        if (!enter()) {
-            return;
-        }
-        try (FlushOptions waiting = new FlushOptions().setWaitForFlush(true)) {
-            db.flush(waiting, List.copyOf(handles.values()));
-        } catch (RocksDBException failed) {
-            throw failure("written", failed);
-        } finally {
-            leave();
-        }
+        var _ = use("written", false, () -> {
+            try (FlushOptions waiting = new FlushOptions().setWaitForFlush(true)) {
+                db.flush(waiting, List.copyOf(handles.values()));
+            }
+            return true;
+        });
     }
 
-    /**
-     * Has compactions rewrite the oldest files of messages only while a fifth of all their bytes is garbage, and returns whether they do. By itself RocksDB rewrites
-     * a quarter of all mail with each compaction, also when nothing was ever deleted.
-     */
+    /** See {@link Upkeep#weighGarbage}. */
     boolean weighGarbage() {
-        if (!enter()) {
-            return false;
-        }
-        try {
-            ColumnFamilyHandle blobs = handle(Table.BLOBS);
-            boolean isMuch = db.getLongProperty(blobs, "rocksdb.live-blob-file-garbage-size")
-                    > GARBAGE_SHARE * db.getLongProperty(blobs, "rocksdb.live-blob-file-size");
-            if (isMuch != isCollecting) {
-                db.setOptions(
-                        blobs,
-                        MutableColumnFamilyOptions.builder()
-                                .setEnableBlobGarbageCollection(isMuch)
-                                .build());
-                isCollecting = isMuch;
-            }
-            return isMuch;
-        } catch (RocksDBException failed) {
-            throw failure("tuned", failed);
-        } finally {
-            leave();
-        }
+        return use("tuned", false, upkeep::weighGarbage);
     }
 
-    /** Writes all files anew without what was deleted; slow. Returns false when that was cancelled, or the database is known to be damaged. */
+    /** Writes all files anew without what was deleted; slow. Returns false when that was cancelled, or something is damaged. */
     boolean rewrite() {
-        if (damage != null || !enter()) {
+        if (damage != null || repair.unreadable() > 0) {
             return false;
         }
-        try {
-            readAll(); // After a compaction has met damage, RocksDB refuses all writes. A read only tells of it.
-            flush(); // RocksDB's own log goes only when all tables are flushed.
-            return rewrite.run(db, handles.values(), handle(Table.BLOBS), () -> isCollecting);
-        } catch (RocksDBException failed) {
-            throw failure("written anew", failed);
-        } finally {
-            leave();
-        }
+        verify();
+        flush(); // RocksDB's own log goes only when all tables are flushed.
+        return use("written anew", false, () -> upkeep.rewrite(handles.values()));
     }
 
-    private void readAll() {
-        try (ReadOptions uncached = new ReadOptions().setFillCache(false)) {
-            for (Table table : Table.values()) {
-                new Reader(uncached).scanPrefix(table, new byte[0], (_, _) -> !rewrite.isCancelled());
-            }
-        }
-    }
-
-    /** Ends a {@link #rewrite} that is under way, and all later ones. */
+    /** Ends a {@link #rewrite} or {@link #verify} that is under way, and all later ones. */
     void cancelRewrite() {
         if (enter()) {
-            rewrite.cancel();
+            upkeep.cancel();
             leave();
         }
+    }
+
+    /** See {@link Upkeep#check}. @throws StoreException when a table is damaged */
+    void verify() {
+        var _ = use("checked", false, () -> {
+            upkeep.check(this::readMessages);
+            return true;
+        });
+    }
+
+    private void readMessages() {
+        hold().ifPresent(held -> {
+            try {
+                var _ = held.reader.scanMessages(new byte[0], Keys.after(new byte[0]), (_, _) -> !upkeep.isCancelled());
+            } finally {
+                held.release();
+            }
+        });
+    }
+
+    /** See {@link Upkeep#isChecked}. */
+    boolean isChecked() {
+        return upkeep.isChecked();
+    }
+
+    /** See {@link Upkeep#isSound}. */
+    boolean isSound(Path file) {
+        return use("checked", false, () -> upkeep.isSound(file));
+    }
+
+    /** See {@link MessageRepair#soundCopy}. */
+    Optional<byte[]> soundCopy(BlobId blob) {
+        return use("read", Optional.empty(), () -> repair.soundCopy(blob));
+    }
+
+    /** See {@link MessageRepair#takeCopiesFrom}. */
+    void takeCopiesFrom(MessageCopies copies) {
+        repair.takeCopiesFrom(copies);
+    }
+
+    /** See {@link MessageRepair#retry}. */
+    void repairFrom(MessageCopies copies) {
+        var _ = use("repaired", false, () -> {
+            repair.retry(copies);
+            return true;
+        });
+    }
+
+    DamagedMessages damagedMessages() {
+        return new DamagedMessages(repair.repaired(), repair.unreadable());
+    }
+
+    /** Does work as a user of the database; gives {@code whenClosed} when there can be none any more. */
+    private <T> T use(String tried, T whenClosed, Work<T> work) {
+        if (!enter()) {
+            return whenClosed;
+        }
+        try {
+            return work.run();
+        } catch (RocksDBException failed) {
+            throw failure(tried, failed);
+        } finally {
+            leave();
+        }
+    }
+
+    /** Calls of RocksDB. */
+    @FunctionalInterface
+    private interface Work<T> {
+        T run() throws RocksDBException;
+    }
+
+    private RocksReader reader(ReadOptions how) {
+        return new RocksReader(db, this::handle, how, repair, failed -> failure("read", failed));
     }
 
     /** The size of its files. */
@@ -287,7 +323,7 @@ final class RocksDatabase {
 
     private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
     private volatile boolean isClosing;
-    private volatile boolean isCollecting;
+
     private volatile @Nullable String damage; // Set by whoever meets it.
 
     private boolean enter() {
@@ -340,38 +376,6 @@ final class RocksDatabase {
         }
     }
 
-    /**
-     * Reads all tables and compares their checksums; {@link #damage} tells what does not fit. Ends early when the database is closed or the thread is
-     * interrupted. Large messages, which lie in files of their own, are checked when they are read.
-     */
-    void verify() {
-        for (LiveFileMetaData table : tables()) {
-            if (Thread.currentThread().isInterrupted() || !enter()) {
-                return;
-            }
-            try (Options plain = new Options();
-                    SstFileReader reader = new SstFileReader(plain)) {
-                reader.open(table.path() + table.fileName());
-                reader.verifyChecksum();
-            } catch (RocksDBException failed) {
-                var _ = failure("checked", failed); // A table that is gone was merged into another one meanwhile.
-            } finally {
-                leave();
-            }
-        }
-    }
-
-    private List<LiveFileMetaData> tables() {
-        if (!enter()) {
-            return List.of();
-        }
-        try {
-            return db.getLiveFilesMetaData();
-        } finally {
-            leave();
-        }
-    }
-
     /** Why a part of it could not be read any more; empty while all that was asked for could. */
     Optional<String> damage() {
         return Optional.ofNullable(damage);
@@ -402,7 +406,7 @@ final class RocksDatabase {
         private final Snapshot snapshot = db.getSnapshot();
         private final ReadOptions atSnapshot =
                 new ReadOptions().setSnapshot(snapshot).setFillCache(false);
-        private final Reader reader = new Reader(atSnapshot);
+        private final RocksReader reader = reader(atSnapshot);
 
         @Override
         public byte @Nullable [] get(Table table, byte[] key) {
@@ -422,62 +426,6 @@ final class RocksDatabase {
             atSnapshot.close();
             db.releaseSnapshot(snapshot);
             leave();
-        }
-    }
-
-    /** Reads at a snapshot. */
-    private final class Reader implements StateReader {
-        private final ReadOptions options;
-
-        Reader(ReadOptions options) {
-            this.options = options;
-        }
-
-        @Override
-        public byte @Nullable [] get(Table table, byte[] key) {
-            try {
-                return db.get(handle(table), options, key);
-            } catch (RocksDBException failed) {
-                throw failure("read", failed);
-            }
-        }
-
-        @Override
-        public List<byte @Nullable []> getAll(Table table, List<byte[]> keys) {
-            if (keys.isEmpty()) {
-                return List.of(); // RocksDB insists on a key.
-            }
-            if (KeyRun.isRun(keys)) {
-                return KeyRun.read(this, table, keys);
-            }
-            try {
-                List<byte @Nullable []> values = new ArrayList<>(keys.size());
-                values.addAll(db.multiGetAsList(options, Collections.nCopies(keys.size(), handle(table)), keys));
-                // RocksDB's Java API gives null for a damaged row too. Only the read of one row tells them apart.
-                for (int index = 0; index < keys.size(); index++) {
-                    if (values.get(index) == null) {
-                        values.set(index, get(table, keys.get(index)));
-                    }
-                }
-                return values;
-            } catch (RocksDBException failed) {
-                throw failure("read", failed);
-            }
-        }
-
-        @Override
-        public void scan(Table table, byte[] from, byte[] to, RowVisitor visitor) {
-            try (Slice end = new Slice(to);
-                    ReadOptions bounded = new ReadOptions(options).setIterateUpperBound(end);
-                    RocksIterator rows = db.newIterator(handle(table), bounded)) {
-                rows.seek(from);
-                while (rows.isValid() && visitor.row(rows.key(), rows.value())) {
-                    rows.next();
-                }
-                rows.status();
-            } catch (RocksDBException failed) {
-                throw failure("read", failed);
-            }
         }
     }
 }

@@ -1,6 +1,7 @@
 package dev.agora.core.store.rocks;
 
 import dev.agora.core.model.AccountId;
+import dev.agora.core.model.BlobId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.OperationId;
 import dev.agora.core.model.Position;
@@ -11,6 +12,7 @@ import dev.agora.core.store.AppliedIndex;
 import dev.agora.core.store.BlobListener;
 import dev.agora.core.store.ChangeListener;
 import dev.agora.core.store.MailReads;
+import dev.agora.core.store.MessageCopies;
 import dev.agora.core.store.StateReader;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.StoreClosedException;
@@ -33,7 +35,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +52,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class RocksStore implements Store, LogApplier, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(RocksStore.class);
-    private static final byte FORMAT_VERSION = 2;
 
     private final StoreDirectory directory;
     private final LogFormats formats;
@@ -71,19 +71,26 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
 
     /** Published to the applying thread. */
     private volatile BlobListener blobs = BlobListener.NONE;
+    /** Published to the applying thread and the check. */
+    private volatile MessageCopies copies = MessageCopies.NONE;
+
     /** Why the copy that was to replace the state cannot be read; set by {@link #install}. */
     private volatile @Nullable String damagedCopy;
 
     /** The latest pin, null before the first; published to the applying thread. */
     private volatile @Nullable Pin pin;
 
-    /** Whether the files were written anew since the last checkpoint; published to all threads. */
+    /** Whether the files were written anew or repaired since the last checkpoint; published to all threads. */
     private volatile boolean isRewritten;
 
     private boolean isClosed;
 
     private RocksStore(
-            StoreDirectory directory, Opened opened, SpaceWait space, LogFormats formats, ChangeListener listener) {
+            StoreDirectory directory,
+            OpenedDatabase opened,
+            SpaceWait space,
+            LogFormats formats,
+            ChangeListener listener) {
         this.directory = directory;
         this.formats = formats;
         this.database = opened.database();
@@ -106,7 +113,7 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
      * @throws StoreException with both formats and the remedy
      */
     public static void requireReadable(Path root) throws IOException {
-        StoreDirectory.requireFormat(root, FORMAT_VERSION);
+        StoreDirectory.requireFormat(root, OpenedDatabase.FORMAT_VERSION);
     }
 
     /**
@@ -115,10 +122,10 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
      * @throws StoreException when another process uses it, it is damaged, or of a later version
      */
     public static RocksStore open(Path root, LogFormats formats, ChangeListener listener) {
-        StoreDirectory directory = StoreDirectory.open(root, FORMAT_VERSION);
+        StoreDirectory directory = StoreDirectory.open(root, OpenedDatabase.FORMAT_VERSION);
         try {
             SpaceWait space = new SpaceWait();
-            Opened opened = openChecked(directory.database(), space, formats);
+            OpenedDatabase opened = OpenedDatabase.open(directory.database(), space, formats);
             RocksStore store = new RocksStore(directory, opened, space, formats, listener);
             log.info("store opened in {} at entry {}", root, store.applied.index());
             return store;
@@ -180,9 +187,39 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
         return applied;
     }
 
-    /** Lets compactions give back the space of deleted messages while that is much, see {@link RocksDatabase#weighGarbage}. */
-    boolean weighGarbage() {
-        return database.weighGarbage();
+    /** Repairs damaged messages from {@code others} from now on. */
+    public void takeCopiesFrom(MessageCopies others) {
+        copies = others;
+        database.takeCopiesFrom(others);
+    }
+
+    /** The bytes of a small message for another store; empty unless they are sound here. */
+    public Optional<byte[]> soundCopy(BlobId blob) {
+        return database.soundCopy(blob);
+    }
+
+    /** Replaces the messages that are known to be unreadable, as far as {@code source} has them. */
+    public void repairFrom(MessageCopies source) {
+        database.repairFrom(source);
+    }
+
+    /** Does not block. */
+    public DamagedMessages damagedMessages() {
+        return database.damagedMessages();
+    }
+
+    /** Whether a file that {@link #copyTo} wrote has no damaged message, not even a deleted one. @throws StoreException when it is a damaged table */
+    public boolean isSound(Path file) {
+        return database.isSound(file);
+    }
+
+    /** Asks again for unreadable messages, checks a state that is new or was repaired, and weighs the garbage. */
+    void lookAfter() {
+        repairFrom(copies);
+        if (!database.isChecked() && damage().isEmpty()) {
+            verify();
+        }
+        var _ = database.weighGarbage();
     }
 
     /** The size of its files. */
@@ -209,9 +246,16 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
         return isRewritten;
     }
 
-    /** Reads the whole store, so that damage is known while other nodes can mend it; slow, and it ends when the thread is interrupted. */
-    void verify() {
+    /**
+     * Reads the whole store, so that damage is known while other nodes can mend it; slow, and it ends when the thread is interrupted.
+     *
+     * @throws StoreException when a table is damaged
+     */
+    public void verify() {
         database.verify();
+        if (damagedMessages().repaired() > 0) {
+            isRewritten = true; // New nodes are not to get the damage with the last checkpoint.
+        }
     }
 
     @Override
@@ -358,9 +402,9 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
     public void install(Path source) throws IOException {
         directory.replaceBy(source);
         RocksDatabase before = database;
-        Opened opened;
+        OpenedDatabase opened;
         try {
-            opened = openChecked(directory.database(), space, formats);
+            opened = OpenedDatabase.open(directory.database(), space, formats);
         } catch (StoreException failed) {
             if (failed.isDamaged()) {
                 damagedCopy = failed.getMessage();
@@ -368,6 +412,7 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
             throw failed;
         }
         database = opened.database();
+        database.takeCopiesFrom(copies);
         before.close();
         directory.removeOthers();
         next = opened.history();
@@ -418,59 +463,6 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
     private void moved(AccountId account, java.util.Set<ChangeType> types, Position position) {
         waiters.advance(account, position);
         listener.changed(account, types, position);
-    }
-
-    /** An open database with its last applied entry and its history. */
-    private record Opened(RocksDatabase database, AppliedEntry applied, History history) {}
-
-    /** Opens a database of this version; one that is damaged where its first rows lie is closed again. */
-    private static Opened openChecked(Path path, SpaceWait space, LogFormats formats) {
-        RocksDatabase database = RocksDatabase.open(path, space);
-        try {
-            requireFormats(database, path, formats);
-            AppliedEntry applied = readApplied(database);
-            return new Opened(database, applied, readHistory(database, applied.index()));
-        } catch (RuntimeException failed) {
-            database.close();
-            throw failed;
-        }
-    }
-
-    private static void requireFormats(RocksDatabase database, Path path, LogFormats formats) {
-        byte[] format = database.tryRead(state -> Optional.ofNullable(state.get(Table.META, Keys.FORMAT)))
-                .flatMap(Function.identity())
-                .orElse(new byte[0]);
-        if (format.length == 0) {
-            database.put(Table.META, Keys.FORMAT, new byte[] {FORMAT_VERSION});
-        } else if (format[0] != FORMAT_VERSION) {
-            throw StoreDirectory.foreignFormat(path, format[0], FORMAT_VERSION);
-        }
-        int logFormat = database.tryRead(state -> Optional.of(new MailReads(state).logFormat()))
-                .flatMap(Function.identity())
-                .orElse(LogFormats.FIRST);
-        if (logFormat > formats.highest()) {
-            throw new StoreException(formats.refusal(logFormat) + " (the store is " + path + ")", null);
-        }
-    }
-
-    private static AppliedEntry readApplied(RocksDatabase database) {
-        return database.tryRead(state -> Optional.ofNullable(state.get(Table.META, Keys.APPLIED)))
-                .flatMap(Function.identity())
-                .map(ByteBuffer::wrap)
-                .map(bytes -> new AppliedEntry(bytes.getLong(), bytes.getLong()))
-                .orElse(new AppliedEntry(0, 0));
-    }
-
-    private static History readHistory(RocksDatabase database, long lastIndex) {
-        List<History.Run> runs = new ArrayList<>();
-        var _ = database.tryRead(state -> {
-            state.scanPrefix(Table.RUNS, new byte[0], (key, row) -> {
-                ByteBuffer value = ByteBuffer.wrap(row);
-                return runs.add(new History.Run(Keys.number(key), value.getLong(), value.getLong()));
-            });
-            return runs;
-        });
-        return new History(runs, lastIndex);
     }
 
     private static byte[] encode(AppliedEntry at) {

@@ -2,15 +2,18 @@ package dev.agora.core.store.rocks;
 
 import dev.agora.core.runtime.Lane;
 import java.time.Duration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Reads the whole store soon after each start and then each week. Disks lose bits where nobody looks; found early, the node takes a copy of the others' data,
- * and found late, the others may have lost some too. Also has the store weigh its garbage.
+ * Reads the whole store soon after each start, after it was copied from another node, and then each week. Disks lose bits where nobody looks: found early, they
+ * are taken from the other nodes, and found late, those may have lost some too.
  */
 public final class StoreCheck implements AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(StoreCheck.class);
     private static final Duration FIRST = Duration.ofSeconds(10);
     private static final Duration EACH = Duration.ofDays(7);
-    private static final Duration BETWEEN_WEIGHINGS = Duration.ofMinutes(1);
+    private static final Duration BETWEEN_LOOKS = Duration.ofMinutes(1);
 
     private final Lane lane = new Lane("store-check");
 
@@ -19,10 +22,18 @@ public final class StoreCheck implements AutoCloseable {
     /** Begins to check a store, on a thread of its own. */
     public static StoreCheck start(RocksStore store) {
         StoreCheck check = new StoreCheck();
-        check.lane.after(FIRST, store::verify);
-        check.lane.every(EACH, store::verify);
-        check.lane.every(BETWEEN_WEIGHINGS, store::weighGarbage);
+        check.lane.after(FIRST, () -> attempt(store::lookAfter));
+        check.lane.every(BETWEEN_LOOKS, () -> attempt(store::lookAfter));
+        check.lane.every(EACH, () -> attempt(store::verify));
         return check;
+    }
+
+    private static void attempt(Runnable task) {
+        try {
+            task.run();
+        } catch (StoreException failed) {
+            log.warn("a check of the store ended early: {}", failed.getMessage());
+        }
     }
 
     @Override

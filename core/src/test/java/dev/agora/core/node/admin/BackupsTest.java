@@ -4,52 +4,31 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import dev.agora.core.admin.AdminServer;
-import dev.agora.core.admin.AdminServers;
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.certificate.KeyedChain;
 import dev.agora.core.certificate.StoredCertificates;
 import dev.agora.core.crypto.ClusterKey;
 import dev.agora.core.crypto.KeyRing;
 import dev.agora.core.crypto.SecretSealer;
-import dev.agora.core.crypto.SelfSigned;
 import dev.agora.core.crypto.TestKeys;
-import dev.agora.core.mail.SingleNodeMail;
-import dev.agora.core.model.AccountId;
-import dev.agora.core.model.ClusterId;
-import dev.agora.core.model.EmailId;
-import dev.agora.core.model.Ids;
 import dev.agora.core.node.CommandLine;
 import dev.agora.core.node.keys.StoreSecret;
-import dev.agora.core.node.keys.StoreSecretTest;
-import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.WallClock;
-import dev.agora.core.security.AccessTokens;
 import dev.agora.core.security.AccessTokens.Use;
 import dev.agora.core.security.Authenticator.LoginOutcome;
 import dev.agora.core.store.command.Command;
-import dev.agora.core.store.row.StoredAccount;
-import dev.agora.core.store.row.StoredEmail;
-import dev.agora.core.store.row.StoredMailbox;
-import dev.agora.spi.TlsMaterial;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code agora backup} and {@code agora restore}, from the command line to the store and back. */
 class BackupsTest {
-    private static final String ANN = "ann@example.org";
+    private static final String ANN = BackupNode.ANN;
     private static final String KEY = "a key that many nodes have";
 
     @TempDir
@@ -57,120 +36,11 @@ class BackupsTest {
 
     private final CommandLine command = new CommandLine();
 
-    /** A node with its socket in a folder of its name. */
-    private final class Node implements AutoCloseable {
-        private final SingleNodeMail mail;
-        private final AdminServer server;
-        private final StoredCertificates certificates;
-        private final AccessTokens tokens;
-        private final AtomicInteger resyncs = new AtomicInteger();
-
-        Node(String name, long cluster, String key) throws Exception {
-            Path data = Files.createDirectories(home.resolve("data").resolve(name));
-            mail = new SingleNodeMail(data);
-            StoreSecret secret = secret(KeyRing.of(TestKeys.named(key)));
-            SecretSealer sealer = secret.secrets(mail.store);
-            certificates = new StoredCertificates(mail.store, mail.writer, sealer, WallClock.system());
-            tokens = new AccessTokens(sealer, mail.accounts, WallClock.system());
-            Imports imports =
-                    new Imports(data, mail.store, mail.writer, mail.log, mail.bodies, resyncs::incrementAndGet);
-            Backups backups = new Backups(
-                    data,
-                    new Backups.Parts(
-                            mail.store,
-                            mail.writer,
-                            mail.bodies,
-                            secret,
-                            WallClock.system(),
-                            () -> Optional.of(new ClusterId(0, cluster)),
-                            imports));
-            server = AdminServer.start(
-                    data,
-                    new AdminServer.Commands(
-                            Map.of(),
-                            Map.of(),
-                            Map.of("x:Backup/create", backups::give, "x:Backup/restore", backups::take)),
-                    AdminServers.NO_TRAIL);
-        }
-
-        void deliver(String text) {
-            mail.deliver(ANN, text);
-        }
-
-        void certify(String name, int daysAgo) throws IOException {
-            WallClock then = () -> WallClock.system().instant().minus(Duration.ofDays(daysAgo));
-            TlsMaterial made = SelfSigned.certificate(List.of(name), then, RandomSource.seeded(5));
-            certificates.put(KeyedChain.of(made.chainPem(), made.privateKeyPem()));
-        }
-
-        List<KeyedChain> chains() {
-            return certificates.all().stream()
-                    .map(stored -> stored.chain().orElseThrow())
-                    .toList();
-        }
-
-        String token() {
-            var ann = (LoginOutcome.Accepted) mail.accounts.vouch(ANN);
-            return tokens.issue(ann.account(), ann.credential(), Use.PROGRAM, Duration.ofDays(1));
-        }
-
-        StoredAccount account() {
-            return mail.store.read(reads -> reads.account(ANN)).orElseThrow();
-        }
-
-        List<String> messages() {
-            AccountId id = account().id();
-            return mail.store.read(reads -> reads.messages(id).from(new EmailId(1), 1000)).stream()
-                    .map(BackupsTest::text)
-                    .sorted()
-                    .toList();
-        }
-
-        /** Ann's ids as clients know them. */
-        List<String> ids() {
-            AccountId id = account().id();
-            List<String> ids = new ArrayList<>(List.of(Ids.of(id)));
-            mail.store.read(reads -> reads.mailboxes(id)).forEach(mailbox -> ids.add(Ids.of(mailbox.id())));
-            mail.store
-                    .read(reads -> reads.messages(id).from(new EmailId(1), 1000))
-                    .forEach(email -> ids.addAll(List.of(Ids.of(email.id()), Ids.of(email.thread()))));
-            return ids;
-        }
-
-        List<String> mailboxes() {
-            AccountId id = account().id();
-            return mail.store.read(reads -> reads.mailboxes(id)).stream()
-                    .map(BackupsTest::text)
-                    .sorted()
-                    .toList();
-        }
-
-        @Override
-        public void close() {
-            server.close();
-            mail.close();
-        }
-    }
-
-    private StoreSecret secret(KeyRing ring) throws IOException {
-        return StoreSecretTest.secret(ring, true, home, RandomSource.secure());
-    }
-
-    private static String text(StoredEmail email) {
-        return email.content().blob() + " " + email.content().received() + " " + email.keywords() + " "
-                + new String(email.content().header(), StandardCharsets.UTF_8);
-    }
-
-    private static String text(StoredMailbox mailbox) {
-        return mailbox.name() + " " + mailbox.role() + " " + mailbox.isSubscribed() + " "
-                + mailbox.totals().messages();
-    }
-
     private int run(String... arguments) {
         return command.run(home, arguments);
     }
 
-    private void fill(Node node) throws IOException {
+    private void fill(BackupNode node) throws IOException {
         node.certify("mail.example.org", 10);
         node.mail.write(new Command.CreateAccount(ANN, "hash"));
         node.mail.write(new Command.SetAlias(ANN, "info@example.org", true));
@@ -182,8 +52,8 @@ class BackupsTest {
 
     @Test
     void givesAnEmptyClusterEverythingBack() throws Exception {
-        try (Node source = new Node("source", 1, KEY);
-                Node target = new Node("target", 2, KEY)) {
+        try (BackupNode source = new BackupNode(home, "source", 1, KEY);
+                BackupNode target = new BackupNode(home, "target", 2, KEY)) {
             fill(source);
             assertThat(run("backup", "saved", "--data.path=data/source"))
                     .as(command.err())
@@ -212,9 +82,9 @@ class BackupsTest {
 
     @Test
     void givesNoIdAgainThatClientsMayRemember() throws Exception {
-        try (Node source = new Node("source", 1, KEY);
-                Node first = new Node("first", 2, KEY);
-                Node second = new Node("second", 3, KEY)) {
+        try (BackupNode source = new BackupNode(home, "source", 1, KEY);
+                BackupNode first = new BackupNode(home, "first", 2, KEY);
+                BackupNode second = new BackupNode(home, "second", 3, KEY)) {
             fill(source);
             assertThat(run("backup", "saved", "--data.path=data/source")).isZero();
             source.deliver("after the backup");
@@ -230,8 +100,8 @@ class BackupsTest {
 
     @Test
     void refusesTokensFromBeforeTheRestore() throws Exception {
-        try (Node source = new Node("source", 1, KEY);
-                Node target = new Node("target", 2, KEY)) {
+        try (BackupNode source = new BackupNode(home, "source", 1, KEY);
+                BackupNode target = new BackupNode(home, "target", 2, KEY)) {
             fill(source);
             String token = source.token();
             assertThat(run("backup", "saved", "--data.path=data/source")).isZero();
@@ -246,8 +116,8 @@ class BackupsTest {
 
     @Test
     void givesMergedMailNoIdOfTheOtherCluster() throws Exception {
-        try (Node source = new Node("source", 1, KEY);
-                Node target = new Node("target", 2, KEY)) {
+        try (BackupNode source = new BackupNode(home, "source", 1, KEY);
+                BackupNode target = new BackupNode(home, "target", 2, KEY)) {
             fill(source);
             target.mail.write(new Command.CreateAccount(ANN, "hash"));
             List<String> own = target.ids();
@@ -266,7 +136,7 @@ class BackupsTest {
 
     @Test
     void copiesOnlyNewLargeMessagesAndFindsDamage() throws Exception {
-        try (Node source = new Node("source", 1, KEY)) {
+        try (BackupNode source = new BackupNode(home, "source", 1, KEY)) {
             fill(source);
             assertThat(run("backup", "saved")).isZero();
             source.deliver("y".repeat(100_000));
@@ -305,8 +175,8 @@ class BackupsTest {
 
     @Test
     void refusesTheBackupOfAClusterWithAnotherKey() throws Exception {
-        try (Node source = new Node("source", 1, KEY);
-                Node target = new Node("target", 2, "another key that is long enough")) {
+        try (BackupNode source = new BackupNode(home, "source", 1, KEY);
+                BackupNode target = new BackupNode(home, "target", 2, "another key that is long enough")) {
             fill(source);
             assertThat(run("backup", "saved", "--data.path=data/source")).isZero();
 
@@ -320,12 +190,14 @@ class BackupsTest {
 
     @Test
     void opensOlderCertificatesOnANodeThatHasOnlyTheNewKey() throws Exception {
-        try (Node source = new Node("source", 1, KEY);
-                Node target = new Node("target", 2, "the next key")) {
+        try (BackupNode source = new BackupNode(home, "source", 1, KEY);
+                BackupNode target = new BackupNode(home, "target", 2, "the next key")) {
             fill(source);
             assertThat(run("backup", "saved", "--data.path=data/source")).isZero();
             ClusterKey next = TestKeys.named("the next key");
-            byte[] former = secret(KeyRing.of(TestKeys.named(KEY)).add(next)).sealFormer(target.mail.store, next);
+            byte[] former = BackupNode.secret(
+                            home, KeyRing.of(TestKeys.named(KEY)).add(next))
+                    .sealFormer(target.mail.store, next);
             target.mail.write(new Command.PutSetting(StoreSecret.FORMER, former));
 
             assertThat(run("restore", "saved", "--data.path=data/target"))
@@ -338,8 +210,8 @@ class BackupsTest {
 
     @Test
     void passesOverOlderExpiredAndUnreadableCertificates() throws Exception {
-        try (Node source = new Node("source", 1, KEY);
-                Node target = new Node("target", 2, KEY)) {
+        try (BackupNode source = new BackupNode(home, "source", 1, KEY);
+                BackupNode target = new BackupNode(home, "target", 2, KEY)) {
             source.certify("mail.example.org", 10);
             source.certify("expired.example.org", 400);
             target.certify("mail.example.org", 0);
@@ -350,7 +222,8 @@ class BackupsTest {
 
             assertThat(target.chains()).isEqualTo(renewed);
 
-            SecretSealer lost = secret(KeyRing.of(TestKeys.named("lost"))).secrets(source.mail.store);
+            SecretSealer lost =
+                    BackupNode.secret(home, KeyRing.of(TestKeys.named("lost"))).secrets(source.mail.store);
             new StoredCertificates(source.mail.store, source.mail.writer, lost, WallClock.system())
                     .put(renewed.getFirst());
             source.certify("imap.example.org", 10);
@@ -363,7 +236,7 @@ class BackupsTest {
 
     @Test
     void bringsRecentMailBackToItsOwnEmptiedCluster() throws Exception {
-        try (Node node = new Node("source", 1, KEY)) {
+        try (BackupNode node = new BackupNode(home, "source", 1, KEY)) {
             fill(node);
             List<String> before = node.messages();
             assertThat(run("backup", "saved")).isZero();
@@ -379,8 +252,8 @@ class BackupsTest {
 
     @Test
     void bringsMailBackWhoseRestoredAccountWasDeleted() throws Exception {
-        try (Node source = new Node("source", 1, KEY);
-                Node target = new Node("target", 2, KEY)) {
+        try (BackupNode source = new BackupNode(home, "source", 1, KEY);
+                BackupNode target = new BackupNode(home, "target", 2, KEY)) {
             fill(source);
             assertThat(run("backup", "saved", "--data.path=data/source")).isZero();
             assertThat(run("restore", "saved", "--data.path=data/target")).isZero();
@@ -400,7 +273,7 @@ class BackupsTest {
 
     @Test
     void saysThatItsOwnClusterGetsNothingDeletedBack() throws Exception {
-        try (Node node = new Node("source", 1, KEY)) {
+        try (BackupNode node = new BackupNode(home, "source", 1, KEY)) {
             fill(node);
             assertThat(run("backup", "saved")).isZero();
 
@@ -412,8 +285,8 @@ class BackupsTest {
 
     @Test
     void keepsTheBackupOfAnotherCluster() throws Exception {
-        try (Node source = new Node("source", 1, KEY);
-                Node _ = new Node("empty", 2, KEY)) {
+        try (BackupNode source = new BackupNode(home, "source", 1, KEY);
+                BackupNode _ = new BackupNode(home, "empty", 2, KEY)) {
             fill(source);
             assertThat(run("backup", "saved", "--data.path=data/source")).isZero();
 
@@ -426,8 +299,8 @@ class BackupsTest {
 
     @Test
     void restoresAllButDamagedLargeMessagesAndNamesThem() throws Exception {
-        try (Node source = new Node("source", 1, KEY);
-                Node target = new Node("target", 2, KEY)) {
+        try (BackupNode source = new BackupNode(home, "source", 1, KEY);
+                BackupNode target = new BackupNode(home, "target", 2, KEY)) {
             fill(source);
             source.deliver("y".repeat(100_000));
             source.deliver("z".repeat(100_000));
@@ -444,7 +317,7 @@ class BackupsTest {
 
     @Test
     void keepsInTheBackupWhatTheClusterHasLost() throws Exception {
-        try (Node source = new Node("source", 1, KEY)) {
+        try (BackupNode source = new BackupNode(home, "source", 1, KEY)) {
             fill(source);
             assertThat(run("backup", "saved")).isZero();
             Path saved = blobs().getFirst();
@@ -454,7 +327,7 @@ class BackupsTest {
             assertThat(run("backup", "saved")).as(command.err()).isZero();
             assertThat(run("backup", "other")).isEqualTo(ExitCode.FAILURE);
 
-            assertThat(command.err()).contains("1 large messages are lost or damaged");
+            assertThat(command.err()).contains("1 messages are lost or damaged");
             assertThat(saved).isNotEmptyFile();
             assertThat(run("backup", "verify", "other")).isZero();
         }
@@ -462,7 +335,7 @@ class BackupsTest {
 
     @Test
     void saysWhyTheFilesOfABackupDidNotArrive() throws Exception {
-        try (Node node = new Node("source", 1, KEY)) {
+        try (BackupNode node = new BackupNode(home, "source", 1, KEY)) {
             fill(node);
             node.deliver("more than the socket holds ".repeat(30_000));
             assertThat(run("backup", "saved")).isZero();

@@ -7,6 +7,7 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.model.Sha256;
 import dev.agora.core.raft.log.LogApplier;
 import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.raft.log.ReplicatedLog;
@@ -15,6 +16,7 @@ import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.runtime.WallClock;
+import dev.agora.core.store.MessageCopies;
 import dev.agora.core.store.blob.BlobCodec.Chunk;
 import dev.agora.core.store.blob.BlobCodec.WriteState;
 import dev.agora.core.store.command.Body;
@@ -101,6 +103,20 @@ class BlobsTest {
         nodes.get(2).name(blob(bytes));
         wire.cut.clear();
         assertThat(nodes.get(2).blobs.open(blob(bytes))).contains(ByteBuffer.wrap(bytes));
+    }
+
+    @Test
+    void takesASmallMessageFromTheNodeWhoseCopyFitsItsDigest() {
+        byte[] small = {1, 2, 3};
+        BlobId blob = BlobId.of(Sha256.of(small));
+        MessageCopies others = new PeerCopies(nodes.get(0).replica, MessageCopies.NONE, PATIENCE);
+        var _ = new PeerCopies(nodes.get(1).replica, _ -> Optional.of(new byte[] {1, 2, 4}), PATIENCE);
+        var _ = new PeerCopies(nodes.get(2).replica, _ -> Optional.of(small), PATIENCE);
+
+        assertThat(others.find(blob))
+                .hasValueSatisfying(found -> assertThat(found).isEqualTo(small));
+        wire.cut.add(new NodeId(3));
+        assertThat(others.find(blob)).isEmpty();
     }
 
     @Test
@@ -368,6 +384,7 @@ class BlobsTest {
         private final RocksStore store;
         private final BlobFiles files;
         private final OperationWriter writer;
+        private final Blobs.Replica replica;
         private final Blobs blobs;
 
         Node(NodeId self, Duration callTimeout, Duration silence) throws IOException {
@@ -383,9 +400,10 @@ class BlobsTest {
                     Duration.ofHours(1),
                     Duration.ofHours(1),
                     Duration.ofHours(1));
+            this.replica = new Blobs.Replica(self, store, store, this, wire.of(self), writer);
             this.blobs = new Blobs(
                     files,
-                    new Blobs.Replica(self, store, store, this, wire.of(self), writer),
+                    replica,
                     settings,
                     new Sources(WallClock.system(), Ticker.system(), RandomSource.seeded(self.value())));
             store.onBlobs(blobs);

@@ -8,7 +8,6 @@ import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.Table;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,8 +17,6 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** When the files of messages are rewritten, and that many rows read at once are those read one by one. */
 class RocksDatabaseTest {
@@ -30,6 +27,7 @@ class RocksDatabaseTest {
         RocksDatabase database = RocksDatabase.open(folder, new SpaceWait());
         try {
             write(database, 100);
+            database.verify();
             assertThat(database.weighGarbage()).isFalse();
 
             for (int time = 0; time < 3; time++) {
@@ -64,31 +62,12 @@ class RocksDatabaseTest {
         }
     }
 
-    /** A compaction that meets damage makes RocksDB refuse all writes, and a node without peers would take no more mail. */
     @Test
-    void rewritesNothingAndGoesOnWhenAMessageIsDamaged(@TempDir Path folder) throws IOException {
-        RocksDatabase database = RocksDatabase.open(folder, new SpaceWait());
-        write(database, 3);
-        try {
-            damage(folder, "*.blob", 15_000);
-
-            assertThatThrownBy(database::rewrite).isInstanceOf(StoreException.class);
-
-            write(database, 1);
-            assertThat(database.damage()).isPresent();
-            assertThat(database.rewrite()).isFalse();
-        } finally {
-            database.close();
-        }
-    }
-
-    @ParameterizedTest
-    @ValueSource(strings = {"*.sst", "*.blob"})
-    void takesNoDamagedRowAmongManyForAnAbsentOne(String kind, @TempDir Path folder) throws IOException {
+    void takesNoDamagedRowAmongManyForAnAbsentOne(@TempDir Path folder) throws IOException {
         RocksDatabase database = RocksDatabase.open(folder, new SpaceWait());
         try {
             write(database, 10);
-            damage(folder, kind, 100);
+            Damage.flip(Damage.largest(folder, ".sst"), 100);
             List<byte[]> keys = List.of(Keys.number(0), Keys.number(7));
 
             assertThatThrownBy(() -> database.tryRead(state -> state.getAll(Table.BLOBS, keys)))
@@ -130,15 +109,6 @@ class RocksDatabaseTest {
             assertThat(runs).as("lists that were read by a scan").isBetween(200, 400);
         } finally {
             database.close();
-        }
-    }
-
-    private static void damage(Path folder, String kind, int offset) throws IOException {
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, kind)) {
-            Path file = files.iterator().next();
-            byte[] octets = Files.readAllBytes(file);
-            octets[offset]++;
-            Files.write(file, octets);
         }
     }
 

@@ -138,7 +138,7 @@ class RocksStoreTest {
             assertThat(store.damage()).isEmpty();
 
             flipAByteOfEachTable(directory.resolve("store"));
-            store.verify();
+            assertThatThrownBy(store::verify).isInstanceOf(StoreException.class);
 
             assertThat(store.damage()).isPresent();
         }

@@ -1,0 +1,154 @@
+package dev.agora.core.store.rocks;
+
+import dev.agora.core.model.BlobId;
+import dev.agora.core.store.StateReader;
+import dev.agora.core.store.row.Keys;
+import dev.agora.core.store.row.Table;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+import org.rocksdb.Slice;
+
+/**
+ * Reads the rows of a database as of one moment. A damaged message is repaired on the way; without a sound copy it is read as absent, so that the others can be
+ * read. All other damage fails the read. Confined to one read.
+ */
+final class RocksReader implements StateReader {
+    private final RocksDB db;
+    private final Function<Table, ColumnFamilyHandle> handles;
+    private final ReadOptions options;
+    private final MessageRepair repair;
+    private final Function<RocksDBException, StoreException> failure;
+
+    RocksReader(
+            RocksDB db,
+            Function<Table, ColumnFamilyHandle> handles,
+            ReadOptions options,
+            MessageRepair repair,
+            Function<RocksDBException, StoreException> failure) {
+        this.db = db;
+        this.handles = handles;
+        this.options = options;
+        this.repair = repair;
+        this.failure = failure;
+    }
+
+    @Override
+    public byte @Nullable [] get(Table table, byte[] key) {
+        try {
+            return db.get(handles.apply(table), options, key);
+        } catch (RocksDBException failed) {
+            if (table == Table.BLOBS && repair.concerns(failed)) {
+                return repaired(key);
+            }
+            throw failure.apply(failed);
+        }
+    }
+
+    private byte @Nullable [] repaired(byte[] key) {
+        try {
+            return repair.repair(key);
+        } catch (RocksDBException failed) {
+            throw failure.apply(failed);
+        }
+    }
+
+    @Override
+    public List<byte @Nullable []> getAll(Table table, List<byte[]> keys) {
+        if (keys.isEmpty()) {
+            return List.of(); // RocksDB insists on a key.
+        }
+        if (KeyRun.isRun(keys)) {
+            return KeyRun.read(this, table, keys);
+        }
+        try {
+            List<byte @Nullable []> values = new ArrayList<>(keys.size());
+            values.addAll(db.multiGetAsList(options, Collections.nCopies(keys.size(), handles.apply(table)), keys));
+            // RocksDB's Java API gives null for a damaged row too. Only the read of one row tells them apart.
+            for (int index = 0; index < keys.size(); index++) {
+                if (values.get(index) == null) {
+                    values.set(index, get(table, keys.get(index)));
+                }
+            }
+            return values;
+        } catch (RocksDBException failed) {
+            throw failure.apply(failed);
+        }
+    }
+
+    @Override
+    public void scan(Table table, byte[] from, byte[] to, RowVisitor visitor) {
+        if (table == Table.BLOBS) {
+            int unreadable = scanMessages(from, to, visitor);
+            if (unreadable > 0) {
+                throw new StoreException(DamagedMessages.words(unreadable), null);
+            }
+            return;
+        }
+        try {
+            iterate(table, from, to, visitor);
+        } catch (RocksDBException failed) {
+            throw failure.apply(failed);
+        }
+    }
+
+    /** Scans the bytes of messages, and returns how many it had to leave out. Ends early when the thread is interrupted at one of those. */
+    int scanMessages(byte[] from, byte[] to, RowVisitor visitor) {
+        byte[][] next = {from};
+        int unreadable = 0;
+        while (unreadable == 0 || !Thread.currentThread().isInterrupted()) {
+            try {
+                iterate(Table.BLOBS, next[0], to, (key, value) -> {
+                    next[0] = Keys.after(key);
+                    return visitor.row(key, value);
+                });
+                break;
+            } catch (RocksDBException failed) {
+                byte[] key = (repair.concerns(failed) ? firstMessage(next[0], to) : Optional.<byte[]>empty())
+                        .orElseThrow(() -> failure.apply(failed));
+                next[0] = Keys.after(key);
+                byte[] value = get(Table.BLOBS, key);
+                if (value == null) {
+                    unreadable++;
+                } else if (!visitor.row(key, value)) {
+                    break;
+                }
+            }
+        }
+        return unreadable;
+    }
+
+    /** An iterator that fails does not tell at which key. The table of uses has the same digests, and those of large messages. */
+    private Optional<byte[]> firstMessage(byte[] from, byte[] to) {
+        List<byte[]> first = new ArrayList<>();
+        scan(Table.BLOB_USES, from, to, (use, _) -> {
+            byte[] key = Arrays.copyOf(use, BlobId.BYTES);
+            if (get(Table.LARGE_BLOBS, key) == null) {
+                first.add(key);
+            }
+            return first.isEmpty();
+        });
+        return first.stream().findFirst();
+    }
+
+    private void iterate(Table table, byte[] from, byte[] to, RowVisitor visitor) throws RocksDBException {
+        try (Slice end = new Slice(to);
+                ReadOptions bounded = new ReadOptions(options).setIterateUpperBound(end);
+                RocksIterator rows = db.newIterator(handles.apply(table), bounded)) {
+            rows.seek(from);
+            while (rows.isValid() && visitor.row(rows.key(), rows.value())) {
+                rows.next();
+            }
+            rows.status();
+        }
+    }
+}

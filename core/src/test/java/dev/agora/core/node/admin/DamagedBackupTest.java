@@ -1,0 +1,121 @@
+package dev.agora.core.node.admin;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.agora.core.bootstrap.terminal.ExitCode;
+import dev.agora.core.mail.MessageRead;
+import dev.agora.core.mail.MessageRow;
+import dev.agora.core.model.AccountId;
+import dev.agora.core.model.BlobId;
+import dev.agora.core.model.EmailId;
+import dev.agora.core.node.CommandLine;
+import dev.agora.core.store.command.Command;
+import dev.agora.core.store.rocks.Damage;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code agora backup} and {@code agora restore} on a node whose disk has flipped a bit. */
+class DamagedBackupTest {
+    private static final String KEY = "a key that many nodes have";
+    private static final String SOURCE = "--data.path=data/source";
+
+    @TempDir
+    private Path home = Path.of("");
+
+    private final CommandLine command = new CommandLine();
+    private BackupNode source;
+
+    @BeforeEach
+    void backUpThreeMessages() throws Exception {
+        source = new BackupNode(home, "source", 1, KEY);
+        source.mail.write(new Command.CreateAccount(BackupNode.ANN, "hash"));
+        List.of("a", "b", "c").forEach(letter -> source.deliver(letter.repeat(10_000)));
+        assertThat(run("backup", "former", SOURCE)).isZero();
+    }
+
+    @AfterEach
+    void close() {
+        source.close();
+    }
+
+    @Test
+    void keepsTheFormerBackupAndRepairsFromIt() throws IOException {
+        damage(".blob");
+
+        assertThat(run("backup", "former", SOURCE)).isEqualTo(ExitCode.FAILURE);
+        assertThat(command.err()).contains("the former backup may have them", "is as it was");
+        assertThat(readAll())
+                .filteredOn(MessageRead.Unavailable.class::isInstance)
+                .hasSize(1);
+
+        assertThat(run("restore", "former", SOURCE)).isZero();
+
+        assertThat(command.out()).contains("1 of 1 damaged ones repaired");
+        assertThat(readAll()).hasSize(3).hasOnlyElementsOfType(MessageRead.Found.class);
+        assertThat(run("backup", "former", SOURCE)).isZero();
+    }
+
+    @Test
+    void savesAndRestoresTheOtherMessages() throws Exception {
+        damage(".blob");
+
+        assertThat(run("backup", "new", SOURCE)).isEqualTo(ExitCode.FAILURE);
+        assertThat(command.err()).contains("1 messages are lost or damaged");
+
+        try (BackupNode target = new BackupNode(home, "target", 2, KEY)) {
+            assertThat(run("restore", "new", "--data.path=data/target")).isEqualTo(ExitCode.FAILURE);
+            assertThat(command.err()).contains("its bytes are lost or damaged");
+            assertThat(target.messages()).hasSize(2);
+        }
+    }
+
+    @Test
+    void keepsNoCopyFromBeforeARepair() throws IOException {
+        Map<BlobId, Optional<byte[]>> copies = new HashMap<>();
+        blobs().forEach(blob -> copies.put(blob, source.mail.store.soundCopy(blob)));
+        source.mail.store.takeCopiesFrom(blob -> copies.getOrDefault(blob, Optional.empty()));
+        damage(".blob");
+
+        assertThat(run("backup", "new", SOURCE)).isEqualTo(ExitCode.FAILURE);
+        assertThat(command.err()).contains("run the backup again");
+        assertThat(run("backup", "new", SOURCE)).isZero();
+    }
+
+    @Test
+    void copiesNoDamagedTable() throws IOException {
+        damage(".sst");
+
+        assertThat(run("backup", "former", SOURCE)).isEqualTo(ExitCode.FAILURE);
+
+        assertThat(command.err()).contains("it is damaged", "is as it was");
+    }
+
+    private void damage(String kind) throws IOException {
+        Damage.flip(Damage.largest(home.resolve("data/source"), kind), 100);
+    }
+
+    private List<BlobId> blobs() {
+        AccountId ann = source.account().id();
+        return source.mail.store.read(reads -> reads.messages(ann).from(new EmailId(1), 10)).stream()
+                .map(email -> email.content().blob())
+                .toList();
+    }
+
+    private List<MessageRead> readAll() {
+        return blobs().stream()
+                .map(blob -> source.mail.bodies.read(new MessageRow.Source(blob, new byte[0])))
+                .toList();
+    }
+
+    private int run(String... arguments) {
+        return command.run(home, arguments);
+    }
+}

@@ -1,0 +1,29 @@
+package dev.agora.core.store.rocks;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Comparator;
+import java.util.stream.Stream;
+
+/** Damages the files of a store, as a disk would. */
+public final class Damage {
+    private Damage() {}
+
+    /** The largest file below a folder whose name ends so. */
+    public static Path largest(Path folder, String end) throws IOException {
+        try (Stream<Path> files = Files.walk(folder)) {
+            return files.filter(file -> file.toString().endsWith(end))
+                    .max(Comparator.comparingLong(file -> file.toFile().length()))
+                    .orElseThrow();
+        }
+    }
+
+    /** Turns over one bit of the byte at an offset; a negative one counts from the end. */
+    public static void flip(Path file, int offset) throws IOException {
+        byte[] bytes = Files.readAllBytes(file);
+        bytes[Math.floorMod(offset, bytes.length)] ^= 1;
+        Files.write(file, bytes, StandardOpenOption.WRITE);
+    }
+}
