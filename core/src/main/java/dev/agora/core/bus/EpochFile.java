@@ -23,7 +23,7 @@ public final class EpochFile implements EpochStore {
     public long load() throws IOException {
         String text;
         try {
-            text = Files.readString(file).strip();
+            text = Files.readString(file, StandardCharsets.ISO_8859_1).strip();
         } catch (NoSuchFileException absent) {
             return 0;
         }

@@ -42,14 +42,19 @@ final class DamagedReplica {
         Standing own = replica.standing();
         if (replica.isRunning()) {
             ClusterId cluster = own.cluster().orElseThrow();
-            return Resolver.isSpared(own, standings.soundSince(knownNanos))
-                    ? Optional.of(new Resolution.SetAside(cluster, damage))
-                    : Optional.empty();
+            List<Resolver.Heard> sound = standings.soundSince(knownNanos);
+            if (Resolver.isSpared(own, sound)) {
+                return Optional.of(new Resolution.SetAside(cluster, damage));
+            }
+            Resolver.soundSuccessor(own, sound).ifPresent(replica::handOver);
+            return Optional.empty();
         }
         Resolution usual = Resolver.decide(own, applier.lastApplied().index(), List.of(), standings.recent());
         return Optional.of(
                 usual instanceof Resolution.SetAside
                         ? usual
-                        : new Resolution.Wait("waits until the others can give it their data: " + damage));
+                        : new Resolution.Wait(
+                                "waits until the others can give it their data; where there are none, move data.path away and run 'agora restore': "
+                                        + damage));
     }
 }

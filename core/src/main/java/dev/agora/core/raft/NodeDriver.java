@@ -262,13 +262,12 @@ final class NodeDriver implements Joining.Hears {
             replica.open(membership.view().self().boot());
         } catch (IOException failure) {
             if (stopping) {
-                log.info("the replica of cluster {} was not started any more, the node stops", identity.cluster());
+                log.info("the replica was not started any more, the node stops");
                 return false;
             }
             log.error(
-                    "the replica of cluster {} does not start, it is tried again; when its log is damaged, move {} away and restart: the node"
-                            + " then rejoins",
-                    identity.cluster(),
+                    "the replica does not start, it is tried again; when its files are damaged, move {} away and restart: the node"
+                            + " then copies the others' data, and a lone one is ready for 'agora restore'",
                     directory.path(),
                     failure);
             return false;

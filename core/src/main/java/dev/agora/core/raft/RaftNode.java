@@ -111,7 +111,7 @@ public final class RaftNode implements AutoCloseable {
                         lane, around.applier(), parts.replica(), proven, serving, readiness, around.sources()));
         this.keeper = new GroupKeeper(directory, settings.raft(), membership, lane, ratis, group, ticker);
         this.recovery = new Recovery(driver, rpc, lane);
-        this.compaction = new LogCompaction(ratis, group, around.applier(), parts.incoming());
+        this.compaction = new LogCompaction(ratis, group, around.applier(), parts.incoming(), parts.outgoing());
         this.progress = new ProgressWatch(ratis, group, readiness, ticker);
     }
 

@@ -13,6 +13,7 @@ import dev.agora.core.raft.peer.RpcPort;
 import dev.agora.core.raft.replication.IncomingSnapshots;
 import dev.agora.core.raft.replication.NextEntry;
 import dev.agora.core.raft.replication.RatisProperties;
+import dev.agora.core.raft.replication.SnapshotCheck;
 import dev.agora.core.raft.replication.SnapshotOffers;
 import dev.agora.core.rpc.GrpcNodeRpc;
 import dev.agora.core.rpc.RpcDispatcher;
@@ -25,7 +26,13 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.ExitUtils;
 
 /** The Ratis server and the node RPC of a node, wired to each other and not started yet. Made by the thread that starts the node. */
-record RaftParts(GrpcNodeRpc rpc, PeerTls tls, NextEntry next, IncomingSnapshots incoming, Replica.Parts replica) {
+record RaftParts(
+        GrpcNodeRpc rpc,
+        PeerTls tls,
+        NextEntry next,
+        IncomingSnapshots incoming,
+        SnapshotCheck outgoing,
+        Replica.Parts replica) {
     static RaftParts wire(RaftNodeSettings settings, RaftSurroundings around) throws IOException {
         prepareProcess();
         DataDirectory directory = around.directory();
@@ -45,6 +52,7 @@ record RaftParts(GrpcNodeRpc rpc, PeerTls tls, NextEntry next, IncomingSnapshots
         PeerTls peerTls = new PeerTls(around.tls());
         NextEntry next = new NextEntry(sources.ticker());
         IncomingSnapshots incoming = new IncomingSnapshots(sources.ticker());
+        SnapshotCheck outgoing = new SnapshotCheck(around.applier(), sources.ticker());
         LogMark mark = LogMark.open(directory.path(), identity.data());
         Machines machines = new Machines(around.applier(), mark);
         Path storage = directory.path().resolve(DataDirectory.RAFT);
@@ -62,7 +70,7 @@ record RaftParts(GrpcNodeRpc rpc, PeerTls tls, NextEntry next, IncomingSnapshots
                         sources.ticker(),
                         peerTls,
                         next,
-                        new SnapshotOffers(rpc, settings.raft().rpcTimeout()),
+                        new SnapshotOffers(rpc, settings.raft().rpcTimeout(), outgoing),
                         incoming,
                         new RpcPort(dispatcher, rpc::disconnected, peer, peerTls)))
                 .build();
@@ -70,7 +78,7 @@ record RaftParts(GrpcNodeRpc rpc, PeerTls tls, NextEntry next, IncomingSnapshots
         RatisLog ratis = new RatisLog(server, settings.raft(), machines);
         incoming.serve(rpc, ratis);
         Replica.Parts replica = new Replica.Parts(ratis, new RatisGroup(ratis), mark, around.check());
-        return new RaftParts(rpc, peerTls, next, incoming, replica);
+        return new RaftParts(rpc, peerTls, next, incoming, outgoing, replica);
     }
 
     private static void prepareProcess() {

@@ -23,7 +23,9 @@ import dev.agora.core.raft.log.ReplicaCheck;
 import dev.agora.core.raft.peer.PeerNames;
 import dev.agora.core.raft.recovery.Standing;
 import dev.agora.core.raft.recovery.Standing.Stage;
+import dev.agora.core.runtime.Repeats;
 import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -52,6 +54,7 @@ final class Replica {
     private final RatisLog ratis;
     private final RatisGroup group;
     private final LogMark mark;
+    private final Repeats handOvers = new Repeats(Duration.ofSeconds(30));
 
     /** The last entry of the log when it was last read from disk; null when there was no log, or it has been open since. */
     private @Nullable TermIndex lastOnDisk;
@@ -197,6 +200,17 @@ final class Replica {
         running = true;
         lastOnDisk = null;
         log.info("replica of cluster {} runs as peer {}", replica.cluster(), PeerNames.peerId(identity.founder()));
+    }
+
+    /** Begins to make another voter the leader; once in a while at most, since each try holds up the writes. */
+    void handOver(Founder successor) {
+        RaftServer.Division division = ratis.division();
+        if (division != null && handOvers.next() > 0) {
+            group.makeRoom(
+                    division,
+                    PeerNames.peerId(successor)::equals,
+                    "its store is damaged, and that of node " + successor.node() + " is sound");
+        }
     }
 
     /** Closes the replica and makes it the only one of a new epoch; what was found at the start counts no more. @throws IOException when a disk fails */

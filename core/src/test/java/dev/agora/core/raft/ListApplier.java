@@ -88,6 +88,16 @@ final class ListApplier implements LogApplier {
         return damage;
     }
 
+    @Override
+    public Optional<String> damageOf(Path checkpoint) throws IOException {
+        for (int number = 0; number < furtherFiles; number++) {
+            if (!Files.readString(checkpoint.resolve("table" + number)).equals(tableContent(number))) {
+                return Optional.of("table " + number + " has changed");
+            }
+        }
+        return Optional.empty();
+    }
+
     /** Applies nothing until {@code end} completes. */
     void holdUntil(CompletableFuture<Void> end) {
         hold = end;

@@ -135,6 +135,29 @@ class ReplicaCheckIT {
         }
     }
 
+    @Test
+    void damagedLeaderThatCannotBeSparedLetsTheSoundNodeLead() throws IOException {
+        try (TestCluster cluster = new TestCluster(home, 1000)) {
+            for (int id = 1; id <= 3; id++) {
+                cluster.start(id, "n" + id, SEEDS);
+            }
+            cluster.commit("one");
+            awaitVoters(cluster, 3, 3);
+            int leader =
+                    cluster.leader().orElseThrow().directory().identity().node().value();
+            int sound = leader % 3 + 1;
+            cluster.stop(sound % 3 + 1);
+
+            Objects.requireNonNull(cluster.running().get(new NodeId(leader)))
+                    .applier()
+                    .damage("a block is damaged");
+
+            await().atMost(LONG.multipliedBy(3))
+                    .untilAsserted(
+                            () -> assertThat(status(cluster, sound).role()).isEqualTo(LogStatus.Role.LEADER));
+        }
+    }
+
     private static List<DataId> dataOfAll(TestCluster cluster) {
         return cluster.running().values().stream()
                 .map(one -> one.directory().identity().data())

@@ -6,7 +6,9 @@ import static org.awaitility.Awaitility.await;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.directory.DataDirectory;
+import dev.agora.core.raft.replication.SnapshotCheck;
 import dev.agora.core.runtime.Lane;
+import dev.agora.spi.tck.LogLines;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -92,6 +94,27 @@ class SlowCopyIT {
         join();
 
         assertThat(leader.status().listeners()).containsExactly(new NodeId(2));
+    }
+
+    @Test
+    void sendsANewSnapshotInPlaceOfADamagedOne() throws IOException {
+        mail.close();
+        cluster.close();
+        cluster = new TestCluster(home, 1000, 1, Duration.ofSeconds(3)); // Takes no snapshot by itself.
+        cluster.furtherFiles = FILES;
+        try (Stream<Path> files = Files.walk(home.resolve("n1").resolve(DataDirectory.RAFT))) {
+            for (Path table : files.filter(file -> file.endsWith("table3")).toList()) {
+                Files.delete(table); // The state has the same file, and keeps it sound.
+                Files.writeString(table, "damaged");
+            }
+        }
+        cluster.start(1, "n1", List.of());
+
+        try (LogLines log = new LogLines(SnapshotCheck.class.getName())) {
+            join();
+
+            assertThat(log.with("ERROR", "table 3 has changed")).isNotEmpty();
+        }
     }
 
     @Test

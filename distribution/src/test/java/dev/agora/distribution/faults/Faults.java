@@ -34,6 +34,7 @@ final class Faults {
             new DisksMoved(),
             new MembersReplaced(),
             new ReplicaChanged(),
+            new GroupChanged(),
             new DiskFull(false),
             new DiskFull(true),
             new DiskFailed(),

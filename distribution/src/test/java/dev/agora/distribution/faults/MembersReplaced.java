@@ -57,7 +57,7 @@ final class MembersReplaced implements Fault {
     }
 
     /** The command fails while the others still need the node, and says so; an operator runs it again. */
-    private static boolean leaves(NodeProcess node) {
+    static boolean leaves(NodeProcess node) {
         try {
             node.run("cluster", "leave");
             return true;

@@ -110,7 +110,7 @@ final class Backups {
             offerAll(client, check);
             return JSON.objectNode().put("unreadable", check.unreadable());
         } catch (StoreException failed) {
-            throw new AdminException(failed.getMessage(), failed);
+            throw new AdminException(String.valueOf(failed.getMessage()), failed);
         } finally {
             end();
         }

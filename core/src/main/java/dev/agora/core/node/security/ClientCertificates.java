@@ -128,7 +128,10 @@ public final class ClientCertificates implements BusListener, AutoCloseable {
 
     private static String refusal(TlsFiles files, Exception cause) {
         return "the certificate in " + files.certificate() + " with the key in " + files.key() + " cannot be used: "
-                + cause.getMessage();
+                + cause.getMessage()
+                + (files.certificate().endsWith(ClientTls.CERTIFICATE)
+                        ? "; or remove both, and the node makes new ones"
+                        : "");
     }
 
     /** What listeners take their certificate from. */

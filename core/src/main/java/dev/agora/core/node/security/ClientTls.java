@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
 /** Files of the certificate that client listeners begin with: the operator's, or a self-signed one kept in {@code data.path} with a warning. */
 final class ClientTls {
     private static final Logger log = LoggerFactory.getLogger(ClientTls.class);
-    private static final String CERTIFICATE = "self-signed.crt";
+    static final String CERTIFICATE = "self-signed.crt";
     private static final String KEY = "self-signed.key";
 
     private ClientTls() {}

@@ -59,6 +59,11 @@ public interface LogApplier {
     /** Writes a consistent copy of the state into {@code directory}, which does not exist yet; returns what it contains. */
     AppliedEntry checkpoint(Path directory) throws IOException;
 
+    /** Why what {@link #checkpoint} wrote is of no use any more; empty when it is sound. Slow; called by any thread. */
+    default Optional<String> damageOf(Path checkpoint) throws IOException {
+        return Optional.empty();
+    }
+
     /** Replaces the state by a copy that {@link #checkpoint} made, on this or another node. */
     void install(Path directory) throws IOException;
 

@@ -21,6 +21,7 @@ import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.apache.ratis.util.SizeInBytes;
 
 /** Reads the log of a group that no server has open, with its checksums. */
@@ -73,6 +74,11 @@ public final class LogInspection {
         if (Files.exists(file)) {
             try (InputStream in = Files.newInputStream(file)) {
                 noteVoters(LogEntryProto.parseFrom(in));
+            } catch (InvalidProtocolBufferException damaged) {
+                throw new IOException(
+                        file
+                                + " is damaged: remove it if this node is alone; else move its data.path away, and it copies the others' data",
+                        damaged);
             }
         }
     }

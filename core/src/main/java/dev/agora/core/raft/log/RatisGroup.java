@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.ratis.client.impl.ClientProtoUtils;
@@ -243,8 +244,14 @@ public final class RatisGroup {
      * followers take up to twice as long as that of a leader that has just stepped down. Does not wait.
      */
     public void makeRoom(RaftServer.Division division, String reason) {
-        Optional<Map.Entry<RaftPeerId, Long>> successor =
-                flushedByVoters(division).entrySet().stream().max(Map.Entry.comparingByValue());
+        makeRoom(division, _ -> true, reason);
+    }
+
+    /** The same for the voters that are {@code fit}. Unlike {@link #transfer} it also works while a member is being taken in. */
+    public void makeRoom(RaftServer.Division division, Predicate<RaftPeerId> fit, String reason) {
+        Optional<Map.Entry<RaftPeerId, Long>> successor = flushedByVoters(division).entrySet().stream()
+                .filter(voter -> fit.test(voter.getKey()))
+                .max(Map.Entry.comparingByValue());
         resign(division, reason);
         successor.ifPresent(voter -> {
             TermIndex last = division.getRaftLog().getTermIndex(voter.getValue());

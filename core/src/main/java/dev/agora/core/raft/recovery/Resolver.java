@@ -23,6 +23,9 @@ import java.util.stream.Stream;
  * majority of sound replicas can exist does the longest log go on alone, provided that every voter it names was asked.
  */
 public final class Resolver {
+    /** About what a busy leader writes between two answers of a follower. */
+    private static final long NEAR_ENTRIES = 500;
+
     private Resolver() {}
 
     /**
@@ -82,6 +85,21 @@ public final class Resolver {
                 .filter(other -> self.voters().contains(other.founder()))
                 .count();
         return needed > 0 && led >= needed;
+    }
+
+    /**
+     * To whom a damaged leader hands over: only the leader gives copies, and it has no sound one. Empty when {@code self} does not lead. A voter that is far
+     * behind is passed over, for it would not be elected.
+     */
+    public static Optional<Founder> soundSuccessor(Standing self, List<Heard> sound) {
+        return sound.stream()
+                .map(Heard::standing)
+                .filter(other -> self.stage() == Stage.LEADS && other.stage() == Stage.FOLLOWS)
+                .filter(other -> self.voters().contains(other.founder()))
+                .filter(other ->
+                        other.last().index() + NEAR_ENTRIES >= self.last().index())
+                .max(Standing.BY_LOG)
+                .map(Standing::founder);
     }
 
     /** Whether the cluster went on without entries that this replica has, or without the replica itself. */

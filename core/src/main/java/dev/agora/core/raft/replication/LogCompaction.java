@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Has a snapshot taken when the log has grown by many bytes; Ratis counts only entries. The log holds each small message a second time, and a start reads all of it.
- * Also has one taken when the state wants it, so that deleted mail leaves the log and the last snapshot.
+ * Also has one taken when the state wants it, so that deleted mail leaves the log and the last snapshot, and when the last one is damaged.
  * Postpones snapshots while a follower catches up, since each one deletes what that follower is being sent. Deletes the old snapshots.
  * Runs on a lane of its own. Source: Raft thesis §5.1.2.
  */
@@ -44,6 +44,7 @@ public final class LogCompaction implements AutoCloseable {
     private final RatisGroup group;
     private final LogApplier applier;
     private final IncomingSnapshots incoming;
+    private final SnapshotCheck outgoing;
     private final Lane lane = new Lane("log-compaction");
     private final Repeats failures = new Repeats(Duration.ofMinutes(10));
     /** What was committed at the last look; a member that lacks it by now is behind. */
@@ -53,7 +54,9 @@ public final class LogCompaction implements AutoCloseable {
     private long wantingLooks;
 
     /** Does nothing until it is started. */
-    public LogCompaction(RatisLog ratis, RatisGroup group, LogApplier applier, IncomingSnapshots incoming) {
+    public LogCompaction(
+            RatisLog ratis, RatisGroup group, LogApplier applier, IncomingSnapshots incoming, SnapshotCheck outgoing) {
+        this.outgoing = outgoing;
         this.incoming = incoming;
         this.ratis = ratis;
         this.group = group;
@@ -84,11 +87,14 @@ public final class LogCompaction implements AutoCloseable {
                     .min()
                     .orElse(0);
             long bytes = bytesBehindSnapshot(division);
-            boolean isNeeded = group.feedsFollowerBelow(division, committedBefore, SILENCE)
+            boolean isBroken = outgoing.isDamaged(division.getStateMachine().getLatestSnapshot())
+                    && applier.damage().isEmpty();
+            boolean isNeeded = !isBroken
+                    && group.feedsFollowerBelow(division, committedBefore, SILENCE)
                     && bytes <= Math.max(MOST_BYTES, snapshotBytes(division));
             ratis.postponeSnapshots(isNeeded);
             wantingLooks = applier.wantsCheckpoint() ? wantingLooks + 1 : 0;
-            if (!isNeeded && isDue(bytes, PERIOD.multipliedBy(wantingLooks), slowest < committedBefore)) {
+            if (isBroken || (!isNeeded && isDue(bytes, PERIOD.multipliedBy(wantingLooks), slowest < committedBefore))) {
                 takeSnapshot(division);
             }
         } catch (IOException failed) {

@@ -18,9 +18,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Asks a follower which files of a snapshot it has already, so that the leader sends only the others. {@link IncomingSnapshots} answers. Called by the
- * thread that sends to that follower, and blocks it for at most {@code timeout}.
+ * thread that sends to that follower, and blocks it for at most {@code timeout}, and while the snapshot is checked.
  */
-public record SnapshotOffers(NodeRpc rpc, Duration timeout) {
+public record SnapshotOffers(NodeRpc rpc, Duration timeout, SnapshotCheck check) {
     /** The name under which Ratis hands it to the senders. */
     static final String PARAMETER = "agora.snapshot-offers";
 
@@ -29,7 +29,7 @@ public record SnapshotOffers(NodeRpc rpc, Duration timeout) {
     /**
      * The part of {@code snapshot} that the follower lacks; at least one file, which Ratis needs to end a transfer.
      *
-     * @throws IllegalStateException when the follower does not answer; Ratis then tries again
+     * @throws IllegalStateException when the follower does not answer, or the snapshot is damaged; Ratis then tries again
      */
     SnapshotInfo remainder(NodeId follower, String transfer, SnapshotInfo snapshot) {
         List<FileInfo> files = snapshot.getFiles();
@@ -39,6 +39,7 @@ public record SnapshotOffers(NodeRpc rpc, Duration timeout) {
                 .filter(file -> file.getFileSize() > LogApplier.MOST_CHANGING_BYTES)
                 .forEach(file -> offer.putStamps(name(file), stamp(file)));
         Set<String> kept = ask(follower, offer.build());
+        check.require(snapshot);
         if (!kept.isEmpty()) {
             log.info(
                     "the copy of the store to node {} resumes: it has {} of {} files",

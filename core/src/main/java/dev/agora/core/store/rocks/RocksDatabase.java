@@ -8,6 +8,7 @@ import dev.agora.core.store.apply.WriteSet;
 import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.Table;
 import java.io.File;
+import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.BlockBasedTableConfig;
@@ -47,6 +49,7 @@ final class RocksDatabase {
     private static final Logger log = LoggerFactory.getLogger(RocksDatabase.class);
     private static final int CLOSED = -1;
     private static final int END_SECONDS = 5;
+    private static final Pattern NO_MANIFEST = Pattern.compile("sequentially reading: .*/MANIFEST-\\d+: No such file");
     private static final long BLOB_FILE_FROM_BYTES = 4096;
 
     /** The heap's limit follows the memory of the machine or container. On a small one the store takes less too, or the kernel would kill the node. */
@@ -78,7 +81,7 @@ final class RocksDatabase {
     private RocksDatabase(Path path, SpaceWait space) throws RocksDBException {
         this.path = path;
         this.space = space;
-        this.options = new DBOptions()
+        this.options = WalTracking.options()
                 .setCreateIfMissing(true)
                 .setCreateMissingColumnFamilies(true)
                 .setParanoidChecks(true)
@@ -122,7 +125,12 @@ final class RocksDatabase {
     static RocksDatabase open(Path path, SpaceWait space) {
         RocksLibrary.load();
         try {
+            WalTracking.sync(path);
             return new RocksDatabase(path, space);
+        } catch (IOException failed) {
+            throw new StoreException(
+                    "the store in " + path + " cannot be opened: " + failed + "; check the disk and permissions",
+                    failed);
         } catch (RocksDBException failed) {
             throw translate(path, "opened", failed);
         }
@@ -391,12 +399,12 @@ final class RocksDatabase {
     }
 
     private static StoreException translate(Path path, String tried, RocksDBException failed) {
-        boolean isDamaged =
-                failed.getStatus() != null && failed.getStatus().getCode() == org.rocksdb.Status.Code.Corruption;
+        boolean isDamaged = (failed.getStatus() != null
+                        && failed.getStatus().getCode() == org.rocksdb.Status.Code.Corruption)
+                || NO_MANIFEST.matcher(String.valueOf(failed.getMessage())).find();
         String text = "the store in " + path + " cannot be " + tried + ": " + failed.getMessage();
         String remedy = isDamaged
-                ? "; it is damaged: a start that cannot open it builds it again from the node's log; else stop the node, move this directory"
-                        + " away and start it again"
+                ? "; it is damaged. A node of a cluster takes the others' data by itself; for a lone one see docs/disks-and-recovery.md"
                 : "; check free space and permissions";
         return new StoreException(text + remedy, failed, isDamaged, SpaceWait.isNoSpace(failed));
     }

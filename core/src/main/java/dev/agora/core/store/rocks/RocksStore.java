@@ -384,9 +384,17 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
     public AppliedEntry checkpoint(Path target) throws IOException {
         AppliedEntry contained = applied;
         database.checkpoint(target);
+        CheckpointList.write(target);
         isRewritten = false;
         log.info("store copied to {} at entry {}", target, contained.index());
         return contained;
+    }
+
+    @Override
+    public Optional<String> damageOf(Path checkpoint) throws IOException {
+        Optional<String> found = CheckpointList.damage(checkpoint);
+        found.ifPresent(_ -> StoreCheck.attempt(this::verify)); // The store may share the file.
+        return found;
     }
 
     /** Writes a copy of one moment while entries are applied; returns the last entry that it holds, at least. */
@@ -400,10 +408,11 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
 
     @Override
     public void install(Path source) throws IOException {
-        directory.replaceBy(source);
         RocksDatabase before = database;
         OpenedDatabase opened;
         try {
+            CheckpointList.require(source);
+            directory.replaceBy(source);
             opened = OpenedDatabase.open(directory.database(), space, formats);
         } catch (StoreException failed) {
             if (failed.isDamaged()) {

@@ -28,7 +28,8 @@ public final class StoreCheck implements AutoCloseable {
         return check;
     }
 
-    private static void attempt(Runnable task) {
+    /** Runs a check; the store itself keeps what damage it found. */
+    static void attempt(Runnable task) {
         try {
             task.run();
         } catch (StoreException failed) {

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -17,6 +18,7 @@ import java.util.stream.Stream;
 final class StoreDirectory implements AutoCloseable {
     private static final String ACTIVE = "ACTIVE";
     private static final String FORMAT = "FORMAT";
+    private static final String FIRST = "db-1";
 
     private final Path root;
     private final FileChannel channel;
@@ -43,7 +45,15 @@ final class StoreDirectory implements AutoCloseable {
                         null);
             }
             Path pointer = root.resolve(ACTIVE);
-            String active = Files.exists(pointer) ? Files.readString(pointer).strip() : "db-1";
+            String active = Files.exists(pointer)
+                    ? Files.readString(pointer, StandardCharsets.ISO_8859_1).strip()
+                    : FIRST;
+            List<String> present = databases(root);
+            if (!present.contains(active) && !(present.isEmpty() && active.equals(FIRST))) {
+                channel.close();
+                throw new StoreException(
+                        "the store is damaged: " + pointer + " names none of " + present, null, true, false);
+            }
             StoreDirectory directory = new StoreDirectory(root, channel, active);
             directory.removeOthers();
             if (format(root) != format) {
@@ -119,12 +129,18 @@ final class StoreDirectory implements AutoCloseable {
 
     /** Removes databases other than the one in use. */
     void removeOthers() throws IOException {
-        for (Path entry : DurableFiles.entries(root)) {
-            String name = entry.getFileName().toString();
-            if (name.startsWith("db-") && !name.equals(active)) {
-                DurableFiles.deleteTree(entry);
+        for (String name : databases(root)) {
+            if (!name.equals(active)) {
+                DurableFiles.deleteTree(root.resolve(name));
             }
         }
+    }
+
+    private static List<String> databases(Path root) throws IOException {
+        return DurableFiles.entries(root).stream()
+                .map(entry -> entry.getFileName().toString())
+                .filter(name -> name.startsWith("db-"))
+                .toList();
     }
 
     @Override

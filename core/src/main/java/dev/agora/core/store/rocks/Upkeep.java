@@ -100,18 +100,23 @@ final class Upkeep implements AutoCloseable {
      * @throws RocksDBException when it is a damaged table
      */
     boolean isSound(Path file) throws RocksDBException {
+        checkIfTable(file);
+        try {
+            return !file.toString().endsWith(".blob") || BlobFileCheck.isSound(file, messages.getID());
+        } catch (IOException unreadable) {
+            log.debug("{} cannot be read to its end: {}", file, unreadable.toString());
+            return false;
+        }
+    }
+
+    /** Passes any other kind of file. @throws RocksDBException when a checksum does not fit */
+    static void checkIfTable(Path file) throws RocksDBException {
         if (file.toString().endsWith(".sst")) {
             try (Options plain = new Options();
                     SstFileReader reader = new SstFileReader(plain)) {
                 reader.open(file.toString());
                 reader.verifyChecksum();
             }
-        }
-        try {
-            return !file.toString().endsWith(".blob") || BlobFileCheck.isSound(file, messages.getID());
-        } catch (IOException unreadable) {
-            log.debug("{} cannot be read to its end: {}", file, unreadable.toString());
-            return false;
         }
     }
 

@@ -35,6 +35,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The replica's part towards the log: same entries, same rows; copies; waiting for positions. */
 class RocksStoreTest {
@@ -129,6 +131,38 @@ class RocksStoreTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"ACTIVE, db-3", "ACTIVE, ''", "db-1/CURRENT, MANIFEST-000001"})
+    void keepsItsFilesWhenOneNamesAnotherThatIsNotThere(String file, String name) throws Exception {
+        try (RocksStore store = open("store")) {
+            apply(store, entries(10));
+        }
+        Files.writeString(directory.resolve("store").resolve(file), name + "\n");
+
+        assertThatThrownBy(() -> open("store"))
+                .isInstanceOfSatisfying(
+                        StoreException.class,
+                        failed -> assertThat(failed.isDamaged()).isTrue());
+        assertThat(directory.resolve("store/db-1")).isDirectoryContaining("glob:**.log");
+    }
+
+    @Test
+    void neitherVouchesForNorInstallsACheckpointWhoseManifestLostItsEnd() throws Exception {
+        Path copy = directory.resolve("copy");
+        try (RocksStore store = open("store")) {
+            apply(store, entries(10));
+            store.checkpoint(copy);
+            assertThat(store.damageOf(copy)).isEmpty();
+            Path manifest =
+                    copy.resolve(Files.readString(copy.resolve("CURRENT")).strip());
+            Files.write(manifest, Arrays.copyOf(Files.readAllBytes(manifest), (int) Files.size(manifest) - 1));
+
+            assertThat(store.damageOf(copy)).isPresent();
+            assertThat(store.damage()).isEmpty();
+            assertThatThrownBy(() -> store.install(copy)).hasMessageContaining("absent or changed");
+        }
+    }
+
     @Test
     void findsDamageThatNobodyRead() throws Exception {
         try (RocksStore store = open("store")) {
@@ -141,6 +175,7 @@ class RocksStoreTest {
             assertThatThrownBy(store::verify).isInstanceOf(StoreException.class);
 
             assertThat(store.damage()).isPresent();
+            assertThat(store.damageOf(directory.resolve("copy"))).isPresent();
         }
     }
 

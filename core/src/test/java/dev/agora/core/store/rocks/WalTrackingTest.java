@@ -1,0 +1,93 @@
+package dev.agora.core.store.rocks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.agora.core.runtime.DurableFiles;
+import dev.agora.core.store.StateReader;
+import dev.agora.core.store.apply.WriteSet;
+import dev.agora.core.store.row.Keys;
+import dev.agora.core.store.row.Table;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A database whose MANIFEST has lost its end opens as it once was, or says that it is damaged. */
+class WalTrackingTest {
+    private static final List<Table> TABLES = List.of(Table.META, Table.EMAILS, Table.BLOBS);
+
+    /** Each letter is a step: write to all tables, flush, restart. */
+    @ParameterizedTest
+    @ValueSource(strings = {"wrwfwfw", "wrwfwrw", "wrwfwf", "wfwfrw", "wfwrfwrw"})
+    void leavesNoGapAmongTheWrites(String steps, @TempDir Path folder) throws IOException {
+        Path whole = folder.resolve("whole");
+        int written = play(steps, whole);
+        String name = Files.readString(whole.resolve("CURRENT")).strip();
+        byte[] manifest = Files.readAllBytes(whole.resolve(name));
+
+        for (int length = manifest.length; length > manifest.length / 2; length -= 100) {
+            Path copy = Files.createDirectory(folder.resolve("cut-" + length));
+            for (Path file : DurableFiles.entries(whole)) {
+                Files.copy(file, copy.resolve(file.getFileName()));
+            }
+            Files.write(copy.resolve(name), Arrays.copyOf(manifest, length));
+            try {
+                assertThat(writesIn(copy)).isLessThanOrEqualTo(written);
+            } catch (StoreException refused) {
+                assertThat(refused.isDamaged()).as(refused.getMessage()).isTrue();
+            }
+        }
+        assertThat(writesIn(whole)).isEqualTo(written);
+    }
+
+    private static int play(String steps, Path path) {
+        RocksDatabase database = RocksDatabase.open(path, new SpaceWait());
+        int written = 0;
+        for (String step : steps.split("", 0)) {
+            if (step.equals("w")) {
+                WriteSet writes = database.tryRead(WriteSet::new).orElseThrow();
+                byte[] key = Keys.number(written++);
+                TABLES.forEach(table -> writes.writes(table).put(key, Optional.of(new byte[5000])));
+                database.write(writes);
+            } else if (step.equals("f")) {
+                database.flush();
+            } else {
+                database.close();
+                database = RocksDatabase.open(path, new SpaceWait());
+            }
+        }
+        database.close();
+        return written;
+    }
+
+    /** How many writes the database has; fails unless each table has just the first so many. */
+    private static int writesIn(Path path) {
+        RocksDatabase database = RocksDatabase.open(path, new SpaceWait());
+        try {
+            List<List<Long>> keys = TABLES.stream()
+                    .map(table -> database.tryRead(state -> keys(state, table)).orElseThrow())
+                    .toList();
+            int count = keys.getFirst().size();
+            assertThat(Set.copyOf(keys))
+                    .as(path.toString())
+                    .isEqualTo(Set.of(LongStream.range(0, count).boxed().toList()));
+            return count;
+        } finally {
+            database.close();
+        }
+    }
+
+    private static List<Long> keys(StateReader state, Table table) {
+        List<Long> keys = new ArrayList<>();
+        state.scanPrefix(table, new byte[0], (key, _) -> keys.add(Keys.number(key)));
+        return keys;
+    }
+}
