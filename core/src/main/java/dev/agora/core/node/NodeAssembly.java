@@ -72,7 +72,6 @@ import dev.agora.core.session.Sessions;
 import dev.agora.core.store.blob.Blobs;
 import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.rocks.RocksStore;
-import dev.agora.core.store.rocks.StoreCheck;
 import dev.agora.core.store.rocks.StoreException;
 import dev.agora.core.store.write.FormatKeeper;
 import dev.agora.core.store.write.JobKeeper;
@@ -153,7 +152,6 @@ public final class NodeAssembly {
         RaftNode raft = closing.add("raft", RaftNode.start(RaftSetup.settings(config), around));
         tls.listen(first, raft::renew);
         raft.setAside().thenAccept(node::startsAgain);
-        closing.add("store check", StoreCheck.start(store));
         raft.watch(membership::suspectHint, membership::processDied);
         DiskGuard.Parts guarded = new DiskGuard.Parts(disk.gauge(), disk.ballast(), membership, raft, store);
         DiskGuard guard = closing.add("disk guard", DiskGuard.start(guarded, config.minFreeBytes(), ticker));

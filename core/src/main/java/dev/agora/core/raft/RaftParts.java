@@ -52,7 +52,10 @@ record RaftParts(
         PeerTls peerTls = new PeerTls(around.tls());
         NextEntry next = new NextEntry(sources.ticker());
         IncomingSnapshots incoming = new IncomingSnapshots(sources.ticker());
-        SnapshotCheck outgoing = new SnapshotCheck(around.applier(), sources.ticker());
+        SnapshotCheck outgoing = new SnapshotCheck(
+                around.applier(),
+                sources.ticker(),
+                settings.raft().electionTimeout().dividedBy(2));
         LogMark mark = LogMark.open(directory.path(), identity.data());
         Machines machines = new Machines(around.applier(), mark);
         Path storage = directory.path().resolve(DataDirectory.RAFT);

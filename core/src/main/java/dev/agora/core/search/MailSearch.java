@@ -50,6 +50,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class MailSearch implements WordSearch, ChangeListener, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(MailSearch.class);
+    private static final Duration BETWEEN_CHECKS = Duration.ofDays(7);
     /** A node that starts has other things to do. */
     private static final Duration START = Duration.ofSeconds(10);
 
@@ -85,6 +86,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
     private final Map<AccountId, Position> complete = new HashMap<>();
 
     private final UnreadMail unread;
+    private final Lane checks = new Lane("search-check");
 
     /** Published to searching threads; null until it was needed. */
     private volatile @Nullable WordIndex index;
@@ -102,6 +104,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
         this.unread = new UnreadMail(store, source, lane, searched::remove);
         var _ = lane.after(start, this::follow);
         var _ = lane.every(BETWEEN_SAVES, this::save);
+        var _ = checks.every(BETWEEN_CHECKS, this::verify);
     }
 
     @Override
@@ -399,7 +402,19 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
         }
         WordIndex next = openOrRebuild();
         index = next;
+        checks.execute(this::verify);
         return next;
+    }
+
+    /** Has a damaged index made anew. Runs on the lane of checks. */
+    private void verify() {
+        WordIndex open = index;
+        if (open != null) {
+            open.verify();
+            if (open.isDamaged()) {
+                lane.execute(() -> isBegun = false);
+            }
+        }
     }
 
     private WordIndex openOrRebuild() throws IOException {
@@ -415,6 +430,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
     /** Saves the index. Idempotent. */
     @Override
     public void close() {
+        checks.close();
         unread.close();
         lane.close();
         WordIndex open = index;

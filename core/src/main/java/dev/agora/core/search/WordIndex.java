@@ -37,6 +37,7 @@ import org.apache.lucene.search.SearcherManager;
 import org.apache.lucene.search.SimpleCollector;
 import org.apache.lucene.search.TermQuery;
 import org.apache.lucene.search.TopDocs;
+import org.apache.lucene.store.AlreadyClosedException;
 import org.apache.lucene.store.Directory;
 import org.apache.lucene.store.FSDirectory;
 import org.apache.lucene.store.NoLockFactory;
@@ -74,6 +75,10 @@ final class WordIndex implements AutoCloseable {
 
     private final IndexWriter writer;
     private final SearcherManager searchers;
+
+    /** Set by whoever verifies it; published to the lane. */
+    private volatile boolean isFoundDamaged;
+
     /** Confined to the lane, as all below. */
     private final Map<AccountId, Progress> progresses = new HashMap<>();
 
@@ -142,12 +147,31 @@ final class WordIndex implements AutoCloseable {
 
     /** Whether it can be written; after a failure of the disk it must be opened anew. */
     boolean isOpen() {
-        return writer.isOpen();
+        return writer.isOpen() && !isFoundDamaged;
     }
 
     /** Whether it ended because what it read from the disk was damaged. */
     boolean isDamaged() {
-        return writer.getTragicException() instanceof CorruptIndexException;
+        return isFoundDamaged || writer.getTragicException() instanceof CorruptIndexException;
+    }
+
+    /** Compares the checksums of all files, which Lucene does only when it merges them; {@link #isDamaged} tells the result. Slow; for any thread. */
+    void verify() {
+        try {
+            IndexSearcher searcher = searchers.acquire();
+            try {
+                for (LeafReaderContext part : searcher.getIndexReader().leaves()) {
+                    part.reader().checkIntegrity();
+                }
+            } finally {
+                searchers.release(searcher);
+            }
+        } catch (CorruptIndexException damaged) {
+            log.warn("the search index is damaged and is made anew; look at this disk: {}", damaged.getMessage());
+            isFoundDamaged = true;
+        } catch (IOException | AlreadyClosedException closed) {
+            log.debug("the search index is not checked: {}", closed.toString());
+        }
     }
 
     /** Up to where an account's messages are in. */
@@ -370,7 +394,7 @@ final class WordIndex implements AutoCloseable {
         try (Directory _ = writer.getDirectory();
                 writer) {
             searchers.close();
-            if (writer.isOpen()) {
+            if (isOpen()) {
                 save();
             }
         }

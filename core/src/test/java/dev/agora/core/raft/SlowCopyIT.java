@@ -113,7 +113,7 @@ class SlowCopyIT {
         try (LogLines log = new LogLines(SnapshotCheck.class.getName())) {
             join();
 
-            assertThat(log.with("ERROR", "table 3 has changed")).isNotEmpty();
+            assertThat(log.with("WARN", "table 3 has changed")).isNotEmpty();
         }
     }
 

@@ -14,8 +14,11 @@ import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.OperationResult;
+import dev.agora.core.store.rocks.Damage;
+import dev.agora.spi.tck.LogLines;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -62,6 +65,27 @@ final class SearchRecoveryTest {
 
             try (MailSearch search = search(node, source(node))) {
                 await().atMost(LONG).until(() -> finds(search, account, "harbour"));
+            }
+        }
+    }
+
+    @Test
+    void findsAWordAgainInWhichTheDiskFlippedABit() throws IOException {
+        try (SingleNodeMail node = new SingleNodeMail(data)) {
+            AccountId account = accountWith(node, "anchor harbour zenith");
+            try (MailSearch search = search(node, source(node))) {
+                assertThat(finds(search, account, "harbour")).isTrue();
+            }
+            Path part = Damage.largest(data.resolve("search"), ".cfs");
+            int word = Files.readString(part, StandardCharsets.ISO_8859_1).indexOf("harbour");
+            assertThat(word).isPositive();
+            Damage.flip(part, word + 3);
+
+            try (LogLines log = new LogLines(WordIndex.class.getName());
+                    MailSearch search = search(node, source(node))) {
+                await().atMost(LONG)
+                        .until(() -> finds(search, account, "harbour")
+                                && !log.with("WARN", "made anew").isEmpty());
             }
         }
     }

@@ -59,7 +59,7 @@ final class BackupCommand extends NodeCommand implements Runnable {
                                 + outcome.path("copied").asText() + " of them copied\n");
         if (outcome.path("lacking").asLong() > 0) {
             throw new CommandFailure(outcome.path("lacking").asText()
-                    + " messages are lost or damaged on all nodes, and are not in the backup;"
+                    + " messages are lost or damaged on all nodes, and may not be in the backup;"
                     + " see 'agora cluster verify'");
         }
     }
@@ -93,7 +93,7 @@ final class BackupCommand extends NodeCommand implements Runnable {
                 meter.count(++files);
             }
             int unreadable = offer.at("/result/unreadable").asInt();
-            if (unreadable > 0 && writer.replacesOne()) {
+            if (offer.at("/result/copiedDamage").asBoolean() && writer.replacesOne()) {
                 throw new IOException(
                         unreadable
                                 + " messages are damaged on all nodes, and the former backup may have them: repair them from it by 'agora restore', or back up into a new directory");

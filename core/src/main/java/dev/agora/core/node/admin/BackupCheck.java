@@ -24,10 +24,10 @@ final class BackupCheck {
         isSound &= store.isSound(file);
     }
 
-    /** How many messages the files may lack. @throws AdminException when a new copy would lack fewer */
-    int unreadable() throws AdminException {
+    /** Whether the new files lack messages. @throws AdminException when a new copy would lack fewer */
+    boolean lacksMessages() throws AdminException {
         if (isSound) {
-            return 0;
+            return false;
         }
         store.verify();
         DamagedMessages found = store.damagedMessages();
@@ -35,6 +35,6 @@ final class BackupCheck {
             throw new AdminException(
                     "messages were damaged on this node's disk, and are repaired now: run the backup again");
         }
-        return found.unreadable();
+        return found.unreadable() > 0;
     }
 }

@@ -108,7 +108,9 @@ final class Backups {
             }
             client.send(label);
             offerAll(client, check);
-            return JSON.objectNode().put("unreadable", check.unreadable());
+            return JSON.objectNode()
+                    .put("copiedDamage", check.lacksMessages())
+                    .put("unreadable", parts.store.damagedMessages().unreadable());
         } catch (StoreException failed) {
             throw new AdminException(String.valueOf(failed.getMessage()), failed);
         } finally {

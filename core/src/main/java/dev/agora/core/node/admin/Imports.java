@@ -27,8 +27,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,6 +49,9 @@ final class Imports implements AutoCloseable {
     private final MessageImport.Target target;
     private final Runnable resyncOthers;
     private final Lane lane = new Lane("imports");
+    /** Directories that cannot be read; each start tries them once. Confined to the lane. */
+    private final Set<Path> damaged = new HashSet<>();
+
     private String told = "";
 
     /** @param resyncOthers has the other nodes read the store again: no event tells a front end of an imported block */
@@ -70,16 +75,17 @@ final class Imports implements AutoCloseable {
         var _ = lane.every(PERIOD, this::importSetAside);
     }
 
-    private void importSetAside() {
+    /** One look; on the lane. */
+    void importSetAside() {
         try {
-            List<UnusedReplica> waiting = UnusedReplica.setAside(data);
+            List<UnusedReplica> waiting = UnusedReplica.setAside(data).stream()
+                    .filter(replica -> !damaged.contains(replica.folder()))
+                    .toList();
             if (waiting.isEmpty() || !writer.catchUp()) {
                 return;
             }
             for (UnusedReplica replica : waiting) {
-                String summary = run(new DirectoryImport(target, Progress.NONE), replica);
-                replica.imported(summary);
-                log.info("{} is imported: {}; remove it when you need it no more", replica.folder(), summary);
+                importOrPassOver(replica);
             }
             told = "";
         } catch (IOException | StoreException | StoreClosedException failed) {
@@ -88,6 +94,23 @@ final class Imports implements AutoCloseable {
                 told = reason;
                 log.warn("what was set aside in {} is not imported yet, it is tried again: {}", data, reason);
             }
+        }
+    }
+
+    private void importOrPassOver(UnusedReplica replica) throws IOException {
+        try {
+            String summary = run(new DirectoryImport(target, Progress.NONE), replica);
+            replica.imported(summary);
+            log.info("{} is imported: {}; remove it when you need it no more", replica.folder(), summary);
+        } catch (StoreException failed) {
+            if (!failed.isDamaged()) {
+                throw failed;
+            }
+            damaged.add(replica.folder());
+            log.warn(
+                    "{} is not imported; if it was set aside for this damage, the cluster has all its mail and you may remove it: {}",
+                    replica.folder(),
+                    failed.getMessage());
         }
     }
 

@@ -8,11 +8,12 @@ import dev.agora.core.store.blob.BlobFiles;
 import dev.agora.core.store.blob.BlobSettings;
 import dev.agora.core.store.blob.Blobs;
 import dev.agora.core.store.blob.PeerCopies;
+import dev.agora.core.store.rocks.StoreCheck;
 import dev.agora.core.store.write.OperationWriter;
 import java.io.IOException;
 import java.time.Duration;
 
-/** Starts the large blobs of one node, in {@code blobs} of its data directory. */
+/** Starts the large blobs of one node, in {@code blobs} of its data directory, and the repair of the small ones in its store. */
 public final class MessageBlobs {
     /** Calls of {@code rpc.timeout} that may be lost in a row before a node counts as silent. */
     private static final int SILENT_CALLS = 5;
@@ -34,7 +35,8 @@ public final class MessageBlobs {
         replication.store().takeCopiesFrom(new PeerCopies(replica, replication.store()::soundCopy, timeout));
         blobs.start();
         raft.prepareJoin(blobs::prefetch);
-        raft.prepareRemoval(blobs::needOf);
+        StoreCheck check = closing.add("store check", StoreCheck.start(replication.store()));
+        raft.prepareRemoval(holder -> blobs.needOf(holder).or(() -> check.needOf(holder)));
         return blobs;
     }
 }

@@ -3,14 +3,12 @@ package dev.agora.core.raft.replication;
 import dev.agora.core.raft.log.LogApplier;
 import dev.agora.core.runtime.Ticker;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.statemachine.SnapshotInfo;
@@ -20,69 +18,90 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Checks a snapshot before it is sent. Ratis makes its checksums while it sends, so they vouch for what the disk has done; the follower would set its copy aside and
- * get the same one again. {@link LogCompaction} replaces a damaged snapshot. Safe for all threads.
+ * get the same one again. {@link LogCompaction} replaces a damaged snapshot. Each check has a thread of its own; safe for all threads.
  */
 public final class SnapshotCheck {
     private static final Logger log = LoggerFactory.getLogger(SnapshotCheck.class);
 
-    /** A transfer that was broken off begins again within this time, and is not to wait for another check. */
-    private static final Duration TRUST = Duration.ofMinutes(1);
-
-    /** Ratis would try again at once, and log each try. */
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    /** A transfer that was broken off within this time does not wait for another check. */
+    private static final Duration TRUST = Duration.ofMinutes(10);
 
     private final LogApplier applier;
     private final Ticker ticker;
+    private final Duration patience;
 
-    /** Of the snapshot that was checked last; published to all threads. */
-    private volatile @Nullable Verdict last;
+    /** Guarded by this. */
+    private @Nullable Check latest;
 
-    /** For the snapshots of this state. */
-    public SnapshotCheck(LogApplier applier, Ticker ticker) {
+    /** For the snapshots of a state. A sender is held up for {@code patience} at a time, since it has heartbeats to send too. */
+    public SnapshotCheck(LogApplier applier, Ticker ticker, Duration patience) {
         this.applier = applier;
         this.ticker = ticker;
+        this.patience = patience;
     }
 
-    /** Whether a snapshot was damaged at a time. */
-    private record Verdict(TermIndex snapshot, boolean isDamaged, long atNanos) {}
+    /** One reading of a snapshot. */
+    private record Check(TermIndex snapshot, CompletableFuture<Verdict> verdict) {}
 
-    /** Blocks while it reads the snapshot. @throws IllegalStateException when that must not be sent; Ratis then tries again */
-    synchronized void require(SnapshotInfo snapshot) {
-        Verdict known = last;
-        if (known == null
-                || !known.snapshot.equals(snapshot.getTermIndex())
-                || ticker.nanos() - known.atNanos > TRUST.toNanos()) {
-            Optional<String> damage = damage(snapshot.getFiles());
-            damage.ifPresent(reason -> log.error(
-                    "snapshot {} is damaged and is not sent; look at this disk: {}", snapshot.getTermIndex(), reason));
-            last = new Verdict(snapshot.getTermIndex(), damage.isPresent(), ticker.nanos());
-        }
-        if (isDamaged(snapshot)) {
-            LockSupport.parkNanos(PAUSE.toNanos());
-            throw new IllegalStateException("snapshot " + snapshot.getTermIndex() + " is damaged");
+    /** What a reading found, and when it ended. */
+    private record Verdict(boolean isDamaged, long atNanos) {}
+
+    /** Returns when the snapshot may be sent. @throws IllegalStateException when it is damaged or still being read; Ratis then tries again */
+    void require(SnapshotInfo snapshot) {
+        CompletableFuture<Boolean> isSound = new CompletableFuture<>();
+        var _ = check(snapshot).thenAccept(verdict -> {
+            if (!verdict.isDamaged) {
+                isSound.complete(true);
+            }
+        });
+        // A damaged one is waited for too: Ratis tries again without a pause.
+        if (!isSound.completeOnTimeout(false, patience.toNanos(), TimeUnit.NANOSECONDS)
+                .join()) {
+            throw new IllegalStateException("snapshot " + snapshot.getTermIndex() + " is not known to be sound");
         }
     }
 
     /** Whether it was found damaged. Does not block. */
-    boolean isDamaged(@Nullable SnapshotInfo snapshot) {
-        Verdict known = last;
-        return known != null && snapshot != null && known.isDamaged && known.snapshot.equals(snapshot.getTermIndex());
+    synchronized boolean isDamaged(@Nullable SnapshotInfo snapshot) {
+        return latest != null
+                && snapshot != null
+                && latest.snapshot.equals(snapshot.getTermIndex())
+                && latest.verdict.isDone()
+                && latest.verdict.join().isDamaged;
+    }
+
+    private synchronized CompletableFuture<Verdict> check(SnapshotInfo snapshot) {
+        if (latest == null
+                || !latest.snapshot.equals(snapshot.getTermIndex())
+                || (latest.verdict.isDone() && ticker.nanos() - latest.verdict.join().atNanos > TRUST.toNanos())) {
+            latest = new Check(
+                    snapshot.getTermIndex(),
+                    CompletableFuture.supplyAsync(
+                            () -> read(snapshot), Thread.ofPlatform().daemon().name("snapshot-check")::start));
+        }
+        return latest.verdict;
+    }
+
+    private Verdict read(SnapshotInfo snapshot) {
+        Optional<String> damage = damage(snapshot.getFiles());
+        damage.ifPresent(reason -> log.warn(
+                "snapshot {} is not sent; unless a newer one has just replaced it, look at this disk: {}",
+                snapshot.getTermIndex(),
+                reason));
+        return new Verdict(damage.isPresent(), ticker.nanos());
     }
 
     private Optional<String> damage(List<FileInfo> files) {
-        Path folder = Objects.requireNonNull(files.getFirst().getPath().getParent());
-        try {
-            Optional<String> damage = files.stream()
-                    .filter(file -> file.getPath().toFile().length() != file.getFileSize())
-                    .map(file -> file.getPath() + " is absent or has another size")
-                    .findFirst();
-            damage = damage.isPresent() ? damage : applier.damageOf(folder);
-            if (!Files.isDirectory(folder)) {
-                throw new IllegalStateException(folder + " was replaced by a newer snapshot meanwhile");
+        for (FileInfo file : files) {
+            if (file.getPath().toFile().length() != file.getFileSize()) {
+                return Optional.of(file.getPath() + " is absent or has another size");
             }
-            return damage;
-        } catch (IOException failed) {
-            throw new UncheckedIOException(folder + " cannot be checked", failed);
+        }
+        try {
+            return applier.damageOf(
+                    Objects.requireNonNull(files.getFirst().getPath().getParent()));
+        } catch (IOException | RuntimeException unreadable) {
+            return Optional.of(unreadable.toString());
         }
     }
 }

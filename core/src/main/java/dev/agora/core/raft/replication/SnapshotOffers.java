@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Asks a follower which files of a snapshot it has already, so that the leader sends only the others. {@link IncomingSnapshots} answers. Called by the
- * thread that sends to that follower, and blocks it for at most {@code timeout}, and while the snapshot is checked.
+ * thread that sends to that follower, and blocks it for at most {@code timeout} and the patience of {@code check}.
  */
 public record SnapshotOffers(NodeRpc rpc, Duration timeout, SnapshotCheck check) {
     /** The name under which Ratis hands it to the senders. */
@@ -29,7 +29,7 @@ public record SnapshotOffers(NodeRpc rpc, Duration timeout, SnapshotCheck check)
     /**
      * The part of {@code snapshot} that the follower lacks; at least one file, which Ratis needs to end a transfer.
      *
-     * @throws IllegalStateException when the follower does not answer, or the snapshot is damaged; Ratis then tries again
+     * @throws IllegalStateException when the follower does not answer, or the snapshot is not known to be sound; Ratis then tries again
      */
     SnapshotInfo remainder(NodeId follower, String transfer, SnapshotInfo snapshot) {
         List<FileInfo> files = snapshot.getFiles();

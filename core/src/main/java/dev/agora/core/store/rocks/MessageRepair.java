@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.RocksDB;
@@ -27,6 +28,8 @@ final class MessageRepair {
 
     /** More are found again when these are repaired. */
     private static final int MOST_REMEMBERED = 10_000;
+
+    private static final Pattern OF_MESSAGES = Pattern.compile("[Bb]lob|Column family ID mismatch");
 
     private final RocksDB db;
     private final ColumnFamilyHandle messages;
@@ -51,10 +54,10 @@ final class MessageRepair {
         copies = others;
     }
 
-    /** Whether a read failed in a {@code .blob} file, and not in a table. Only RocksDB's words tell. */
+    /** Whether a read met damage in a {@code .blob} file, and not in a table. Only RocksDB's words tell. */
     boolean concerns(RocksDBException failed) {
         String words = String.valueOf(failed.getMessage()).replace(db.getName(), "");
-        return words.contains("blob") || words.contains("Blob") || words.contains("Column family ID mismatch");
+        return StoreException.isDamage(failed) && OF_MESSAGES.matcher(words).find();
     }
 
     /** The bytes of a message that could not be read; null when there is no sound copy, or it was deleted meanwhile. */

@@ -8,7 +8,6 @@ import dev.agora.core.store.apply.WriteSet;
 import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.Table;
 import java.io.File;
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,7 +21,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.BlockBasedTableConfig;
@@ -49,7 +47,7 @@ final class RocksDatabase {
     private static final Logger log = LoggerFactory.getLogger(RocksDatabase.class);
     private static final int CLOSED = -1;
     private static final int END_SECONDS = 5;
-    private static final Pattern NO_MANIFEST = Pattern.compile("sequentially reading: .*/MANIFEST-\\d+: No such file");
+
     private static final long BLOB_FILE_FROM_BYTES = 4096;
 
     /** The heap's limit follows the memory of the machine or container. On a small one the store takes less too, or the kernel would kill the node. */
@@ -124,15 +122,18 @@ final class RocksDatabase {
     /** Opens or creates a database. @throws StoreException when it is damaged or cannot be used */
     static RocksDatabase open(Path path, SpaceWait space) {
         RocksLibrary.load();
+        RocksDatabase database;
         try {
-            WalTracking.sync(path);
-            return new RocksDatabase(path, space);
-        } catch (IOException failed) {
-            throw new StoreException(
-                    "the store in " + path + " cannot be opened: " + failed + "; check the disk and permissions",
-                    failed);
+            database = new RocksDatabase(path, space);
         } catch (RocksDBException failed) {
             throw translate(path, "opened", failed);
+        }
+        try {
+            database.flush(); // See WalTracking.
+            return database;
+        } catch (StoreException failed) {
+            database.close();
+            throw failed;
         }
     }
 
@@ -399,9 +400,7 @@ final class RocksDatabase {
     }
 
     private static StoreException translate(Path path, String tried, RocksDBException failed) {
-        boolean isDamaged = (failed.getStatus() != null
-                        && failed.getStatus().getCode() == org.rocksdb.Status.Code.Corruption)
-                || NO_MANIFEST.matcher(String.valueOf(failed.getMessage())).find();
+        boolean isDamaged = StoreException.isDamage(failed);
         String text = "the store in " + path + " cannot be " + tried + ": " + failed.getMessage();
         String remedy = isDamaged
                 ? "; it is damaged. A node of a cluster takes the others' data by itself; for a lone one see docs/disks-and-recovery.md"

@@ -213,13 +213,18 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
         return database.isSound(file);
     }
 
-    /** Asks again for unreadable messages, checks a state that is new or was repaired, and weighs the garbage. */
+    /** Weighs the garbage, asks again for unreadable messages, and checks the store if that is due. */
     void lookAfter() {
+        var _ = database.weighGarbage(); // First, for it ends a collection that would run into known damage.
         repairFrom(copies);
-        if (!database.isChecked() && damage().isEmpty()) {
+        if (isCheckDue()) {
             verify();
         }
-        var _ = database.weighGarbage();
+    }
+
+    /** Whether the state is new or was repaired since its last check. */
+    boolean isCheckDue() {
+        return !database.isChecked() && damage().isEmpty();
     }
 
     /** The size of its files. */

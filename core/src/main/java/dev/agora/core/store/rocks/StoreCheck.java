@@ -1,7 +1,12 @@
 package dev.agora.core.store.rocks;
 
+import dev.agora.core.model.NodeId;
 import dev.agora.core.runtime.Lane;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,15 +22,35 @@ public final class StoreCheck implements AutoCloseable {
 
     private final Lane lane = new Lane("store-check");
 
-    private StoreCheck() {}
+    private final RocksStore store;
+
+    /** The looks that were taken for nodes that want to leave. */
+    private final Map<NodeId, CompletableFuture<Void>> lastLooks = new ConcurrentHashMap<>();
+
+    private StoreCheck(RocksStore store) {
+        this.store = store;
+    }
 
     /** Begins to check a store, on a thread of its own. */
     public static StoreCheck start(RocksStore store) {
-        StoreCheck check = new StoreCheck();
+        StoreCheck check = new StoreCheck(store);
         check.lane.after(FIRST, () -> attempt(store::lookAfter));
         check.lane.every(BETWEEN_LOOKS, () -> attempt(store::lookAfter));
         check.lane.every(EACH, () -> attempt(store::verify));
         return check;
+    }
+
+    /** Why {@code holder} must not leave yet: it may have the last sound copy of a message. Begins a look for it, and does not block. */
+    public Optional<String> needOf(NodeId holder) {
+        boolean mayNeed = store.isCheckDue() || store.damagedMessages().unreadable() > 0;
+        return mayNeed && !lastLooks.computeIfAbsent(holder, this::lookFor).isDone()
+                ? Optional.of("still looks for damaged messages, which only node " + holder + " may have sound")
+                : Optional.empty();
+    }
+
+    private CompletableFuture<Void> lookFor(NodeId holder) {
+        return CompletableFuture.runAsync(() -> attempt(store::lookAfter), lane::execute)
+                .whenComplete((_, _) -> lane.after(BETWEEN_LOOKS, () -> lastLooks.remove(holder)));
     }
 
     /** Runs a check; the store itself keeps what damage it found. */

@@ -1,10 +1,17 @@
 package dev.agora.core.store.rocks;
 
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.Status;
 
 /** The store cannot be opened, read or written; the message names the directory and the remedy. */
 public final class StoreException extends RuntimeException {
     private static final long serialVersionUID = 1L;
+
+    /** RocksDB calls a bad sector and a lost file errors of I/O, as it does those that pass. */
+    private static final Pattern LOST = Pattern.compile(
+            "(pread|read|reading|size)\\b.*/(\\d+\\.(sst|blob)|MANIFEST-\\d+): (No such file|Input/output error)");
 
     private final boolean damaged;
     private final boolean full;
@@ -17,6 +24,12 @@ public final class StoreException extends RuntimeException {
         super(message, cause);
         this.damaged = damaged;
         this.full = full;
+    }
+
+    /** Whether a failure of RocksDB says that what it once wrote cannot be read. */
+    static boolean isDamage(RocksDBException failed) {
+        return (failed.getStatus() != null && failed.getStatus().getCode() == Status.Code.Corruption)
+                || LOST.matcher(String.valueOf(failed.getMessage())).find();
     }
 
     /** Whether the files on disk are damaged, so that the store has to be built again. */

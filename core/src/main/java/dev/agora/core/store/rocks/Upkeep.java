@@ -67,10 +67,12 @@ final class Upkeep implements AutoCloseable {
             if (isCancelled()) {
                 return;
             }
-            isSound &= isSoundOrGone(file);
+            if (!isSoundOrGone(file)) {
+                isSound = false;
+                collect(0);
+            }
         }
         if (!isSound) {
-            collect(0);
             readMessages.run();
             repaired = repair.repaired();
             soundSince = db.getLatestSequenceNumber();

@@ -1,6 +1,7 @@
 package dev.agora.core.node.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.mail.MessageRead;
@@ -8,21 +9,25 @@ import dev.agora.core.mail.MessageRow;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.EmailId;
+import dev.agora.core.model.NodeId;
 import dev.agora.core.node.CommandLine;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.rocks.Damage;
+import dev.agora.core.store.rocks.StoreCheck;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code agora backup} and {@code agora restore} on a node whose disk has flipped a bit. */
+/** Backup, restore and the removal of a peer, on a node whose disk has flipped a bit. */
 class DamagedBackupTest {
     private static final String KEY = "a key that many nodes have";
     private static final String SOURCE = "--data.path=data/source";
@@ -69,6 +74,7 @@ class DamagedBackupTest {
 
         assertThat(run("backup", "new", SOURCE)).isEqualTo(ExitCode.FAILURE);
         assertThat(command.err()).contains("1 messages are lost or damaged");
+        assertThat(run("backup", "new", SOURCE)).as("the next night").isEqualTo(ExitCode.FAILURE);
 
         try (BackupNode target = new BackupNode(home, "target", 2, KEY)) {
             assertThat(run("restore", "new", "--data.path=data/target")).isEqualTo(ExitCode.FAILURE);
@@ -87,6 +93,22 @@ class DamagedBackupTest {
         assertThat(run("backup", "new", SOURCE)).isEqualTo(ExitCode.FAILURE);
         assertThat(command.err()).contains("run the backup again");
         assertThat(run("backup", "new", SOURCE)).isZero();
+    }
+
+    @Test
+    void letsNoNodeLeaveBeforeItWasAskedForDamagedMessages() throws IOException {
+        CompletableFuture<Optional<byte[]>> answer = new CompletableFuture<>();
+        source.mail.store.takeCopiesFrom(_ -> answer.join());
+        damage(".blob");
+
+        try (StoreCheck check = StoreCheck.start(source.mail.store)) {
+            assertThat(check.needOf(new NodeId(2))).isPresent();
+            answer.complete(Optional.empty());
+
+            await().atMost(Duration.ofSeconds(60))
+                    .until(() -> check.needOf(new NodeId(2)).isEmpty());
+            assertThat(source.mail.store.damagedMessages().unreadable()).isOne();
+        }
     }
 
     @Test

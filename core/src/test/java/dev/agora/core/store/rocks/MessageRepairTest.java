@@ -15,6 +15,7 @@ import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.LargeBlob;
 import dev.agora.core.store.row.Table;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -90,6 +91,19 @@ class MessageRepairTest {
         database.checkpoint(copies.resolve("copy"));
         assertThat(copies.resolve("copy").resolve(file.getFileName())).doesNotExist();
         assertThat(database.damage()).isEmpty();
+    }
+
+    @Test
+    void repairsAFileOfMessagesThatIsGoneAndGivesUpWithoutATable() throws IOException {
+        Files.delete(file);
+        database.takeCopiesFrom(peer);
+        database.verify();
+        assertThat(database.damagedMessages()).isEqualTo(new DamagedMessages(MESSAGES, 0));
+
+        Files.delete(Damage.largest(folder, ".sst"));
+
+        assertThatThrownBy(database::verify).isInstanceOf(StoreException.class);
+        assertThat(database.damage()).isPresent();
     }
 
     @Test
