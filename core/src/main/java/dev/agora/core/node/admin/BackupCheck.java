@@ -3,6 +3,9 @@ package dev.agora.core.node.admin;
 import dev.agora.core.admin.AdminException;
 import dev.agora.core.store.rocks.DamagedMessages;
 import dev.agora.core.store.rocks.RocksStore;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -19,9 +22,21 @@ final class BackupCheck {
         this.repairedBefore = store.damagedMessages().repaired();
     }
 
-    /** Checks a file that the former backup lacks. */
-    void add(Path file) {
-        isSound &= store.isSound(file);
+    /** Checks a file that the former backup lacks. @throws AdminException when it cannot be copied */
+    void add(Path file) throws AdminException {
+        if (store.isSound(file)) {
+            return;
+        }
+        isSound = false;
+        try {
+            Files.copy(file, OutputStream.nullOutputStream());
+        } catch (IOException badSector) {
+            store.verify();
+            throw new AdminException(
+                    file.getFileName() + " of the store cannot be read: " + badSector.getMessage()
+                            + "; back up on another node, or when this one has repaired it: see 'agora cluster explain'",
+                    badSector);
+        }
     }
 
     /** Whether the new files lack messages. @throws AdminException when a new copy would lack fewer */

@@ -163,7 +163,7 @@ final class Backups {
         }
     }
 
-    private void offerAll(PartChannel client, BackupCheck check) throws IOException {
+    private void offerAll(PartChannel client, BackupCheck check) throws AdminException, IOException {
         for (Path file : sorted(scratch)) {
             if (!Files.isDirectory(file)) {
                 offer(file, client, check);
@@ -188,7 +188,7 @@ final class Backups {
         return entries;
     }
 
-    private void offer(Path file, PartChannel client, BackupCheck check) throws IOException {
+    private void offer(Path file, PartChannel client, BackupCheck check) throws AdminException, IOException {
         ObjectNode offer = JSON.objectNode()
                 .put("file", scratch.relativize(file).toString())
                 .put("octets", Files.size(file))

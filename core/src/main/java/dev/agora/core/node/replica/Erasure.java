@@ -54,7 +54,7 @@ public final class Erasure implements AutoCloseable {
         var _ = lane.every(LOOK, () -> look(index));
     }
 
-    /** Erases when that was last done in another interval, also in a later one: the clock may have been wrong. Blocks. */
+    /** Erases when that was last done in another interval, also in a later one: the clock may have been wrong. Erases after a repair too. Blocks. */
     void look(Runnable index) {
         if (intervalDays == 0) {
             return;
@@ -63,7 +63,7 @@ public final class Erasure implements AutoCloseable {
         String turn = Long.toString(Math.floorDiv(day + node.value(), intervalDays));
         try {
             boolean isFirst = !Files.exists(file);
-            if (isFirst || (!Files.readString(file, StandardCharsets.ISO_8859_1).equals(turn) && erase(index))) {
+            if (isFirst || (isDue(turn) && erase(index))) {
                 DurableFiles.replace(file, turn.getBytes(StandardCharsets.US_ASCII));
             }
         } catch (IOException | StoreException failed) {
@@ -71,6 +71,11 @@ public final class Erasure implements AutoCloseable {
                 log.warn("deleted mail stays on the disk for now, it is tried again: {}", failed.getMessage());
             }
         }
+    }
+
+    private boolean isDue(String turn) throws IOException {
+        return store.wantsRewrite()
+                || !Files.readString(file, StandardCharsets.ISO_8859_1).equals(turn);
     }
 
     private boolean erase(Runnable index) throws IOException {

@@ -57,15 +57,18 @@ final class CheckpointList {
         }
     }
 
-    /** What is wrong with the list or a table; empty when nothing is. Damaged messages are left to whoever gets the copy, for they can be repaired. */
-    static Optional<String> damage(Path checkpoint) throws IOException {
+    /** Why it cannot be sent; empty when it can. Damaged messages are left to whoever gets the copy, for they can be repaired. */
+    static Optional<String> damage(Path checkpoint) {
         try {
             require(checkpoint);
             for (Path file : DurableFiles.entries(checkpoint)) {
                 Upkeep.checkIfTable(file);
+                if (file.toString().endsWith(".blob")) {
+                    Files.copy(file, OutputStream.nullOutputStream()); // A bad sector would end each transfer.
+                }
             }
             return Optional.empty();
-        } catch (RocksDBException | StoreException failed) {
+        } catch (IOException | RocksDBException | StoreException failed) {
             return Optional.of(String.valueOf(failed.getMessage()));
         }
     }

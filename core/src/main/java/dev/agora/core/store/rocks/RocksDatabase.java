@@ -244,6 +244,11 @@ final class RocksDatabase {
         return upkeep.isChecked();
     }
 
+    /** See {@link Upkeep#wantsRewrite}. */
+    boolean wantsRewrite() {
+        return upkeep.wantsRewrite();
+    }
+
     /** See {@link Upkeep#isSound}. */
     boolean isSound(Path file) {
         return use("checked", false, () -> upkeep.isSound(file));

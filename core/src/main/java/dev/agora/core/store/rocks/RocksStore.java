@@ -80,7 +80,7 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
     /** The latest pin, null before the first; published to the applying thread. */
     private volatile @Nullable Pin pin;
 
-    /** Whether the files were written anew or repaired since the last checkpoint; published to all threads. */
+    /** Whether the files were written anew since the last checkpoint; published to all threads. */
     private volatile boolean isRewritten;
 
     private boolean isClosed;
@@ -203,7 +203,7 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
         database.repairFrom(source);
     }
 
-    /** Does not block. */
+    /** How many were found; does not block. */
     public DamagedMessages damagedMessages() {
         return database.damagedMessages();
     }
@@ -241,7 +241,12 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
         return isDone;
     }
 
-    /** Ends a {@link #rewrite} that is under way, and all later ones. */
+    /** Whether a {@link #rewrite} would take a damaged file away. */
+    public boolean wantsRewrite() {
+        return database.wantsRewrite();
+    }
+
+    /** Ends a {@link #rewrite} or {@link #verify} that is under way, and all later ones. */
     public void cancelRewrite() {
         database.cancelRewrite();
     }
@@ -258,9 +263,6 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
      */
     public void verify() {
         database.verify();
-        if (damagedMessages().repaired() > 0) {
-            isRewritten = true; // New nodes are not to get the damage with the last checkpoint.
-        }
     }
 
     @Override
@@ -396,7 +398,7 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
     }
 
     @Override
-    public Optional<String> damageOf(Path checkpoint) throws IOException {
+    public Optional<String> damageOf(Path checkpoint) {
         Optional<String> found = CheckpointList.damage(checkpoint);
         found.ifPresent(_ -> StoreCheck.attempt(this::verify)); // The store may share the file.
         return found;

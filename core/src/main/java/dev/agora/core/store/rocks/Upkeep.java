@@ -41,6 +41,9 @@ final class Upkeep implements AutoCloseable {
     /** RocksDB's sequence number after the last repairs. An older snapshot keeps the damaged rows alive. */
     private long soundSince;
 
+    /** Published to all threads. */
+    private volatile boolean hasDamagedFile;
+
     private double collectedShare;
 
     Upkeep(RocksDB db, ColumnFamilyHandle messages, MessageRepair repair) {
@@ -52,6 +55,11 @@ final class Upkeep implements AutoCloseable {
     /** Whether all files were checked, and nothing had to be repaired since. */
     boolean isChecked() {
         return checkedAt == repair.repaired();
+    }
+
+    /** Whether a damaged file is left, whose damaged messages are all repaired. One with a bad sector cannot be copied to a backup or a new node. */
+    boolean wantsRewrite() {
+        return hasDamagedFile && repair.unreadable() == 0;
     }
 
     /**
@@ -80,6 +88,7 @@ final class Upkeep implements AutoCloseable {
         }
         if (!isCancelled()) {
             checkedAt = repaired;
+            hasDamagedFile = !isSound;
         }
     }
 
@@ -146,6 +155,7 @@ final class Upkeep implements AutoCloseable {
         collect(1);
         try {
             compact(tables);
+            hasDamagedFile &= isCancelled();
             return !isCancelled();
         } finally {
             collect(before);

@@ -87,7 +87,9 @@ class MessageRepairTest {
         database.takeCopiesFrom(MessageCopies.NONE);
         assertThat(database.damagedMessages().repaired()).isPositive();
         assertThat(readAll()).containsExactlyElementsOf(sent.values());
+        assertThat(database.wantsRewrite()).isTrue();
         assertThat(database.rewrite()).isTrue();
+        assertThat(database.wantsRewrite()).isFalse();
         database.checkpoint(copies.resolve("copy"));
         assertThat(copies.resolve("copy").resolve(file.getFileName())).doesNotExist();
         assertThat(database.damage()).isEmpty();
