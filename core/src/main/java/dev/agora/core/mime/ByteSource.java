@@ -4,7 +4,5 @@ package dev.agora.core.mime;
 abstract sealed class ByteSource permits MessageBytes, DecodedBytes {
     abstract int size();
 
-    abstract byte at(int index);
-
     abstract void copy(int from, byte[] target, int offset, int count);
 }

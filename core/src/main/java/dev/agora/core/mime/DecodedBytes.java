@@ -1,7 +1,7 @@
 package dev.agora.core.mime;
 
 /**
- * A large body without its transfer encoding. It is decoded while it is read, so a slow reader holds none of it in memory. Reading onwards is quick, and
+ * A large body without its transfer encoding. It is decoded while it is read, so a slow reader holds only a {@link Window} of it. Reading onwards is quick, and
  * a step back begins anew. Safe for all threads.
  */
 final class DecodedBytes extends ByteSource {
@@ -21,13 +21,6 @@ final class DecodedBytes extends ByteSource {
     @Override
     int size() {
         return size;
-    }
-
-    @Override
-    byte at(int index) {
-        byte[] one = new byte[1];
-        copy(index, one, 0, 1);
-        return one[0];
     }
 
     @Override

@@ -7,7 +7,11 @@ import org.jspecify.annotations.Nullable;
 final class Decoder {
     private static final int[] BASE64 = alphabet();
 
-    private final Slice body;
+    /** How many bits each octet of Base64 carries. */
+    private static final int[] BITS =
+            Arrays.stream(BASE64).map(value -> value < 0 ? 0 : 6).toArray();
+
+    private final Window body;
     private final boolean isBase64;
     private int next;
     /** Base64: the last {@code bits} bits of {@code held} are read and not given yet. */
@@ -18,17 +22,13 @@ final class Decoder {
     private int endOfKeptBlanks;
 
     Decoder(Slice body, boolean isBase64) {
-        this.body = body;
+        this.body = new Window(body);
         this.isBase64 = isBase64;
     }
 
     /** The size of a body in Base64 once it is decoded. */
     static int base64Octets(Slice body) {
-        long letters = 0;
-        for (int at = 0; at < body.size() && body.at(at) != '='; at++) {
-            letters += BASE64[body.at(at) & 0xFF] >= 0 ? 1 : 0;
-        }
-        return (int) (letters * 6 / 8);
+        return (int) (new Window(body).sumBefore((byte) '=', BITS) / Byte.SIZE);
     }
 
     /** Decodes the next octets, at most {@code most}, into {@code out}, or passes over them when that is null; returns how many there were. */
@@ -38,8 +38,12 @@ final class Decoder {
 
     private int base64(byte @Nullable [] out, int offset, int most) {
         int size = 0;
-        for (; next < body.size() && size < most && body.at(next) != '='; next++) {
-            int value = BASE64[body.at(next) & 0xFF];
+        for (; next < body.size() && size < most; next++) {
+            byte letter = body.at(next);
+            if (letter == '=') {
+                break;
+            }
+            int value = BASE64[letter & 0xFF];
             if (value >= 0) {
                 held = (held << 6 | value) & 0xFFFF;
                 bits += 6;
@@ -80,7 +84,7 @@ final class Decoder {
         return octet == ' ' || octet == '\t';
     }
 
-    private static int endOfBlanks(Slice in, int at) {
+    private static int endOfBlanks(Window in, int at) {
         int next = at;
         while (next < in.size() && isBlank(in.at(next))) {
             next++;
@@ -89,12 +93,12 @@ final class Decoder {
     }
 
     /** Whether a line ends here: blanks before it were added on the way (RFC 2045 §6.7). */
-    private static boolean isLineEnd(Slice in, int at) {
+    private static boolean isLineEnd(Window in, int at) {
         return at == in.size() || in.at(at) == '\r' || in.at(at) == '\n';
     }
 
     /** Where the next line begins when the {@code =} at {@code at} is the last of its line; else {@code at}. */
-    private static int endOfSoftBreak(Slice in, int at) {
+    private static int endOfSoftBreak(Window in, int at) {
         int line = at + 1;
         while (line < in.size() && (isBlank(in.at(line)) || in.at(line) == '\r')) {
             line++;
@@ -103,7 +107,7 @@ final class Decoder {
     }
 
     /** The octet whose two digits stand behind the {@code =} at {@code at}; -1 when there are none. */
-    private static int escaped(Slice in, int at) {
+    private static int escaped(Window in, int at) {
         int high = at + 1 < in.size() ? Character.digit(in.at(at + 1), 16) : -1;
         int low = at + 2 < in.size() ? Character.digit(in.at(at + 2), 16) : -1;
         return high < 0 || low < 0 ? -1 : high << 4 | low;

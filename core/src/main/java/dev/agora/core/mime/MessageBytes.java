@@ -31,7 +31,6 @@ public final class MessageBytes extends ByteSource {
     }
 
     /** The byte at an index. */
-    @Override
     public byte at(int index) {
         return index < head.length ? head[index] : tail.get(index - head.length);
     }

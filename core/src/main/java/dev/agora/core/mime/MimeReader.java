@@ -25,6 +25,8 @@ final class MimeReader {
     private static final int NONE = -1;
 
     private final MessageBytes bytes;
+    /** The same bytes, for what is done with each line. */
+    private final Window window;
     /** Of the multiparts around the line, the outermost first. */
     private final List<String> boundaries = new ArrayList<>();
     /** Where the current part of each of them begins. */
@@ -43,6 +45,7 @@ final class MimeReader {
 
     private MimeReader(MessageBytes bytes) {
         this.bytes = bytes;
+        this.window = new Window(Slice.of(bytes));
     }
 
     static PartStructure read(MessageBytes message) {
@@ -154,7 +157,7 @@ final class MimeReader {
     }
 
     private void pass() {
-        line = Lines.next(bytes, line, bytes.size());
+        line = Math.min(window.indexOf((byte) '\n', line) + 1, bytes.size());
         linesPassed++;
     }
 
@@ -165,7 +168,7 @@ final class MimeReader {
     /** The delimiter that the line is; null when it is none. Of two multiparts with one boundary, the inner one has it until it is closed. */
     private @Nullable Delimiter delimiter() {
         int from = line + DASHES.length();
-        if (from > bytes.size() || bytes.at(line) != '-' || bytes.at(line + 1) != '-') {
+        if (from > bytes.size() || window.at(line) != '-' || window.at(line + 1) != '-') {
             return null;
         }
         int to = Lines.next(bytes, from, bytes.size());

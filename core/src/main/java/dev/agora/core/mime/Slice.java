@@ -38,11 +38,6 @@ public final class Slice {
         return end - start;
     }
 
-    /** The octet at an index. */
-    byte at(int index) {
-        return bytes.at(start + index);
-    }
-
     /** Whether they are in memory, so that {@link #view()} is to be had. */
     public boolean isInMemory() {
         return bytes instanceof MessageBytes message && message.isInMemory();
@@ -76,8 +71,13 @@ public final class Slice {
     /** A copy of {@code count} octets from an index on. */
     public byte[] toByteArray(int from, int count) {
         byte[] copy = new byte[count];
-        bytes.copy(start + from, copy, 0, count);
+        copy(from, copy, count);
         return copy;
+    }
+
+    /** Copies {@code count} octets from an index on to the beginning of an array. */
+    void copy(int from, byte[] target, int count) {
+        bytes.copy(start + from, target, 0, count);
     }
 
     /** Each octet a character. */

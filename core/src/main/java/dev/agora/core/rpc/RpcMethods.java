@@ -1,9 +1,13 @@
 package dev.agora.core.rpc;
 
 import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import org.apache.ratis.thirdparty.io.grpc.Drainable;
+import org.apache.ratis.thirdparty.io.grpc.KnownLength;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 
 /** Describes our methods to gRPC, for caller and server: one request and one answer, both plain bytes. Stateless. */
@@ -25,16 +29,36 @@ public final class RpcMethods {
     private static final class Bytes implements MethodDescriptor.Marshaller<byte[]> {
         @Override
         public InputStream stream(byte[] value) {
-            return new ByteArrayInputStream(value);
+            return new Outgoing(value);
         }
 
         @Override
         public byte[] parse(InputStream stream) {
             try {
-                return stream.readAllBytes();
+                if (!(stream instanceof KnownLength)) {
+                    return stream.readAllBytes();
+                }
+                byte[] bytes = new byte[stream.available()];
+                new DataInputStream(stream).readFully(bytes);
+                return bytes;
             } catch (IOException broken) {
                 throw new UncheckedIOException(broken);
             }
+        }
+    }
+
+    /** Goes into gRPC's buffers in one piece, instead of through a buffer of 8 KiB that is made for each call. */
+    private static final class Outgoing extends ByteArrayInputStream implements Drainable {
+        Outgoing(byte[] bytes) {
+            super(bytes);
+        }
+
+        @Override
+        public int drainTo(OutputStream target) throws IOException {
+            int rest = count - pos;
+            target.write(buf, pos, rest);
+            pos = count;
+            return rest;
         }
     }
 }

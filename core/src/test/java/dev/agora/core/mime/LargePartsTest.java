@@ -25,7 +25,7 @@ final class LargePartsTest {
         assertThat(decoded.isInMemory()).isFalse();
         assertThat(pieces.toString()).isEqualTo(expected.toString());
         assertThat(decoded.range(1001, 50)).hasToString(expected.range(1001, 50).toString());
-        assertThat(decoded.at(5)).isEqualTo(expected.at(5));
+        assertThat(decoded.range(5, 1)).hasToString(expected.range(5, 1).toString());
     }
 
     @Test

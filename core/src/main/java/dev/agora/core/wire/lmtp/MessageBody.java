@@ -76,11 +76,14 @@ final class MessageBody {
         return false;
     }
 
-    /** Takes all up to the next CR at once: nothing else can end a line. */
+    /** Takes all up to the next dot at once: nothing else can be stuffing, or end the message. */
     private void takeText(ByteBuffer input) {
-        takeChunk(input, ByteScan.indexOf(input, (byte) '\r', input.position(), input.limit()) - input.position());
-        if (input.hasRemaining()) {
-            add(input.get());
+        int from = input.position();
+        int to = ByteScan.indexOf(input, (byte) '.', from, input.limit());
+        takeChunk(input, to - from);
+        if (to - from >= 2 && input.get(to - 2) == '\r' && input.get(to - 1) == '\n') {
+            state = Line.START;
+        } else if (to > from && input.get(to - 1) == '\r') {
             state = Line.CR;
         }
     }

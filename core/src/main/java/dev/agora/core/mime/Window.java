@@ -1,0 +1,84 @@
+package dev.agora.core.mime;
+
+/**
+ * Reads a slice through a small array. A large message is a mapped file, which checks each access, and that check costs several times what a reader does with
+ * the octet. Confined to its reader.
+ */
+final class Window {
+    static final int OCTETS = 8 * 1024;
+
+    private final Slice slice;
+    private final byte[] held;
+
+    /** The array holds the octets from this index to before {@link #end}. */
+    private int start;
+
+    private int end;
+
+    Window(Slice slice) {
+        this.slice = slice;
+        this.held = new byte[Math.min(OCTETS, slice.size())];
+    }
+
+    int size() {
+        return slice.size();
+    }
+
+    /** The octet at an index of the slice. */
+    byte at(int index) {
+        hold(index);
+        return held[index - start];
+    }
+
+    /** Where an octet is first from an index on; {@link #size} when it is not there. */
+    int indexOf(byte wanted, int from) {
+        for (int index = from; index < size(); index = end) {
+            hold(index);
+            int found = start + indexOf(held, wanted, index - start, end - start);
+            if (found < end) {
+                return found;
+            }
+        }
+        return size();
+    }
+
+    private static int indexOf(byte[] octets, byte wanted, int from, int to) {
+        for (int at = from; at < to; at++) {
+            if (octets[at] == wanted) {
+                return at;
+            }
+        }
+        return to;
+    }
+
+    /** The sum of what a table of 256 entries gives for each octet before the first {@code stop}. */
+    long sumBefore(byte stop, int[] table) {
+        long sum = 0;
+        for (int index = 0; index < size(); index = end) {
+            hold(index);
+            int to = indexOf(held, stop, index - start, end - start);
+            sum += sum(held, index - start, to, table);
+            if (start + to < end) {
+                break;
+            }
+        }
+        return sum;
+    }
+
+    private static int sum(byte[] octets, int from, int to, int[] table) {
+        int sum = 0;
+        for (int at = from; at < to; at++) {
+            sum += table[octets[at] & 0xFF];
+        }
+        return sum;
+    }
+
+    private void hold(int index) {
+        if (index < start || index >= end) {
+            int count = Math.min(held.length, size() - index);
+            slice.copy(index, held, count);
+            start = index;
+            end = index + count;
+        }
+    }
+}
