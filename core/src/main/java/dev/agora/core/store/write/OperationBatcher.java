@@ -112,8 +112,8 @@ final class OperationBatcher {
     }
 
     /**
-     * Plans the next batch. Only deliveries are delayed, since no user waits for them. The lane's own thread sends: the caller's may be interrupted, which the log
-     * must not be.
+     * Plans the next batch. Deliveries may be delayed, since no user waits for them; commands only among many others. The lane's own thread sends: the caller's may
+     * be interrupted, which the log must not be.
      */
     private void plan() {
         if (queue.isEmpty()) {
@@ -122,11 +122,15 @@ final class OperationBatcher {
         long leftNanos = delay.leftNanos(queue.size(), ticker.nanos());
         if (leftNanos == 0
                 || !destination.involvesOtherNodes()
-                || !queue.stream().allMatch(Waiting::isDelivery)) {
+                || !queue.stream().allMatch(this::mayWait)) {
             lane.execute(this::pump);
         } else if (delayed == null) {
             delayed = lane.after(Duration.ofNanos(leftNanos), this::pump);
         }
+    }
+
+    private boolean mayWait(Waiting waiting) {
+        return waiting.isDelivery() || (waiting.isCommand() && delay.isCrowded());
     }
 
     private void pump() {
@@ -162,7 +166,8 @@ final class OperationBatcher {
         isUnderWay = false;
         batch.forEach(waiting -> unanswered.remove(waiting.id));
         long deliveries = batch.stream().filter(Waiting::isDelivery).count();
-        delay.ended((int) deliveries, queue.size(), begunNanos, ticker.nanos());
+        long commands = batch.stream().filter(Waiting::isCommand).count();
+        delay.ended((int) deliveries, (int) commands, queue.size(), begunNanos, ticker.nanos());
         plan();
     }
 
@@ -186,6 +191,11 @@ final class OperationBatcher {
             OperationId id, OperationRecord operation, int bytes, CompletableFuture<CommitOutcome<Applied>> outcome) {
         boolean isDelivery() {
             return operation.hasDeliver();
+        }
+
+        /** Whether it is neither a delivery nor a step of a long change. */
+        boolean isCommand() {
+            return !operation.hasDeliver() && !operation.hasContinue();
         }
     }
 }
