@@ -15,6 +15,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -59,6 +60,13 @@ final class RocksDatabase {
     /** Bits a key that tell, for one key of a hundred wrongly, that a file may have it. Each delivery asks for keys that are new. */
     private static final double FILTER_BITS = 10;
 
+    /** Tables that each write asks for a key which they lack. Their rows in memory have a filter too. */
+    private static final Set<Table> OFTEN_MISSED =
+            Set.of(Table.OPERATIONS, Table.DELIVERIES, Table.THREAD_KEYS, Table.THREADS, Table.BLOBS);
+
+    /** Of the 64 MiB that a table may have in memory: 128 KiB, or ten bits for each of 100,000 keys. */
+    private static final double MEMORY_FILTER_SHARE = 1 / 512.0;
+
     /** Size of each of the two files in which RocksDB reports. By itself it begins a new one only at a start. */
     private static final long REPORT_BYTES = 1024 * 1024;
     /** Rows that only memory and RocksDB's own log hold, of all tables together; a start reads them again. */
@@ -94,10 +102,10 @@ final class RocksDatabase {
         BlockBasedTableConfig format =
                 new BlockBasedTableConfig().setBlockCache(cache).setFilterPolicy(filter);
         List<ColumnFamilyDescriptor> families = new ArrayList<>();
-        families.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, family(format, false)));
+        families.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, family(format, Table.META)));
         for (Table table : Table.values()) {
             byte[] name = table.columnFamily().getBytes(StandardCharsets.UTF_8);
-            families.add(new ColumnFamilyDescriptor(name, family(format, table == Table.BLOBS)));
+            families.add(new ColumnFamilyDescriptor(name, family(format, table)));
         }
         owned.add(filter);
         owned.add(cache);
@@ -369,11 +377,14 @@ final class RocksDatabase {
         return handle;
     }
 
-    private ColumnFamilyOptions family(BlockBasedTableConfig format, boolean holdsBlobs) {
+    private ColumnFamilyOptions family(BlockBasedTableConfig format, Table table) {
         ColumnFamilyOptions family = new ColumnFamilyOptions()
                 .setTableFormatConfig(format)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION);
-        if (holdsBlobs) {
+        if (OFTEN_MISSED.contains(table)) {
+            family.setMemtableWholeKeyFiltering(true).setMemtablePrefixBloomSizeRatio(MEMORY_FILTER_SHARE);
+        }
+        if (table == Table.BLOBS) {
             family.setEnableBlobFiles(true)
                     .setMinBlobSize(BLOB_FILE_FROM_BYTES)
                     .setBlobCompressionType(CompressionType.LZ4_COMPRESSION);
