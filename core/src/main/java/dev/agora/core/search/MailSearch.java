@@ -62,7 +62,9 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
     /** With this part of all processors in use, the index would take its time from the mail that comes in. */
     private static final double FULL_LOAD = 0.75;
 
-    private static final Duration REST_AT_FULL_LOAD = Duration.ofSeconds(2);
+    /** A portion costs several times more when it is saved than when it is read. With one every two seconds, the index took a twelfth of a busy node. */
+    private static final Duration REST_AT_FULL_LOAD = Duration.ofSeconds(15);
+
     /** Changes that are read at once, which takes some 20 ms. */
     private static final int PORTION = 50;
     /** Changes that are looked at for them: most are of flags, which the index does not have. */
