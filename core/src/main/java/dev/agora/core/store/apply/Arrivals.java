@@ -7,6 +7,7 @@ import dev.agora.core.model.ThreadId;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.store.MessageReads;
 import dev.agora.core.store.command.Command;
+import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.command.NewMessage;
 import dev.agora.core.store.command.OperationResult;
 import dev.agora.core.store.command.OperationResult.Appended;
@@ -33,7 +34,7 @@ final class Arrivals {
         UidSet.Builder uids = new UidSet.Builder();
         long octets = 0;
         for (Command.Append.Arrival arrival : command.messages()) {
-            requireAllowed(arrival.flags());
+            requireAllowed(edit, arrival.flags());
             if (arrival.fingerprint().length > 0) {
                 if (edit.writes().get(Remembered.DELIVERIES.values(), arrival.fingerprint()) != null) {
                     throw new Refusal(Reason.EXISTS, "the message was stored before");
@@ -113,8 +114,12 @@ final class Arrivals {
                 .replace(null, new StoredEmail(id, thread, content, keywords, StoredEmail.Changes.NONE, places));
     }
 
-    static void requireAllowed(Collection<String> flags) {
-        if (!Flags.areAllowed(flags)) {
+    static void requireAllowed(AccountEdit edit, Collection<String> flags) {
+        boolean areAllowed = Flags.areAllowed(flags)
+                || (flags.size() == Flags.MAX_FLAGS + 1
+                        && edit.reads().logFormat() >= LogFormats.FINAL_REMOVALS
+                        && Flags.areAllowed(Flags.without(Flags.of(flags), Flags.DELETED)));
+        if (!areAllowed) {
             throw new Refusal(
                     Reason.INVALID,
                     "flags " + flags + " are not allowed: at most " + Flags.MAX_FLAGS

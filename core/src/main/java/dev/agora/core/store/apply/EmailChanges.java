@@ -57,7 +57,7 @@ final class EmailChanges {
         StoredEmail after = switch (change) {
             case EmailChange.Destroy _ -> in(email, new TreeMap<>());
             case EmailChange.Update update ->
-                in(email, places(edit, email, update)).withKeywords(keywords(email, update));
+                in(email, places(edit, email, update)).withKeywords(keywords(edit, email, update));
         };
         if (!after.equals(email)) {
             edit.emails().replace(email, after);
@@ -71,7 +71,7 @@ final class EmailChanges {
         return new StoredEmail(email.id(), email.thread(), email.content(), email.keywords(), email.changes(), places);
     }
 
-    private static SortedSet<String> keywords(StoredEmail email, EmailChange.Update change) {
+    private static SortedSet<String> keywords(AccountEdit edit, StoredEmail email, EmailChange.Update change) {
         SortedSet<String> added = Flags.of(change.keywords().added());
         SortedSet<String> after = change.keywords().replaces()
                 ? MessageChanges.combine(email.keywords(), added, Command.FlagMode.REPLACE)
@@ -80,7 +80,7 @@ final class EmailChanges {
                                 email.keywords(), Flags.of(change.keywords().removed()), Command.FlagMode.REMOVE),
                         added,
                         Command.FlagMode.ADD);
-        Arrivals.requireAllowed(after);
+        Arrivals.requireAllowed(edit, after);
         return Flags.without(after, Flags.DELETED);
     }
 

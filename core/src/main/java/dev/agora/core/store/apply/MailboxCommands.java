@@ -157,6 +157,9 @@ final class MailboxCommands {
         if (mailbox.isPresent()) {
             edit.mailboxes().find(mailbox.get().id());
             edit.mailboxes().put(mailbox.get().withSubscribed(command.subscribed()));
+            if (!command.subscribed()) {
+                endHiddenSubscription(edit, name);
+            }
             return new OperationResult.Done();
         }
         byte[] key = Keys.subscription(edit.id(), name);
@@ -169,6 +172,14 @@ final class MailboxCommands {
                     Reason.OVER_QUOTA, "an account has at most " + MAX_MAILBOXES + " subscriptions without a mailbox");
         }
         return new OperationResult.Done();
+    }
+
+    /** Ends the subscription that a name had before a renaming gave it a mailbox. It would show again when that mailbox leaves the name. */
+    static void endHiddenSubscription(AccountEdit edit, String name) {
+        if (edit.reads().logFormat() >= LogFormats.FINAL_REMOVALS
+                && edit.reads().isSubscribed(edit.id(), name)) {
+            edit.writes().delete(Table.SUBSCRIPTIONS, Keys.subscription(edit.id(), name));
+        }
     }
 
     private static boolean hasRoomForSubscription(AccountEdit edit) {

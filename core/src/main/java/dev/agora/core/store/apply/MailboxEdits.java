@@ -49,6 +49,9 @@ final class MailboxEdits {
                                         .orElse(moved.role()),
                                 fields.sortOrder().orElse(moved.sortOrder()))
                         .withSubscribed(fields.isSubscribed().orElse(moved.isSubscribed())));
+        if (fields.isSubscribed().equals(Optional.of(false))) {
+            MailboxCommands.endHiddenSubscription(edit, name);
+        }
         return new MailboxChanged(mailbox.id(), name);
     }
 
@@ -118,6 +121,8 @@ final class MailboxEdits {
         // In JMAP a subscription belongs to the mailbox. One that stayed would be a folder that IMAP cannot open.
         StoredMailbox going =
                 edit.reads().logFormat() >= LogFormats.LEFTOVERS_GO ? mailbox.withSubscribed(false) : mailbox;
-        return MailboxCommands.delete(edit, going, edit.reads().nameOf(edit.id(), mailbox), id);
+        String name = edit.reads().nameOf(edit.id(), mailbox);
+        MailboxCommands.endHiddenSubscription(edit, name);
+        return MailboxCommands.delete(edit, going, name, id);
     }
 }

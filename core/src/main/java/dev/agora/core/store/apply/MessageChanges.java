@@ -72,7 +72,7 @@ final class MessageChanges {
             edit.mailboxes().require(command.mailbox());
         }
         if (command.change() instanceof Change.SetFlags flags) {
-            Arrivals.requireAllowed(flags.flags());
+            Arrivals.requireAllowed(edit, flags.flags());
         }
         step.run();
         MessagesChanged old = before.result();
@@ -212,10 +212,10 @@ final class MessageChanges {
         }
     }
 
-    private static SortedSet<String> combine(SortedSet<String> before, Change.SetFlags change) {
+    private SortedSet<String> combine(SortedSet<String> before, Change.SetFlags change) {
         SortedSet<String> after = combine(before, Flags.of(change.flags()), change.mode());
         if (!after.equals(before)) {
-            Arrivals.requireAllowed(after);
+            Arrivals.requireAllowed(edit, after);
         }
         return after;
     }

@@ -48,9 +48,15 @@ public record LogFormats(int highest, Map<Class<? extends Command>, Integer> sin
      */
     public static final int OVERTAKEN_JOBS = 12;
 
+    /**
+     * From this format on, {@code \Deleted} does not count among a message's flags, so that one with all of them can be deleted. Ending a mailbox's subscription also ends
+     * an older one of its name, which a renaming had hidden.
+     */
+    public static final int FINAL_REMOVALS = 13;
+
     /** The formats of this version. */
     public static final LogFormats CURRENT = new LogFormats(
-            OVERTAKEN_JOBS,
+            FINAL_REMOVALS,
             Map.ofEntries(
                     Map.entry(Command.ChangeEmails.class, 3),
                     Map.entry(Command.ChangeMailbox.class, 3),

@@ -23,7 +23,7 @@ public final class Flags {
     /** Not sent yet. */
     public static final String DRAFT = "\\Draft";
 
-    /** Flags a message may have. */
+    /** Flags a message may have beside {@link #DELETED}. */
     public static final int MAX_FLAGS = 128;
 
     /** Characters a flag may have. */

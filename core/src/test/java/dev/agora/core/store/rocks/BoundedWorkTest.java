@@ -12,21 +12,18 @@ import dev.agora.core.model.ObjectKind;
 import dev.agora.core.model.OperationId;
 import dev.agora.core.model.SetEdit;
 import dev.agora.core.model.UidSet;
-import dev.agora.core.raft.log.LogApplier.AppliedEntry;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.store.apply.EntryApplier;
 import dev.agora.core.store.apply.WriteSet;
 import dev.agora.core.store.command.Body;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.Command.Change;
-import dev.agora.core.store.command.CommandCodec;
 import dev.agora.core.store.command.Entry;
 import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.command.NewMessage;
 import dev.agora.core.store.command.Operation;
 import dev.agora.core.store.command.OperationResult;
 import dev.agora.core.store.command.OperationResult.Reason;
-import dev.agora.core.store.command.ResultCodec;
 import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.StoredEmail;
 import dev.agora.core.store.row.StoredMailbox;
@@ -362,11 +359,7 @@ final class BoundedWorkTest {
     }
 
     private OperationResult apply(OperationId id, Command command) {
-        byte[] entry = CommandCodec.encode(new Entry(now, List.of(new Operation(id, now, command))));
-        return ResultCodec.decode(
-                        store.apply(new AppliedEntry(1, store.lastApplied().index() + 1), entry))
-                .getFirst()
-                .result();
+        return OneOperation.apply(store, id, now, command);
     }
 
     private StoredEmail email(long id) {

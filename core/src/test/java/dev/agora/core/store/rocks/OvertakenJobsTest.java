@@ -11,20 +11,15 @@ import dev.agora.core.model.OperationId;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.SetEdit;
 import dev.agora.core.model.UidSet;
-import dev.agora.core.raft.log.LogApplier.AppliedEntry;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.command.Body;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.Command.Change;
-import dev.agora.core.store.command.CommandCodec;
-import dev.agora.core.store.command.Entry;
 import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.command.NewMessage;
-import dev.agora.core.store.command.Operation;
 import dev.agora.core.store.command.OperationResult;
 import dev.agora.core.store.command.OperationResult.Reason;
-import dev.agora.core.store.command.ResultCodec;
 import dev.agora.core.store.row.UidBlock;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -348,11 +343,7 @@ final class OvertakenJobsTest {
     }
 
     private OperationResult apply(OperationId id, Command command) {
-        Entry entry = new Entry(now, List.of(new Operation(id, Instant.EPOCH, command)));
-        AppliedEntry at = new AppliedEntry(1, store.lastApplied().index() + 1);
-        return ResultCodec.decode(store.apply(at, CommandCodec.encode(entry)))
-                .getFirst()
-                .result();
+        return OneOperation.apply(store, id, now, command);
     }
 
     private MailboxId mailbox(String name) {
