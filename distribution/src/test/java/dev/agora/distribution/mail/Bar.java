@@ -29,11 +29,11 @@ record Bar(String demand, String verdict) {
         return new Bar(String.format(Locale.ROOT, "≥ %.1f × Dovecot", limit), verdict(measured >= limit * dovecot));
     }
 
-    /** At least such a part of what the leader takes. */
-    static Bar ofTheLeader(double measured, double leader, double part) {
+    /** At least such a part of another figure; {@code whose} names its owner, as "the leader's". */
+    static Bar partOf(String whose, double measured, double other, double part) {
         return new Bar(
-                String.format(Locale.ROOT, "≥ %.0f %% of the leader's", part * PERCENT),
-                verdict(measured >= part * leader));
+                String.format(Locale.ROOT, "≥ %.0f %% of %s", part * PERCENT, whose),
+                verdict(measured >= part * other));
     }
 
     private static String verdict(boolean isMet) {

@@ -29,19 +29,19 @@ final class ClusterDelivery implements Row {
         LmtpLoad.warm(stage, follower);
         List<Figure> figures = new ArrayList<>();
         for (Map.Entry<Integer, Integer> bar : BARS.entrySet()) {
-            LmtpLoad.Rate led = LmtpLoad.measure(stage, leader, bar.getKey());
-            LmtpLoad.Rate followed = LmtpLoad.measure(stage, follower, bar.getKey());
+            Load.Rate led = LmtpLoad.measure(stage, leader, bar.getKey());
+            Load.Rate followed = LmtpLoad.measure(stage, follower, bar.getKey());
             figures.add(figure("leader", bar.getKey(), led, Bar.atLeast(led.perSecond(), bar.getValue(), "/s")));
             figures.add(figure(
                     "follower",
                     bar.getKey(),
                     followed,
-                    Bar.ofTheLeader(followed.perSecond(), led.perSecond(), PART_OF_THE_LEADER)));
+                    Bar.partOf("the leader's", followed.perSecond(), led.perSecond(), PART_OF_THE_LEADER)));
         }
         return figures;
     }
 
-    private static Figure figure(String given, int connections, LmtpLoad.Rate rate, Bar bar) {
+    private static Figure figure(String given, int connections, Load.Rate rate, Bar bar) {
         return new Figure(
                 "LMTP 10 KB, three nodes, given to the " + given + ", connections: " + connections,
                 "/s",

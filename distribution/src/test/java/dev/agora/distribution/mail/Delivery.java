@@ -22,7 +22,7 @@ final class Delivery implements Row {
     public List<Figure> measure(Stage stage) throws Exception {
         Door dovecot = stage.dovecot();
         // Before Agora starts, whose search index would take a processor whenever no mail comes in.
-        Deque<LmtpLoad.Rate> ofDovecot = new ArrayDeque<>();
+        Deque<Load.Rate> ofDovecot = new ArrayDeque<>();
         for (int connections : BARS.keySet()) {
             ofDovecot.add(LmtpLoad.measure(stage, dovecot, connections));
         }
@@ -30,8 +30,8 @@ final class Delivery implements Row {
         LmtpLoad.warm(stage, agora);
         List<Figure> figures = new ArrayList<>();
         for (Map.Entry<Integer, Double> bar : BARS.entrySet()) {
-            LmtpLoad.Rate theirs = ofDovecot.remove();
-            LmtpLoad.Rate ours = LmtpLoad.measure(stage, agora, bar.getKey());
+            Load.Rate theirs = ofDovecot.remove();
+            Load.Rate ours = LmtpLoad.measure(stage, agora, bar.getKey());
             figures.add(new Figure(
                     "LMTP 10 KB, one node, connections: " + bar.getKey(),
                     "/s",

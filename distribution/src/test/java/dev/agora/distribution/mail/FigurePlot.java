@@ -18,7 +18,7 @@ final class FigurePlot {
         for (FigureTable.Section section : sections) {
             for (Figure figure : section.figures()) {
                 if (figure.dovecot() >= 0 && figure.agora() > 0) {
-                    pairs.append(pair(figure, section.row().equals("jmap") ? "Cyrus" : "Dovecot", top));
+                    pairs.append(pair(figure, other(section, figure), top));
                     top += PAIR;
                 }
             }
@@ -28,6 +28,14 @@ final class FigurePlot {
             <rect width="100%%" height="100%%" fill="white"/>
             %s</svg>
             """, top, pairs);
+    }
+
+    private static String other(FigureTable.Section section, Figure figure) {
+        return switch (section.row()) {
+            case "jmap" -> "Cyrus";
+            case "commits" -> figure.what().contains("etcd") ? "etcd" : "Ratis";
+            default -> "Dovecot";
+        };
     }
 
     private static String pair(Figure figure, String other, int top) {

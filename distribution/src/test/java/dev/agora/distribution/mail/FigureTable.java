@@ -15,7 +15,7 @@ final class FigureTable {
     private static final String BEGIN = "<!-- mail: written by benchmarks/run mail -->";
     private static final String END = "<!-- mail: end -->";
     private static final String HEAD = """
-            | row | what | Dovecot, or Cyrus for JMAP | Agora | Agora : the other | bar | | | on |
+            | row | what | Dovecot, or whom the line names | Agora | Agora : the other | bar | | | on |
             |---|---|---|---|---|---|---|---|---|
             """;
     private static final ObjectMapper JSON = new ObjectMapper().enable(SerializationFeature.INDENT_OUTPUT);

@@ -24,7 +24,7 @@ final class IdleMemory implements Row {
     }
 
     /** Opens a session with an account's inbox. */
-    private interface Opener {
+    interface Opener {
         /** Logs in and selects. */
         Imap open(String account) throws IOException;
     }
@@ -77,7 +77,8 @@ final class IdleMemory implements Row {
         return new Memory(resident, (after - before) / sessions);
     }
 
-    private static List<Imap> open(int sessions, Opener opener) throws Exception {
+    /** Opens so many sessions in IDLE, with the accounts in turn. */
+    static List<Imap> open(int sessions, Opener opener) throws Exception {
         List<String> accounts = Stage.accounts();
         List<Future<Imap>> opened = new ArrayList<>();
         try (ExecutorService threads = Executors.newFixedThreadPool(OPENERS)) {
@@ -97,7 +98,7 @@ final class IdleMemory implements Row {
         return idling;
     }
 
-    private static void close(List<Imap> sessions) throws IOException {
+    static void close(List<Imap> sessions) throws IOException {
         for (Imap session : sessions) {
             session.close();
         }

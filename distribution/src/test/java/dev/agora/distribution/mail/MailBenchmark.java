@@ -22,8 +22,11 @@ public final class MailBenchmark {
     private static final List<Row> ROWS = List.of(
             new Delivery(),
             new ClusterDelivery(),
+            new LargeDelivery(),
+            new Commits(),
             new Notice(),
             new IdleMemory(),
+            new ManySessions(),
             new LargeMailbox(),
             new FirstSync(),
             new MillionMailbox(),

@@ -59,8 +59,8 @@ final class ManyStreams implements Row {
         }
     }
 
-    /** Each stream is an open file of the node and of the client, and a process may have so many. */
-    private static int mostOfProcess() {
+    /** Each connection is an open file of the node and of the client, and a process may have so many. */
+    static int mostOfProcess() {
         return ManagementFactory.getOperatingSystemMXBean() instanceof UnixOperatingSystemMXBean system
                 ? (int) Math.min(Integer.MAX_VALUE, system.getMaxFileDescriptorCount() - OTHER_FILES)
                 : Integer.MAX_VALUE;

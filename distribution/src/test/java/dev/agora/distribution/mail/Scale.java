@@ -9,7 +9,7 @@ import java.time.Duration;
  * @param measured the time that counts of a throughput
  * @param notices messages of which an idle session is told
  * @param sessions idle sessions
- * @param streams event sources on one node
+ * @param streams event sources, or IMAP sessions, on one node
  * @param large messages of the large mailbox
  * @param searched messages that are searched
  * @param created mailboxes that are created

@@ -71,6 +71,20 @@ final class Stage implements AutoCloseable {
         return cyrus;
     }
 
+    /** Starts a cluster of etcd. */
+    Etcd etcd(int members) throws IOException {
+        Etcd etcd = new Etcd(Files.createDirectory(folder.resolve("etcd")), members);
+        keep(etcd);
+        return etcd;
+    }
+
+    /** Starts a group of Ratis that applies nothing. */
+    RawRatis ratis(int members) throws IOException {
+        RawRatis ratis = new RawRatis(Files.createDirectory(folder.resolve("ratis")), members);
+        keep(ratis);
+        return ratis;
+    }
+
     /** Starts nodes of Agora as their documentation says, which are one cluster when this returns; the leader comes first. */
     List<NodeProcess> agora(int count) throws Exception {
         return agora(count, "");
