@@ -19,18 +19,34 @@ final class MetadataCommands {
     static OperationResult set(AccountEdit edit, Command.SetMetadata command) {
         command.mailbox().ifPresent(mailbox -> edit.mailboxes().require(mailbox));
         Position at = edit.log().next();
+        boolean fitsAsBefore = true;
         for (Command.SetMetadata.Entry entry : command.entries()) {
             if (entry.value()
                     .filter(value -> value.length > StoredMetadata.MOST_OCTETS)
                     .isPresent()) {
                 throw new Refusal(Reason.TOO_LARGE, "a value has at most " + StoredMetadata.MOST_OCTETS + " octets");
             }
-            put(edit, new StoredMetadata(command.mailbox(), entry.name(), at, entry.value()));
+            StoredMetadata changed = new StoredMetadata(command.mailbox(), entry.name(), at, entry.value());
+            fitsAsBefore = fitsAsBefore && replacesNoShorterValue(edit, changed);
+            put(edit, changed);
         }
         put(edit, new StoredMetadata(Optional.empty(), StoredMetadata.MARK, at, Optional.empty()));
-        requireRoom(edit);
+        if (!fitsAsBefore) {
+            requireRoom(edit); // It reads all entries of the account, which may be a megabyte.
+        }
         edit.log().changed(ChangeType.MAILBOX, at);
         return new OperationResult.Done();
+    }
+
+    private static boolean replacesNoShorterValue(AccountEdit edit, StoredMetadata entry) {
+        byte[] key = key(edit, entry);
+        byte[] row = edit.writes().get(Table.METADATA, key);
+        Optional<byte[]> old =
+                row == null ? Optional.empty() : MetadataCodec.decode(key, row).value();
+        return old.isPresent()
+                && entry.value()
+                        .filter(value -> value.length <= old.get().length)
+                        .isPresent();
     }
 
     private static void put(AccountEdit edit, StoredMetadata entry) {

@@ -27,6 +27,7 @@ import dev.agora.core.store.command.OperationResult.Reason;
 import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.StoredEmail;
 import dev.agora.core.store.row.StoredMailbox;
+import dev.agora.core.store.row.StoredMetadata;
 import dev.agora.core.store.row.Table;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -299,6 +300,28 @@ final class BoundedWorkTest {
         assertThat(store.<Long>read(reads -> reads.uploaded(ANN))).isZero();
         assertThat(List.of(Table.UPLOADS, Table.BLOBS))
                 .allMatch(table -> store.readState(state -> state.isEmpty(table, new byte[0])));
+    }
+
+    @Test
+    void letsOnlyMetadataThatDoesNotGrowIntoAFullAccount() {
+        int largest = StoredMetadata.MOST_OCTETS;
+        for (int entry = 1; entry < StoredMetadata.MOST_OCTETS_OF_ALL / largest; entry++) {
+            setMetadata("/private/large" + entry, largest);
+        }
+        setMetadata("/private/first", largest - 1);
+        setMetadata("/private/last", 1);
+
+        assertThat(setMetadata("/private/last", 1)).isEmpty();
+        assertThat(setMetadata("/private/last", 2)).contains(Reason.OVER_QUOTA);
+        assertThat(setMetadata("/private/more", 1)).contains(Reason.OVER_QUOTA);
+        assertThat(setMetadata("/private/first", largest - 2)).isEmpty();
+        assertThat(setMetadata("/private/last", 2)).isEmpty();
+    }
+
+    /** Returns why it was refused. */
+    private Optional<Reason> setMetadata(String name, int octets) {
+        var entry = new Command.SetMetadata.Entry(name, Optional.of(new byte[octets]));
+        return refusal(apply(new Command.SetMetadata(ANN, Optional.empty(), List.of(entry))));
     }
 
     private void bound() {

@@ -249,8 +249,14 @@ final class Tokens {
 
     private byte[] quoted() throws BadSyntax {
         expect('"');
+        byte[] line = line();
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         while (true) {
+            int from = at;
+            while (at < line.length && line[at] > '\r' && line[at] != '"' && line[at] != '\\') {
+                at++;
+            }
+            out.write(line, from, at - from); // Plain text, all at once.
             int octet = peek();
             if (octet < 0 || octet == 0 || octet == '\r') {
                 throw new BadSyntax("Quoted string without end " + where());
