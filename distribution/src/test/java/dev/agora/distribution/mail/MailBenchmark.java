@@ -29,6 +29,7 @@ public final class MailBenchmark {
             new ManySessions(),
             new LargeMailbox(),
             new FirstSync(),
+            new PushedMaildir(),
             new MillionMailbox(),
             new SearchAndCreate(),
             new JmapRequests(),

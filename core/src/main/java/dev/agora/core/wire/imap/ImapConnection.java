@@ -30,6 +30,7 @@ final class ImapConnection implements ConnectionHandler, Transport {
     private final ImapFramer framer;
     private final Shared shared;
     private Semaphore places = new Semaphore(1);
+    private @Nullable Semaphore taken;
     private @Nullable String idleTag;
     private Runnable keepalive = () -> {};
     private Runnable loginDeadline = () -> {};
@@ -80,7 +81,16 @@ final class ImapConnection implements ConnectionHandler, Transport {
         client.drain();
     }
 
+    @Override
+    public void readComplete() {
+        finishCommands();
+        client.drain();
+    }
+
     private void take(Frame frame) {
+        if (!(frame instanceof Frame.Command)) {
+            finishCommands();
+        }
         switch (frame) {
             case Frame.Command(RawCommand raw) -> {
                 try {
@@ -108,13 +118,7 @@ final class ImapConnection implements ConnectionHandler, Transport {
     private void take(RawCommand raw) {
         String idling = idleTag;
         if (idling == null) {
-            Semaphore place = places;
-            place.acquireUninterruptibly();
-            try {
-                commands.take(raw);
-            } finally {
-                place.release();
-            }
+            inPlace(() -> commands.take(raw));
             return;
         }
         stopIdling();
@@ -122,6 +126,34 @@ final class ImapConnection implements ConnectionHandler, Transport {
             client.out().tagged(idling, "OK IDLE completed");
         } else {
             client.bad(idling, "Expected DONE");
+        }
+    }
+
+    private void finishCommands() {
+        if (commands.holdsAny()) {
+            inPlace(commands::finish);
+        }
+    }
+
+    /** Commands that are held keep the place, which so bounds their memory. */
+    private void inPlace(Runnable work) {
+        if (taken == null) {
+            places.acquireUninterruptibly();
+            taken = places;
+        }
+        try {
+            work.run();
+        } finally {
+            if (!commands.holdsAny()) {
+                leavePlace();
+            }
+        }
+    }
+
+    private void leavePlace() {
+        if (taken != null) {
+            taken.release();
+            taken = null;
         }
     }
 
@@ -138,6 +170,7 @@ final class ImapConnection implements ConnectionHandler, Transport {
 
     @Override
     public void closed() {
+        leavePlace();
         loginDeadline.run();
         stopIdling();
         framer.reset();

@@ -10,6 +10,9 @@ public interface ConnectionHandler {
     /** Bytes came. What is left in {@code input} on return is dropped; after {@link Connection#startTls} leave all of it. */
     void received(ByteBuffer input);
 
+    /** All bytes of one read of the socket were {@link #received}; TLS and compression cut them into pieces. The client may wait for replies now. */
+    default void readComplete() {}
+
     /** Nothing came for the connection's idle timeout: say goodbye and close. */
     void idledOut();
 

@@ -435,6 +435,7 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
             arrived.clear();
             tasks.execute(() -> {
                 pieces.forEach(Runnable::run);
+                protocol.readComplete();
                 answerAndRead();
             });
         }

@@ -47,6 +47,12 @@ public final class Octets {
         return bytes;
     }
 
+    /** The same bytes without a spool. @throws java.util.NoSuchElementException when they are more than {@link Spool#MOST_IN_MEMORY} */
+    public Octets inMemory() {
+        Spool held = spool;
+        return held == null ? this : owning(held.bytes().orElseThrow());
+    }
+
     /** The spool they are in, or one from {@code spools} that they are put into. */
     public Spool intoSpool(Supplier<Spool> spools) {
         Spool held = spool;

@@ -3,6 +3,7 @@ package dev.agora.core.wire.imap.decode;
 import dev.agora.core.wire.imap.command.Octets;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A complete command before it is parsed: lines with literals between them.
@@ -23,6 +24,13 @@ public record RawCommand(List<Octets> lines, List<Octets> literals) {
     /** A command of one line without literals. */
     public static RawCommand ofLine(String line) {
         return new RawCommand(List.of(Octets.owning(line.getBytes(StandardCharsets.ISO_8859_1))), List.of());
+    }
+
+    /** The size of its lines and literals together. */
+    public long octets() {
+        return Stream.concat(lines.stream(), literals.stream())
+                .mapToLong(Octets::size)
+                .sum();
     }
 
     /** Closes what spools its literals are in. */

@@ -16,6 +16,7 @@ import dev.agora.core.wire.imap.decode.Stake;
 public final class Commands {
     private final Client client;
     private final LoginCommands logins;
+    private final Pipeline pipeline = new Pipeline();
 
     /** The commands of one client. */
     public Commands(Client client) {
@@ -23,19 +24,52 @@ public final class Commands {
         this.logins = new LoginCommands(client);
     }
 
-    /** Carries out a command and writes its replies. */
+    /** Carries out a command and writes its replies, or holds it in the {@link Pipeline} until {@link #finish}. */
     public void take(RawCommand raw) {
         if (logins.isAwaitingResponse()) {
             logins.response(raw.firstLine());
             return;
         }
         switch (ImapParser.parse(raw, client.enabled.isUtf8)) {
-            case ParseResult.Parsed(ImapCommand command) -> client.during(() -> performInRoom(command));
-            case ParseResult.ParseFailure(String tag, String text) -> client.broken(tag, text);
+            case ParseResult.Parsed(ImapCommand command) -> take(command, raw.octets());
+            case ParseResult.ParseFailure(String tag, String text) -> {
+                finish();
+                client.broken(tag, text);
+            }
             case ParseResult.ParseRefusal(String tag, String text, Stake stake) -> {
+                finish();
                 lose(stake);
                 client.out.tagged(tag, "NO " + text);
             }
+        }
+    }
+
+    private void take(ImapCommand command, long octets) {
+        if (!pipeline.continuesWith(command, octets)) {
+            finish();
+        }
+        if (client.isLoggedIn() && Pipeline.mayHold(command)) {
+            pipeline.hold(command, octets);
+        } else {
+            carryOut(command);
+        }
+    }
+
+    /** Whether commands wait for {@link #finish}. */
+    public boolean holdsAny() {
+        return !pipeline.isEmpty();
+    }
+
+    /** Carries out the commands that are held. To be called before anything else is said to the client, and when it has sent no more. */
+    public void finish() {
+        if (holdsAny()) {
+            pipeline.finish(this::carryOut);
+        }
+    }
+
+    private void carryOut(ImapCommand command) {
+        if (!client.connection.isClosing()) {
+            client.during(() -> performInRoom(command));
         }
     }
 
@@ -144,7 +178,7 @@ public final class Commands {
             case ImapCommand.ListMailboxes list -> new ListCommand(client).list(list);
             case ImapCommand.Lsub lsub -> new ListCommand(client).lsub(lsub);
             case ImapCommand.Status status -> new StatusCommand(client).status(status);
-            case ImapCommand.Append append -> new AppendCommand(client).append(append);
+            case ImapCommand.Append append -> new AppendCommand(client, pipeline).append(append);
             case ImapCommand.GetMetadata get -> new MetadataCommands(client).get(get);
             case ImapCommand.SetMetadata set -> new MetadataCommands(client).set(set);
             case ImapCommand.Notify notify -> client.news.notify(notify);
@@ -168,7 +202,7 @@ public final class Commands {
             case ImapCommand.Threads threads -> new SortCommand(client).threads(threads);
             case ImapCommand.Fetch fetch -> new FetchCommand(client, fetch).fetch();
             case ImapCommand.Replace replace -> new ReplaceCommand(client).replace(replace);
-            case ImapCommand.Store store -> new StoreCommand(client).store(store);
+            case ImapCommand.Store store -> new StoreCommand(client, pipeline).store(store);
         }
     }
 

@@ -12,31 +12,33 @@ import java.util.Optional;
 /** STORE (RFC 9051 §6.4.6, RFC 7162 §3.1.3). */
 final class StoreCommand {
     private final Client client;
+    private final Pipeline pipeline;
     private final SelectedMailbox mailbox;
 
     /** Whether the replica has applied the change. If not, its rows have the old flags, and the client hears of the new ones later. */
     private boolean isShown = true;
 
-    StoreCommand(Client client) {
+    StoreCommand(Client client, Pipeline pipeline) {
         this.client = client;
+        this.pipeline = pipeline;
         this.mailbox = client.selected();
     }
 
     void store(ImapCommand.Store store) {
+        if (store.unchangedSince().isPresent()) {
+            client.useCondstore();
+        }
+        if (!mailbox.refusesChange(store.tag())) {
+            mailbox.named(store).ifPresent(uids -> store(store, uids, pipeline.behind(ImapCommand.Store.class)));
+        }
+    }
+
+    private void store(ImapCommand.Store store, UidSet named, List<ImapCommand.Store> behind) {
+        UidSet uids =
+                behind.stream().map(next -> mailbox.namedByUid(next.set())).reduce(named, UidSet::or);
         Optional<Position> unchangedSince = store.unchangedSince().isPresent()
                 ? Optional.of(new Position(store.unchangedSince().getAsLong()))
                 : Optional.empty();
-        if (unchangedSince.isPresent()) {
-            client.useCondstore();
-        }
-        if (mailbox.refusesChange(store.tag())) {
-            return;
-        }
-        Optional<UidSet> named = mailbox.named(store);
-        if (named.isEmpty()) {
-            return;
-        }
-        UidSet uids = named.get();
         // A silent change would hide what others did to the same messages, where the client has not heard of it (RFC
         // 9051 §6.4.6).
         Optional<Position> bound = store.silent() && client.news.wantsFlags()
@@ -51,6 +53,10 @@ final class StoreCommand {
                 && !stored.modified().isEmpty()) {
             raced = stored.modified();
             result = change(store, raced, unchangedSince).afterAnotherWrite();
+        }
+        if (result instanceof WriteResult.Refused<FlagsStored> && !behind.isEmpty()) {
+            store(store, named, List.of()); // Another command's message may be the cause.
+            return;
         }
         if (!isShown) {
             client.out.untagged("OK This node lacks the change as yet, and tells the flags later");
@@ -75,8 +81,11 @@ final class StoreCommand {
                 return;
             }
         }
-        client.answerBy(
-                store.tag(), result, "NONEXISTENT", stored -> reply(store, "OK", stored.modified(), "STORE completed"));
+        client.answerBy(store.tag(), result, "NONEXISTENT", stored -> {
+            reply(store, "OK", stored.modified(), "STORE completed");
+            behind.forEach(next -> client.ok(next.tag(), "STORE"));
+            pipeline.answered(behind.size());
+        });
     }
 
     private WriteResult<FlagsStored> change(ImapCommand.Store store, UidSet uids, Optional<Position> unchangedSince) {
