@@ -21,14 +21,14 @@ public record AdminMethod(
     public static final List<AdminMethod> ALL = List.of(
             read(
                     "x:Cluster/get",
-                    "The cluster as this node sees it: is mail taken, who leads, who lives and why we think so, what is wrong on which node. What the others say of themselves may be a second old; with fresh they are asked first.",
+                    "The cluster as this node sees it: is mail taken, who leads, who lives and why we think so, what is wrong on which node. What the others say of themselves is a second old, five at most; with fresh they are asked first.",
                     "{}",
                     "fresh"),
             read("x:Happening/get", "What happened in the cluster lately, the newest first, in sentences."),
             read("x:Task/get", "What the cluster does by itself: who does it, since when, and how it last ended."),
             read(
                     "x:History/get",
-                    "The last fifteen minutes: messages, the latency of notifications, sessions; a value each five seconds."),
+                    "The last fifteen minutes: messages, events, the latency of notifications, sessions; a value each five seconds."),
             local(
                     "x:Cluster/leave",
                     "Takes this node out of its cluster for good, and ends it.",
@@ -69,8 +69,8 @@ public record AdminMethod(
                     "made the data of node {node} the cluster's"),
             read(
                     "x:Account/get",
-                    "A page of the accounts whose address or alias has the text, with what they take and may take. With ids, at most 50, it gives those accounts instead.",
-                    "{\"text\":\"@example.org\",\"limit\":100}",
+                    "A page of the accounts whose address or alias has the text, with what they take and may take. With ids, at most 50, it gives those accounts instead. With local it does not ask the others whether this node knows all.",
+                    "{\"text\":\"@example.org\",\"limit\":100,\"local\":false}",
                     "from",
                     "ids"),
             change(
@@ -108,7 +108,7 @@ public record AdminMethod(
                     "x:Account/setAlias",
                     "Gives an account another address, or takes it away.",
                     "{\"address\":\"ada@example.org\",\"alias\":\"info@example.org\",\"present\":true}",
-                    "changed the alias {alias} of {address}",
+                    "{present?added:removed} the alias {alias} of {address}",
                     StateCheck.ARGUMENT),
             change(
                     "x:Account/share",
@@ -125,7 +125,7 @@ public record AdminMethod(
                     "x:Account/issueToken",
                     "Makes a token by which a program uses JMAP without the password; with admin, one for this API alone. It ends when the password is changed.",
                     "{\"address\":\"ada@example.org\",\"days\":90,\"admin\":false}",
-                    "made a token for {address}"),
+                    "made a token for {address}, for {admin?the administration:mail}"),
             local(
                     "x:Account/signIn",
                     "Makes a token that signs an administrator in to the web interface of this node, once, within a minute.",
@@ -244,6 +244,9 @@ public record AdminMethod(
     /** An argument in a deed: {@code {name}}, or {@code {name|words when it is not given}}. */
     private static final Pattern ARGUMENT = Pattern.compile("\\{(\\w+)\\|?([^}]*)}");
 
+    /** Words in a deed that a boolean argument chooses: {@code {name?when true:else}}. */
+    private static final Pattern CHOICE = Pattern.compile("\\{(\\w+)\\?([^:]*):([^}]*)}");
+
     /** Who may call a method. */
     public enum Access {
         /** Viewers and administrators. */
@@ -256,9 +259,12 @@ public record AdminMethod(
 
     /** What somebody did who called it so: {@code disabled ada@example.org}; empty when that is not worth a record. */
     public Optional<String> deed(JsonNode arguments) {
+        String chosen = CHOICE.matcher(deed)
+                .replaceAll(
+                        choice -> choice.group(arguments.path(choice.group(1)).asBoolean() ? 2 : 3));
         return deed.isEmpty()
                 ? Optional.empty()
-                : Optional.of(ARGUMENT.matcher(deed).replaceAll(name -> {
+                : Optional.of(ARGUMENT.matcher(chosen).replaceAll(name -> {
                     String given = arguments.path(name.group(1)).asText("");
                     return Matcher.quoteReplacement(given.isEmpty() ? name.group(2) : given);
                 }));

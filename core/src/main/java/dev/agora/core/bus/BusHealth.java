@@ -23,6 +23,11 @@ public record BusHealth(String type, CoordinatorHealth coordinator, List<Reading
         return coordinator instanceof CoordinatorHealth.Up;
     }
 
+    /** Whether the operator chose to have none. It is never up then, and that is no fault. */
+    public boolean isDisabled() {
+        return type.equals(CoordinatorLoader.DISABLED);
+    }
+
     /** In words, such as {@code Zenoh up}. */
     public String words() {
         return state().words();

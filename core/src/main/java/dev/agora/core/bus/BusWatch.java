@@ -157,7 +157,8 @@ final class BusWatch implements AutoCloseable {
         boolean mayPass = troubledSince.isPresent() && now - troubledSince.getAsLong() < GRACE.toNanos();
         if (!mayPass && !health.words().equals(announced)) {
             announced = health.words();
-            log.atLevel(health.isUp() ? Level.INFO : Level.WARN).log("bus: coordinator {}", announced);
+            log.atLevel(health.isUp() || health.isDisabled() ? Level.INFO : Level.WARN)
+                    .log("bus: coordinator {}", announced);
         }
     }
 

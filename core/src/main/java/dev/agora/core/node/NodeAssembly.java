@@ -248,6 +248,7 @@ public final class NodeAssembly {
         security.guard(listeners);
         security.answerMta(config, closing, random);
         security.answerAcme(config, closing, sources);
+        Roles roles = roles(replication, writer, security);
         Administration.start(
                 config,
                 closing,
@@ -265,11 +266,11 @@ public final class NodeAssembly {
                         status(
                                 replication,
                                 bus,
-                                Health.of(replication, bus, security, blobs, clock),
+                                Health.of(replication, bus, security, blobs, roles, clock),
                                 notifier,
                                 sessions,
                                 () -> ports(replication, listeners, busAddress)),
-                        roles(replication, writer, security),
+                        roles,
                         bus::omitEvent,
                         node::ends),
                 sources);
@@ -327,6 +328,7 @@ public final class NodeAssembly {
                 replication.raft().rpc(),
                 replication.membership(),
                 health,
+                bus::peers,
                 sessions,
                 DiskGauge.of(config.dataPath()),
                 ticker);

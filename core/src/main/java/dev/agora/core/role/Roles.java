@@ -18,16 +18,18 @@ import dev.agora.core.store.row.StoredTask;
 import dev.agora.core.store.row.StoredTask.Outcome;
 import dev.agora.core.store.write.OperationWriter;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,6 +47,9 @@ public final class Roles implements AutoCloseable {
     private final Map<String, List<NodeId>> listed;
     private final Member self;
     private final List<Duty> duties = new CopyOnWriteArrayList<>();
+    /** Empty for a task that other nodes are listed for. */
+    private final Map<TaskName, Optional<LocalTask>> local = new ConcurrentSkipListMap<>();
+
     private final Lane lane = new Lane("roles");
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("task-", 0).factory());
@@ -74,6 +79,14 @@ public final class Roles implements AutoCloseable {
         duties.add(new Duty(task));
     }
 
+    /** Shows a task that each listed node does for itself; empty when this node is not one of them. To be called on all nodes alike. */
+    public Optional<LocalTask> addLocal(TaskName name) {
+        Optional<LocalTask> own =
+                isListed(name, self) ? Optional.of(new LocalTask(name, self, parts.sources.clock())) : Optional.empty();
+        local.put(name, own);
+        return own;
+    }
+
     /** Has a task run soon, where this node holds it. */
     public void runSoon(TaskName name) {
         lane.execute(() -> duties.stream()
@@ -83,40 +96,60 @@ public final class Roles implements AutoCloseable {
 
     /** All tasks: who runs them, and how their last runs went. Reads the store. */
     public List<TaskStatus> status() {
-        return duties.stream()
-                .map(duty -> new TaskStatus(
-                        duty.task.name(),
-                        candidates(duty.task).stream().map(Member::id).toList(),
-                        duty.row()))
-                .toList();
+        Stream<TaskStatus> held =
+                duties.stream().map(duty -> status(duty.task.name(), duty.task.runners(), duty.row()));
+        Stream<TaskStatus> own = local.entrySet().stream()
+                .map(task ->
+                        status(task.getKey(), Runners.ONE_NODE, task.getValue().map(LocalTask::row)));
+        return Stream.concat(held, own).toList();
     }
 
-    /** A sentence for each task whose listed nodes are all away. Without I/O. */
+    private TaskStatus status(TaskName name, Runners runners, Optional<StoredTask> row) {
+        return new TaskStatus(name, candidates(name, runners), row);
+    }
+
+    /** A sentence for each task whose listed nodes are all away, and for each local one whose last run failed. Without I/O. */
     public List<String> warnings() {
-        return duties.stream().filter(this::isOrphaned).map(Duty::orphanWords).toList();
+        List<String> warnings = new ArrayList<>();
+        duties.forEach(duty -> orphaned(duty.task.name(), duty.task.runners()).ifPresent(warnings::add));
+        local.forEach((name, own) -> orphaned(name, Runners.ONE_NODE)
+                .or(() -> own.flatMap(LocalTask::failure))
+                .ifPresent(warnings::add));
+        return warnings;
     }
 
     /** A task that any node may run is no cause for a warning, not even on the last node while it stops. */
-    private boolean isOrphaned(Duty duty) {
-        return !listed.getOrDefault(duty.name, List.of()).isEmpty()
-                && candidates(duty.task).isEmpty();
+    private Optional<String> orphaned(TaskName name, Runners runners) {
+        return listed(name).isEmpty() || !candidates(name, runners).isEmpty()
+                ? Optional.empty()
+                : Optional.of("nobody runs task " + name
+                        + ": none of the nodes that may do so is alive; start one, or name others in cluster.roles."
+                        + name);
     }
 
-    private List<Member> candidates(Task task) {
-        List<NodeId> named = listed.getOrDefault(task.name().toString(), List.of());
+    private List<NodeId> candidates(TaskName name, Runners runners) {
         return parts.membership.view().live().stream()
-                .filter(member -> named.isEmpty() || named.contains(member.id()))
-                .filter(member -> task.runners() != Runners.ONE_REPLICA
-                        || member.metadata().replica() != ReplicaKind.NONE)
+                .filter(member -> isListed(name, member))
+                .filter(member ->
+                        runners != Runners.ONE_REPLICA || member.metadata().replica() != ReplicaKind.NONE)
+                .map(Member::id)
                 .toList();
+    }
+
+    private boolean isListed(TaskName name, Member member) {
+        return listed(name).isEmpty() || listed(name).contains(member.id());
+    }
+
+    private List<NodeId> listed(TaskName name) {
+        return listed.getOrDefault(name.toString(), List.of());
     }
 
     private void look() {
         Set<BootId> live =
                 parts.membership.view().live().stream().map(Member::boot).collect(Collectors.toSet());
         for (Duty duty : duties) {
-            duty.tellWhenNobodyMay(isOrphaned(duty));
-            if (candidates(duty.task).stream().anyMatch(member -> member.id().equals(self.id()))) {
+            duty.tellWhenNobodyMay(orphaned(duty.task.name(), duty.task.runners()));
+            if (candidates(duty.task.name(), duty.task.runners()).contains(self.id())) {
                 duty.tell(new TaskPlan.Event.Seen(duty.row(), live));
             }
         }
@@ -145,47 +178,30 @@ public final class Roles implements AutoCloseable {
         threads.shutdownNow();
     }
 
-    /** One task on this node. Confined to the lane but for {@link #row} and {@link #orphanWords}, and {@link #run} and {@link #claim}, which block. */
+    /** One task on this node. Confined to the lane but for {@link #row}, and {@link #run} and {@link #claim}, which block. */
     private final class Duty {
         private final Task task;
         private final String name;
         private final TaskPlan plan;
-        /** Of a task that each node runs for itself: what the log keeps of the others. Published to those who ask for the status. */
-        private volatile @Nullable StoredTask own;
-
         private boolean isOrphaned;
 
         Duty(Task task) {
             this.task = task;
             this.name = task.name().toString();
             this.plan = new TaskPlan(task.period(), self.boot());
-            this.own = task.runners() == Runners.EACH_NODE
-                    ? StoredTask.claimed(
-                            name,
-                            Optional.empty(),
-                            self.id(),
-                            self.boot(),
-                            parts.sources.clock().instant())
-                    : null;
         }
 
         Optional<StoredTask> row() {
-            StoredTask present = own;
-            return present == null ? parts.store.read(reads -> reads.task(name)) : Optional.of(present);
+            return parts.store.read(reads -> reads.task(name));
         }
 
-        String orphanWords() {
-            return "nobody runs task " + name
-                    + ": none of the nodes that may do so is alive; start one, or name others in cluster.roles." + name;
-        }
-
-        void tellWhenNobodyMay(boolean isNow) {
-            if (isNow && !isOrphaned) {
-                log.warn("{}", orphanWords());
-            } else if (isOrphaned && !isNow) {
+        void tellWhenNobodyMay(Optional<String> warning) {
+            if (warning.isPresent() && !isOrphaned) {
+                log.warn("{}", warning.get());
+            } else if (isOrphaned && warning.isEmpty()) {
                 log.info("a node that may run task {} is alive again", name);
             }
-            isOrphaned = isNow;
+            isOrphaned = warning.isPresent();
         }
 
         void tell(TaskPlan.Event event) {
@@ -224,8 +240,7 @@ public final class Roles implements AutoCloseable {
         }
 
         private Outcome work(long token) {
-            Tenure tenure = new Tenure(
-                    parts.writer, command -> own == null ? new Command.AsHolder(name, token, command) : command);
+            Tenure tenure = new Tenure(parts.writer, command -> new Command.AsHolder(name, token, command));
             try {
                 return new Outcome(false, task.work().run(tenure));
             } catch (Exception failed) {
@@ -239,11 +254,6 @@ public final class Roles implements AutoCloseable {
 
         /** Notes how the run goes; false when it is not known to be noted, as when another node has claimed the task. */
         private boolean report(long token, Optional<Outcome> outcome) {
-            StoredTask present = own;
-            if (present != null) {
-                own = present.reported(outcome, parts.sources.clock().instant());
-                return true;
-            }
             int tries = outcome.isPresent() ? TRIES_OF_END : 1;
             return parts.writer.write(new Command.ReportTask(name, token, outcome), tries)
                             instanceof CommitOutcome.Committed<Applied>(Applied applied)

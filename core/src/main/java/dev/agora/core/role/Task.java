@@ -14,9 +14,7 @@ public record Task(TaskName name, Duration period, Runners runners, Work work) {
         /** One that has a replica. */
         ONE_REPLICA,
         /** One, of whatever kind. */
-        ONE_NODE,
-        /** Each one for itself. */
-        EACH_NODE
+        ONE_NODE
     }
 
     /** The body of a task. */

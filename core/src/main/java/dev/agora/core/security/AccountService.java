@@ -5,9 +5,8 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Listing;
 import dev.agora.core.store.row.StoredAccount;
 import java.util.List;
-import java.util.Optional;
 
-/** Accounts as an administrator sees them. May block. Safe for all threads. */
+/** Creates, lists and changes accounts, for administrators. May block. Safe for all threads. */
 public interface AccountService {
     /** Creates an account with an INBOX; {@code address} is {@code user@domain}. */
     WriteResult<AccountId> add(String address, String password);
@@ -34,11 +33,14 @@ public interface AccountService {
     /** The role of an account, as far as this node knows; none when there is no such account. */
     AdminRole role(AccountId account);
 
-    /** The account as if it had logged in, for an administrator who gives it a token. */
+    /** Waits until this node shows what the cluster had acknowledged; false when it cannot learn that, and what it shows may be old. */
+    boolean catchUp();
+
+    /** The account as if it had logged in, as far as this node knows; for an administrator who gives it a token. */
     Authenticator.LoginOutcome vouch(String address);
 
-    /** A page of the accounts whose address or alias has a text; empty when this node cannot confirm with the others that it knows all. */
-    Optional<Listing<Account>> list(Listing.Request request);
+    /** A page of the accounts whose address or alias has a text, as far as this node knows. */
+    Listing<Account> list(Listing.Request request);
 
     /** The accounts with these ids that exist, as far as this node knows. */
     List<Account> byIds(List<AccountId> ids);

@@ -155,10 +155,8 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
     }
 
     @Override
-    public Optional<Listing<Account>> list(Listing.Request request) {
-        return writer.catchUp()
-                ? Optional.of(store.read(reads -> reads.accountPage(request).map(account -> listed(reads, account))))
-                : Optional.empty();
+    public Listing<Account> list(Listing.Request request) {
+        return store.read(reads -> reads.accountPage(request).map(account -> listed(reads, account)));
     }
 
     @Override
@@ -321,13 +319,10 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
 
     @Override
     public LoginOutcome vouch(String address) {
-        if (!writer.catchUp()) {
-            return unconfirmed();
-        }
         return usable(address).map(ReplicatedAccounts::accepted).orElseGet(LoginOutcome.Denied::new);
     }
 
-    /** Waits until this node shows what the cluster had acknowledged; returns false when it cannot learn that: what is read may be old. */
+    @Override
     public boolean catchUp() {
         return writer.catchUp();
     }

@@ -6,7 +6,6 @@ import dev.agora.core.mail.DeliveryService.Resolution;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.Freshness;
-import dev.agora.core.model.Listing;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.runtime.RandomSource;
@@ -98,7 +97,7 @@ class CutOffAnswersTest {
         assertThat(accounts.verify("ann@example.org", "wrong")).isEqualTo(new LoginOutcome.Unavailable(REASON));
         assertThat(accounts.verify("ann@example.org", "secret")).isEqualTo(new LoginOutcome.Unavailable(REASON));
         assertThat(accounts.verify("new@example.org", "secret")).isEqualTo(new LoginOutcome.Unavailable(REASON));
-        assertThat(accounts.list(Listing.Request.FIRST)).isEmpty();
+        assertThat(accounts.catchUp()).isFalse();
     }
 
     @Test

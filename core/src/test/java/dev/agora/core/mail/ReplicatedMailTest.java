@@ -113,11 +113,7 @@ class ReplicatedMailTest {
         done(accounts.edit("ann@example.org").setEnabled(true));
 
         assertThat(accounts.verify("ann@example.org", "other")).isInstanceOf(LoginOutcome.Accepted.class);
-        assertThat(accounts.list(Listing.Request.FIRST)
-                        .orElseThrow()
-                        .rows()
-                        .getFirst()
-                        .isDisabled())
+        assertThat(accounts.list(Listing.Request.FIRST).rows().getFirst().isDisabled())
                 .isFalse();
     }
 

@@ -187,7 +187,8 @@ final class VersionedNodes implements AutoCloseable {
                 Optional::empty,
                 () -> "",
                 List::of,
-                () -> false);
+                () -> false,
+                List::of);
         return new Health(signs, WallClock.system())
                 .get().stream().flatMap(check -> check.trouble().stream()).toList();
     }

@@ -109,9 +109,9 @@ class RolesTest {
     void leavesATaskToTheNodesThatAreListedForIt() {
         roles.add(new Task(TaskName.PURGE_ACCOUNTS, PERIOD, Task.Runners.ONE_REPLICA, _ -> "not here"));
         roles.add(new Task(TaskName.METRICS_PUSH, PERIOD, Task.Runners.ONE_NODE, _ -> "nowhere"));
-        roles.add(new Task(TaskName.METRICS_CALCULATE, PERIOD, Task.Runners.EACH_NODE, _ -> "everywhere"));
+        roles.add(new Task(TaskName.METRICS_CALCULATE, PERIOD, Task.Runners.ONE_NODE, _ -> "anywhere"));
 
-        assertThat(awaitEnd(TaskName.METRICS_CALCULATE)).isEqualTo(new Outcome(false, "everywhere"));
+        assertThat(awaitEnd(TaskName.METRICS_CALCULATE)).isEqualTo(new Outcome(false, "anywhere"));
 
         assertThat(status(TaskName.PURGE_ACCOUNTS))
                 .isEqualTo(new TaskStatus(TaskName.PURGE_ACCOUNTS, List.of(new NodeId(2)), Optional.empty()));
@@ -132,6 +132,25 @@ class RolesTest {
         roles.add(new Task(TaskName.PURGE_ACCOUNTS, PERIOD, Task.Runners.ONE_REPLICA, _ -> "not here"));
 
         assertThat(roles.warnings()).singleElement().asString().contains("nobody runs task purge.accounts");
+    }
+
+    @Test
+    void showsTheRunsOfALocalTaskAndWarnsWhileTheyFail() {
+        LocalTask task = roles.addLocal(TaskName.METRICS_CALCULATE).orElseThrow();
+
+        task.run(() -> new Outcome(true, "nobody answers"));
+        assertThat(roles.warnings()).containsExactly("nobody answers");
+
+        task.run(() -> new Outcome(false, "posted"));
+        assertThat(roles.warnings()).isEmpty();
+        assertThat(awaitEnd(TaskName.METRICS_CALCULATE)).isEqualTo(new Outcome(false, "posted"));
+    }
+
+    @Test
+    void warnsOfALocalTaskWhoseNodesAreAllAway() {
+        assertThat(roles.addLocal(TaskName.METRICS_PUSH)).isEmpty();
+
+        assertThat(roles.warnings()).singleElement().asString().contains("nobody runs task metrics.push");
     }
 
     private Optional<byte[]> colour() {

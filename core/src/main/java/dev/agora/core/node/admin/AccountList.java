@@ -21,15 +21,15 @@ record AccountList(AccountService accounts) {
     JsonNode get(JsonNode arguments) throws AdminException {
         Listing<Account> page = arguments.hasNonNull("ids")
                 ? new Listing<>(accounts.byIds(ids(arguments)), Optional.empty())
-                : page(Paging.request(arguments));
+                : page(arguments);
         return Paging.answer(page.map(AccountList::json));
     }
 
-    /** The address of the first administrator who may log in. */
-    Optional<String> firstAdministrator() throws AdminException {
+    /** The address of the first administrator who may log in, as far as this node knows. */
+    Optional<String> firstAdministrator() {
         Optional<String> from = Optional.of("");
         while (from.isPresent()) {
-            Listing<Account> page = page(Listing.Request.FIRST.at(from.get()));
+            Listing<Account> page = accounts.list(Listing.Request.FIRST.at(from.get()));
             for (Account account : page.rows()) {
                 if (account.role() == AdminRole.ADMIN && !account.isDisabled()) {
                     return Optional.of(account.address());
@@ -40,11 +40,13 @@ record AccountList(AccountService accounts) {
         return Optional.empty();
     }
 
-    private Listing<Account> page(Listing.Request request) throws AdminException {
-        return accounts.list(request)
-                .orElseThrow(
-                        () -> new AdminException("this node cannot confirm with the others that it knows all accounts;"
-                                + " 'agora cluster status' says why"));
+    private Listing<Account> page(JsonNode arguments) throws AdminException {
+        Listing.Request request = Paging.request(arguments);
+        if (!arguments.path("local").asBoolean() && !accounts.catchUp()) {
+            throw new AdminException("this node cannot confirm with the others that it knows all accounts;"
+                    + " 'agora cluster status' says why");
+        }
+        return accounts.list(request);
     }
 
     private static List<AccountId> ids(JsonNode arguments) throws AdminException {

@@ -189,7 +189,7 @@ public final class Administration {
         if (arguments.path("fresh").asBoolean()) {
             parts.status.vitals().refresh();
         }
-        ObjectNode status = parts.status.json(parts.roles.warnings());
+        ObjectNode status = parts.status.json();
         url().ifPresent(url -> status.put("webUrl", url));
         return status;
     }

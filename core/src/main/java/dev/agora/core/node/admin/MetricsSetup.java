@@ -2,7 +2,6 @@ package dev.agora.core.node.admin;
 
 import dev.agora.core.bus.ClusterBus;
 import dev.agora.core.config.AgoraConfig;
-import dev.agora.core.model.NodeId;
 import dev.agora.core.model.Release;
 import dev.agora.core.node.metrics.MeterSources;
 import dev.agora.core.node.metrics.NodeMetrics;
@@ -12,7 +11,6 @@ import dev.agora.core.node.status.Health;
 import dev.agora.core.role.ClusterTotals;
 import dev.agora.core.role.TaskName;
 import dev.agora.core.runtime.Closing;
-import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -34,10 +32,11 @@ final class MetricsSetup {
                         () -> replication.store().read(ClusterTotals::last)),
                 bus(parts.status().bus()));
         NodeMetrics metrics = closing.add("metrics", NodeMetrics.start(sources));
-        List<NodeId> pushing = config.cluster().roles().getOrDefault(TaskName.METRICS_PUSH.toString(), List.of());
-        if (pushing.isEmpty() || pushing.contains(replication.node())) {
-            config.metrics().otlpUrl().ifPresent(collector -> metrics.push(collector, replication.node()));
-        }
+        config.metrics()
+                .otlpUrl()
+                .ifPresent(collector -> parts.roles()
+                        .addLocal(TaskName.METRICS_PUSH)
+                        .ifPresent(task -> metrics.push(collector, replication.node(), task)));
         return metrics;
     }
 

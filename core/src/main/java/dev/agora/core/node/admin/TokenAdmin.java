@@ -34,19 +34,24 @@ public record TokenAdmin(
 
     JsonNode token(JsonNode arguments) throws AdminException {
         Duration validity = validity(arguments);
-        String address = AdminHandler.required(arguments, "address");
+        String address = AdminWrites.found(accounts.find(AdminHandler.required(arguments, "address")))
+                .address();
         boolean isForAdministration = arguments.path("admin").asBoolean();
         LoginOutcome.Accepted user = isForAdministration ? vouchWithRole(address) : vouch(address);
         Use use = isForAdministration ? Use.ADMINISTRATION : Use.PROGRAM;
         return JSON.textNode(tokens.issue(user.account(), user.credential(), use, validity));
     }
 
-    /** A link that signs in to the web interface once: the account that is named, else the first administrator. */
+    /**
+     * A link that signs in to the web interface once: the account that is named, else the first administrator. It is needed most when the cluster is out of
+     * reach, so this replica's rows are enough then. Whoever may use the socket can read all of them anyway.
+     */
     JsonNode link(JsonNode arguments) throws AdminException {
         String url = webUrl.get()
                 .orElseThrow(
                         () -> new AdminException("this node has no web interface: the port of admin.port was taken when"
                                 + " it started; set admin.port to a free one, or ask another node"));
+        var _ = accounts.catchUp();
         String named = arguments.path("address").asText("");
         String address = named.isEmpty()
                 ? new AccountList(accounts)
@@ -69,7 +74,7 @@ public record TokenAdmin(
     }
 
     private LoginOutcome.Accepted vouch(String address) throws AdminException {
-        return switch (accounts.vouch(AdminWrites.found(accounts.find(address)).address())) {
+        return switch (accounts.vouch(address)) {
             case LoginOutcome.Accepted accepted -> accepted;
             case LoginOutcome.Denied _ ->
                 throw new AdminException("there is no account " + address

@@ -43,6 +43,7 @@ public final class History implements BusListener {
     private final Sources sources;
     private final long begun;
     private final LongAdder heard = new LongAdder();
+    private final LongAdder events = new LongAdder();
     private long closedSteps;
     private long closedAt;
     private long countedMessages;
@@ -81,6 +82,7 @@ public final class History implements BusListener {
 
     /** An event that this node published. */
     public void published(ClusterEvent event) {
+        events.increment();
         if (event instanceof StateChanged changed && changed.positions().containsKey(ChangeType.EMAIL_DELIVERY)) {
             heard.increment();
         }
@@ -127,21 +129,25 @@ public final class History implements BusListener {
 
     private Step close(long now) {
         long messages = parts.isFrontEnd ? heard.sum() : parts.applied.getAsLong();
-        double perSecond = (messages - countedMessages) / ((now - closedAt) / 1e9);
-        countedMessages = messages;
+        double seconds = (now - closedAt) / 1e9;
         boolean isUpToDate = parts.isUpToDate.getAsBoolean();
-        ValueNode rate =
-                isUpToDate && wasUpToDate ? JSON.numberNode(Math.round(perSecond * 10) / 10.0) : JSON.nullNode();
+        ValueNode rate = isUpToDate && wasUpToDate ? rate(messages - countedMessages, seconds) : JSON.nullNode();
+        countedMessages = messages;
         wasUpToDate = isUpToDate;
+        ValueNode told = rate(events.sumThenReset(), seconds);
         ValueNode sessions = JSON.numberNode(parts.sessions.getAsInt());
         Recorder recorder = latencies;
         if (recorder == null) {
             latencies = new Recorder(MOST_MILLIS, 2);
-            return new Step(rate, JSON.nullNode(), JSON.nullNode(), sessions);
+            return new Step(rate, told, JSON.nullNode(), JSON.nullNode(), sessions);
         }
         Histogram times = recorder.getIntervalHistogram(spare);
         spare = times;
-        return new Step(rate, percentile(times, 50), percentile(times, 99), sessions);
+        return new Step(rate, told, percentile(times, 50), percentile(times, 99), sessions);
+    }
+
+    private static ValueNode rate(long count, double seconds) {
+        return JSON.numberNode(Math.round(count / seconds * 10) / 10.0);
     }
 
     private static ValueNode percentile(Histogram times, double percentile) {
@@ -155,6 +161,7 @@ public final class History implements BusListener {
                 .put("stepSeconds", STEP.toSeconds())
                 .put("ends", now.ends.truncatedTo(ChronoUnit.MILLIS).toString());
         history.set("messagesPerSecond", now.series(Step::messagesPerSecond));
+        history.set("eventsPerSecond", now.series(Step::eventsPerSecond));
         history.set("latencyMedianMillis", now.series(Step::latencyMedianMillis));
         history.set("latencyHighMillis", now.series(Step::latencyHighMillis));
         history.set("sessions", now.series(Step::sessions));
@@ -171,9 +178,11 @@ public final class History implements BusListener {
     /** One step; {@code latencyHighMillis} is the 99th percentile. */
     private record Step(
             ValueNode messagesPerSecond,
+            ValueNode eventsPerSecond,
             ValueNode latencyMedianMillis,
             ValueNode latencyHighMillis,
             ValueNode sessions) {
-        static final Step UNKNOWN = new Step(JSON.nullNode(), JSON.nullNode(), JSON.nullNode(), JSON.nullNode());
+        static final Step UNKNOWN =
+                new Step(JSON.nullNode(), JSON.nullNode(), JSON.nullNode(), JSON.nullNode(), JSON.nullNode());
     }
 }

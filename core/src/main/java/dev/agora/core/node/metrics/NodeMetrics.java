@@ -1,6 +1,7 @@
 package dev.agora.core.node.metrics;
 
 import dev.agora.core.model.NodeId;
+import dev.agora.core.role.LocalTask;
 import dev.agora.core.runtime.Lane;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.net.URI;
@@ -39,8 +40,8 @@ public final class NodeMetrics implements AutoCloseable {
     }
 
     /** Posts all metrics to an OpenTelemetry collector regularly, from soon on; to be called before anybody reads them. */
-    public void push(URI collector, NodeId node) {
-        lane.execute(() -> collectors = List.of(() -> OtlpOutlet.open(collector, node)));
+    public void push(URI collector, NodeId node, LocalTask task) {
+        lane.execute(() -> collectors = List.of(() -> OtlpOutlet.open(collector, node, task::run)));
         var _ = lane.after(PUSH_DELAY, this::made);
     }
 

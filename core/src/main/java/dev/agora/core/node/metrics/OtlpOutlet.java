@@ -2,6 +2,7 @@ package dev.agora.core.node.metrics;
 
 import dev.agora.core.config.Secrets;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.store.row.StoredTask.Outcome;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.ipc.http.HttpUrlConnectionSender;
 import io.micrometer.registry.otlp.OtlpConfig;
@@ -13,6 +14,8 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,20 +27,24 @@ import org.slf4j.LoggerFactory;
 final class OtlpOutlet implements OtlpMetricsSender {
     private static final Logger log = LoggerFactory.getLogger(OtlpOutlet.class);
     private static final String METRICS = "/v1/metrics";
+    private static final int LONGEST_REASON = 200;
 
     /** A node that stops posts once more, and waits for it. */
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
     private final OtlpMetricsSender http = new OtlpHttpMetricsSender(new HttpUrlConnectionSender(PATIENCE, PATIENCE));
+    private final Consumer<Supplier<Outcome>> runs;
     private boolean isFailing;
 
-    private OtlpOutlet() {}
+    private OtlpOutlet(Consumer<Supplier<Outcome>> runs) {
+        this.runs = runs;
+    }
 
-    /** A registry that posts what it holds, until it is closed. */
-    static MeterRegistry open(URI collector, NodeId node) {
+    /** A registry that posts what it holds, until it is closed. {@code runs} is given each post to carry out and record. */
+    static MeterRegistry open(URI collector, NodeId node, Consumer<Supplier<Outcome>> runs) {
         return OtlpMeterRegistry.builder(new Config(address(collector), node))
                 .threadFactory(Thread.ofPlatform().daemon().name("metrics-push").factory())
-                .metricsSender(new OtlpOutlet())
+                .metricsSender(new OtlpOutlet(runs))
                 .build();
     }
 
@@ -50,20 +57,28 @@ final class OtlpOutlet implements OtlpMetricsSender {
 
     @Override
     public void send(Request request) {
-        try {
-            http.send(request);
-            if (isFailing) {
+        runs.accept(() -> {
+            Outcome outcome = post(request);
+            if (outcome.isFailed() && !isFailing) {
+                log.warn("{}", outcome.words());
+            } else if (isFailing && !outcome.isFailed()) {
                 log.info("metrics reach {} again", shown(request.getAddress()));
             }
-            isFailing = false;
+            isFailing = outcome.isFailed();
+            return outcome;
+        });
+    }
+
+    private Outcome post(Request request) {
+        String address = shown(request.getAddress());
+        try {
+            http.send(request);
+            return new Outcome(false, "posted this node's metrics to " + address);
         } catch (Exception failed) {
-            if (!isFailing) {
-                log.warn(
-                        "metrics cannot be posted to {}, each interval tries again: {}",
-                        shown(request.getAddress()),
-                        shown(firstLine(failed)));
-            }
-            isFailing = true;
+            return new Outcome(
+                    true,
+                    "metrics cannot be posted to " + address + ", each interval tries again: "
+                            + shown(firstLine(failed)) + "; check the collector and metrics.otlp-url");
         }
     }
 
@@ -73,7 +88,8 @@ final class OtlpOutlet implements OtlpMetricsSender {
 
     /** Answers of web servers may be pages. */
     private static String firstLine(Exception failed) {
-        return String.valueOf(failed.getMessage()).lines().findFirst().orElse("");
+        String line = String.valueOf(failed.getMessage()).lines().findFirst().orElse("");
+        return line.substring(0, Math.min(line.length(), LONGEST_REASON));
     }
 
     /**

@@ -9,7 +9,6 @@ import dev.agora.core.runtime.Ticker;
 import dev.agora.core.wire.jmap.call.Json;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -17,27 +16,36 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Caches each node's last answer to one question about itself. The others are asked while somebody looks, once a second
- * at most, and nobody has to wait for them. Safe for all threads.
+ * at most. Only the first look after a pause waits for them, and briefly. An answer that is five seconds old is
+ * not shown. Safe for all threads.
  */
 public final class LastAnswers {
     private static final Logger log = LoggerFactory.getLogger(LastAnswers.class);
     private static final Duration FRESH = Duration.ofSeconds(1);
     private static final Duration LIMIT = Duration.ofSeconds(2);
+    private static final Duration STALE = Duration.ofSeconds(5);
+    private static final Duration BRIEFLY = Duration.ofMillis(250);
 
     private final String method;
     private final Supplier<ObjectNode> own;
     private final NodeRpc rpc;
     private final Membership membership;
     private final Ticker ticker;
-    private final Map<NodeId, JsonNode> answers = new ConcurrentHashMap<>();
-    private final AtomicLong asked;
+    private final Map<NodeId, Answer> answers = new ConcurrentHashMap<>();
+
+    /** Guarded by this. */
+    private long askedNanos;
+
+    /** The round of calls after the last pause; guarded by this. */
+    private CompletableFuture<Void> awaited = CompletableFuture.completedFuture(null);
+
+    private record Answer(JsonNode json, long nanos) {}
 
     /** Answers the calls of {@code method} with {@code own} from now on. */
     public LastAnswers(String method, Supplier<ObjectNode> own, NodeRpc rpc, Membership membership, Ticker ticker) {
@@ -46,21 +54,27 @@ public final class LastAnswers {
         this.rpc = rpc;
         this.membership = membership;
         this.ticker = ticker;
-        this.asked = new AtomicLong(ticker.nanos() - FRESH.toNanos());
+        this.askedNanos = ticker.nanos() - STALE.toNanos();
         rpc.serve(method, (_, _) -> Json.write(own.get()));
     }
 
-    /** The answer of a node; empty when it has not answered yet. */
+    /** The answer of a node; empty when it has not answered lately. */
     public Optional<JsonNode> of(NodeId node) {
         if (node.equals(membership.view().self().id())) {
             return Optional.of(own.get());
         }
-        long before = asked.get();
-        long now = ticker.nanos();
-        if (now - before >= FRESH.toNanos() && asked.compareAndSet(before, now)) {
+        look().join();
+        return Optional.ofNullable(answers.get(node))
+                .filter(answer -> ticker.nanos() - answer.nanos < STALE.toNanos())
+                .map(Answer::json);
+    }
+
+    /** Asks the others when that is due. Returns what to wait for, which is done unless their last answers are stale or about to be. */
+    private synchronized CompletableFuture<Void> look() {
+        if (ticker.nanos() - askedNanos >= FRESH.toNanos()) {
             var _ = ask();
         }
-        return Optional.ofNullable(answers.get(node));
+        return awaited;
     }
 
     /** The answers of the live nodes, this one included. */
@@ -72,16 +86,20 @@ public final class LastAnswers {
 
     /** Asks the others and waits for their answers, a second at most. */
     public void refresh() {
-        CompletableFuture.allOf(ask().toArray(CompletableFuture[]::new))
-                .completeOnTimeout(null, FRESH.toMillis(), TimeUnit.MILLISECONDS)
-                .join();
+        ask().completeOnTimeout(null, FRESH.toMillis(), TimeUnit.MILLISECONDS).join();
     }
 
-    private List<CompletableFuture<Void>> ask() {
+    private synchronized CompletableFuture<Void> ask() {
         answers.keySet().removeIf(node -> membership.view().member(node).isEmpty());
-        return membership.view().livePeers().stream()
+        CompletableFuture<Void> round = CompletableFuture.allOf(membership.view().livePeers().stream()
                 .map(member -> ask(member.id()))
-                .toList();
+                .toArray(CompletableFuture[]::new));
+        long now = ticker.nanos();
+        if (now - askedNanos >= STALE.minus(FRESH).toNanos()) {
+            awaited = round.copy().completeOnTimeout(null, BRIEFLY.toMillis(), TimeUnit.MILLISECONDS);
+        }
+        askedNanos = now;
+        return round;
     }
 
     private CompletableFuture<Void> ask(NodeId node) {
@@ -96,7 +114,7 @@ public final class LastAnswers {
 
     private void take(NodeId node, byte[] answer) {
         try {
-            answers.put(node, Json.read(answer));
+            answers.put(node, new Answer(Json.read(answer), ticker.nanos()));
         } catch (IOException malformed) {
             log.warn("node {} answers {} with no JSON; is it of another version?", node, method, malformed);
         }

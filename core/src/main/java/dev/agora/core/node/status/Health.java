@@ -10,6 +10,7 @@ import dev.agora.core.node.security.NodeSecurity;
 import dev.agora.core.raft.RaftNode;
 import dev.agora.core.raft.readiness.Hindrance;
 import dev.agora.core.raft.readiness.Readiness;
+import dev.agora.core.role.Roles;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.StoreClosedException;
@@ -42,6 +43,7 @@ public record Health(Signs signs, WallClock clock) implements Supplier<List<Heal
      * @param otherCluster another cluster in sight, in words; empty when there is none
      * @param otherKeys where nodes with another cluster key were heard lately
      * @param isRestoring whether a restore has begun and not ended
+     * @param tasks what an operator should mend about tasks
      */
     public record Signs(
             Supplier<Readiness> readiness,
@@ -57,11 +59,12 @@ public record Health(Signs signs, WallClock clock) implements Supplier<List<Heal
             Supplier<Optional<String>> peerFault,
             Supplier<String> otherCluster,
             Supplier<List<String>> otherKeys,
-            BooleanSupplier isRestoring) {}
+            BooleanSupplier isRestoring,
+            Supplier<List<String>> tasks) {}
 
     /** Looks at the parts of a running node. */
     public static Health of(
-            Replication replication, ClusterBus bus, NodeSecurity security, Blobs blobs, WallClock clock) {
+            Replication replication, ClusterBus bus, NodeSecurity security, Blobs blobs, Roles roles, WallClock clock) {
         RaftNode raft = replication.raft();
         Signs signs = new Signs(
                 raft.readiness()::now,
@@ -77,7 +80,8 @@ public record Health(Signs signs, WallClock clock) implements Supplier<List<Heal
                 bus::peerFault,
                 raft::otherCluster,
                 replication.membership()::otherKeys,
-                () -> isRestoring(replication));
+                () -> isRestoring(replication),
+                roles::warnings);
         return new Health(signs, clock);
     }
 
@@ -104,7 +108,8 @@ public record Health(Signs signs, WallClock clock) implements Supplier<List<Heal
                 new HealthCheck("lag", true, signs.lag.get()),
                 new HealthCheck("store", true, damaged()),
                 new HealthCheck("certificate", true, expired()),
-                new HealthCheck("renewal", false, renewal()),
+                new HealthCheck("renewal", false, joined(signs.certificates)),
+                new HealthCheck(Trouble.TASK, false, joined(signs.tasks)),
                 new HealthCheck("replica", false, stopped()),
                 new HealthCheck("blobs", false, signs.blobs.get()),
                 new HealthCheck("restore", false, restore()),
@@ -153,8 +158,8 @@ public record Health(Signs signs, WallClock clock) implements Supplier<List<Heal
                         + ": bring a new one with 'agora certificate add'");
     }
 
-    private Optional<String> renewal() {
-        return Optional.of(String.join("; ", signs.certificates.get())).filter(words -> !words.isEmpty());
+    private static Optional<String> joined(Supplier<List<String>> sentences) {
+        return Optional.of(String.join("; ", sentences.get())).filter(words -> !words.isEmpty());
     }
 
     private Optional<String> restore() {
@@ -183,7 +188,7 @@ public record Health(Signs signs, WallClock clock) implements Supplier<List<Heal
 
     private Optional<String> coordinator() {
         BusHealth health = signs.bus.get();
-        return health.isUp()
+        return health.isUp() || health.isDisabled()
                 ? Optional.empty()
                 : Optional.of(
                         health.sentence()

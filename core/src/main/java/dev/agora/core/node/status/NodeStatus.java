@@ -24,7 +24,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** The state of the cluster as this node sees it, for {@code cluster status}. Safe for all threads. */
 public record NodeStatus(
@@ -37,8 +36,8 @@ public record NodeStatus(
         Vitals vitals,
         Happenings happenings,
         Supplier<Map<String, Integer>> ports) {
-    /** The status, with these warnings about tasks. */
-    public ObjectNode json(List<String> tasks) {
+    /** The answer of {@code x:Cluster/get}. */
+    public ObjectNode json() {
         LogStatus log = raft.status();
         ObjectNode status = JsonNodeFactory.instance.objectNode();
         service.write(status, raft.readiness().now(), log.voters(), membership.view());
@@ -57,7 +56,7 @@ public record NodeStatus(
         log.listeners().forEach(listener -> listeners.add(listener.value()));
         ArrayNode members = status.putArray("members");
         membership.view().members().forEach(member -> members.add(member(member)));
-        troubles(status, tasks);
+        troubles(status);
         unseen(status, membership.view().unseen(log.replicas()));
         status.set("coordinator", coordinator());
         status.set("feeds", feeds());
@@ -74,14 +73,18 @@ public record NodeStatus(
     }
 
     /** What is wrong on any node, and of that what the status does not say elsewhere, as sentences. */
-    private void troubles(ObjectNode status, List<String> tasks) {
+    private void troubles(ObjectNode status) {
         ArrayNode all = status.putArray("troubles");
         ArrayNode warnings = status.putArray("warnings");
         NodeId self = membership.view().self().id();
+        List<Trouble> own = vitals.troubles();
         Set<Trouble> said = new HashSet<>();
         for (Member member : membership.view().members()) {
             boolean isOwn = member.id().equals(self);
-            for (Trouble trouble : isOwn ? ownTroubles(tasks) : troubles(member)) {
+            for (Trouble trouble : isOwn ? own : troubles(member)) {
+                if (!isOwn && trouble.kind().equals(Trouble.TASK) && own.contains(trouble)) {
+                    continue;
+                }
                 all.add(trouble.json().put("node", member.id().value()));
                 boolean isRepeated = trouble.kind().equals(Trouble.PEERS) && !said.add(trouble);
                 if (!isRepeated && !trouble.isToldElsewhere(isOwn)) {
@@ -103,12 +106,6 @@ public record NodeStatus(
 
     private static String remedy(NodeId silent) {
         return "; start it again, or take it out with 'agora cluster remove " + silent + "' when it is gone for good";
-    }
-
-    /** All nodes see the same about tasks, so only the one that is asked tells of them. */
-    private List<Trouble> ownTroubles(List<String> tasks) {
-        return Stream.concat(vitals.troubles().stream(), tasks.stream().map(words -> new Trouble("task", false, words)))
-                .toList();
     }
 
     /** What is wrong with another node: it is silent, or it said so. */

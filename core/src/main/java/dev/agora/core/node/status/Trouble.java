@@ -21,6 +21,9 @@ record Trouble(String kind, boolean stopsMail, String reason) {
     /** A fault between nodes, which several of them tell in the same words. */
     static final String PEERS = "peers";
 
+    /** A fault of a task. All nodes tell in the same words of one that nobody runs. */
+    static final String TASK = "task";
+
     static Stream<Trouble> of(HealthCheck check) {
         return check.trouble().stream().map(reason -> new Trouble(check.name(), check.isNeeded(), reason));
     }

@@ -3,6 +3,7 @@ package dev.agora.core.node.status;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.bus.PeerHealth;
 import dev.agora.core.disk.DiskGauge;
 import dev.agora.core.disk.DiskSpace;
 import dev.agora.core.membership.Membership;
@@ -15,25 +16,36 @@ import dev.agora.core.wire.jmap.call.Json;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Collects the facts that only each node itself knows: its sessions, disk, start time and faults. The others are asked
- * while somebody looks, and nobody waits for them: what is shown is their last answer. Safe for all threads.
+ * Collects the facts that only each node itself knows: its sessions, disk, start time, faults, and whom it does not hear
+ * well. Of the others it has {@link LastAnswers}. Safe for all threads.
  */
 public final class Vitals {
     private static final Logger log = LoggerFactory.getLogger(Vitals.class);
 
     private final Health health;
+    private final Supplier<List<PeerHealth>> peers;
     private final Sessions sessions;
     private final DiskGauge disk;
     private final Instant started;
     private final LastAnswers answers;
 
     /** Answers the other nodes' calls from now on. */
-    public Vitals(NodeRpc rpc, Membership membership, Health health, Sessions sessions, DiskGauge disk, Ticker ticker) {
+    public Vitals(
+            NodeRpc rpc,
+            Membership membership,
+            Health health,
+            Supplier<List<PeerHealth>> peers,
+            Sessions sessions,
+            DiskGauge disk,
+            Ticker ticker) {
+        this.peers = peers;
         this.health = health;
         this.sessions = sessions;
         this.disk = disk;
@@ -65,6 +77,12 @@ public final class Vitals {
         ObjectNode vitals = Json.object().put("sessions", sessions.count()).put("started", started.toString());
         ArrayNode troubles = vitals.putArray("troubles");
         troubles().forEach(trouble -> troubles.add(trouble.json()));
+        ObjectNode links = vitals.putObject("links");
+        peers.get().stream()
+                .filter(peer ->
+                        peer.state() != PeerHealth.State.HEARD) // Else the status grew with the square of the nodes.
+                .forEach(peer ->
+                        links.put(peer.node().toString(), peer.state().name().toLowerCase(Locale.ROOT)));
         try {
             DiskSpace space = disk.read();
             vitals.put("diskFree", space.freeBytes()).put("diskTotal", space.totalBytes());

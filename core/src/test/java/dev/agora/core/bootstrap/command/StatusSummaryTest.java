@@ -39,6 +39,14 @@ class StatusSummaryTest {
     }
 
     @Test
+    void callsNoCoordinatorDegradedThatIsNotWanted() throws JsonProcessingException {
+        JsonNode status = status(
+                "\"taken\":true,\"causes\":[]", "\"coordinator\":{\"type\":\"Disabled\",\"state\":\"degraded\"}");
+
+        assertThat(text(status)).startsWith("Mail: OK. Notifications: by node calls, for no coordinator is set.");
+    }
+
+    @Test
     void saysSinceWhenAndWhyMailIsRefused() throws JsonProcessingException {
         JsonNode status = status(
                 "\"taken\":false,\"since\":\"2026-12-17T14:02:00Z\",\"causes\":[{\"kind\":\"no-majority\","

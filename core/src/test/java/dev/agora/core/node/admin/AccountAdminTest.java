@@ -230,7 +230,7 @@ class AccountAdminTest {
     }
 
     private AccountService.Account ada() {
-        return node.accounts.list(Listing.Request.FIRST).orElseThrow().rows().getFirst();
+        return node.accounts.list(Listing.Request.FIRST).rows().getFirst();
     }
 
     /** Arguments that fit each method, with the present state. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.admin.AdminException;
 import dev.agora.core.mail.SingleNodeMail;
@@ -14,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -123,6 +125,18 @@ class AccountListTest {
 
     private JsonNode get(JsonNode arguments) throws AdminException {
         return new AccountList(node.accounts).get(arguments);
+    }
+
+    @Test
+    void listsWithoutAMajorityOnlyWhenAskedForLocalRows() throws AdminException {
+        node.accounts.add("local@example.org", "a good password");
+        node.log.hasMajority = false;
+        node.log.isolation = Optional.of("no majority is in sight");
+        ObjectNode arguments = JsonNodeFactory.instance.objectNode().put("text", "local@");
+        AccountList list = new AccountList(node.accounts);
+
+        assertThatThrownBy(() -> list.get(arguments)).hasMessageContaining("cannot confirm");
+        assertThat(list.get(arguments.put("local", true)).path("list")).hasSize(1);
     }
 
     private static String user(int number) {

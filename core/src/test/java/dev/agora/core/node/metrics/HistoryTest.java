@@ -61,6 +61,16 @@ class HistoryTest {
     }
 
     @Test
+    void countsItsOwnEventsAndThoseOfOthers() {
+        History history = history(false);
+        history.published(DELIVERY);
+        arrives(history, 1);
+        pass(history, 2);
+
+        assertThat(last(history, "eventsPerSecond", 2)).containsExactly("0.4", "0.0");
+    }
+
+    @Test
     void givesTheRateOfEachStepAndItsSessions() {
         History history = history(false);
         pass(history, 1);

@@ -3,6 +3,7 @@ package dev.agora.core.node.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.agora.core.store.row.StoredTask.Outcome;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -11,6 +12,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,6 +21,7 @@ import org.junit.jupiter.api.Test;
 /** Metrics as an OpenTelemetry collector gets them. */
 class OtlpOutletTest {
     private final BlockingQueue<String> posts = new LinkedBlockingQueue<>();
+    private final List<Outcome> outcomes = new CopyOnWriteArrayList<>();
     private HttpServer collector;
 
     @BeforeEach
@@ -41,7 +44,7 @@ class OtlpOutletTest {
     @Test
     void postsAllMetersOfTheNodeWhenItStops() {
         URI address = URI.create("http://127.0.0.1:" + collector.getAddress().getPort());
-        MeterRegistry outlet = OtlpOutlet.open(address, SampleNode.SELF);
+        MeterRegistry outlet = open(address);
 
         new Meters(new SampleNode().sources(), List.of(outlet)).close();
 
@@ -60,8 +63,30 @@ class OtlpOutletTest {
     void sendsTheQueryOfAnAddressWithoutAPath() {
         URI address = URI.create("http://127.0.0.1:" + collector.getAddress().getPort() + "?token=a%20b");
 
-        new Meters(new SampleNode().sources(), List.of(OtlpOutlet.open(address, SampleNode.SELF))).close();
+        new Meters(new SampleNode().sources(), List.of(open(address))).close();
 
         assertThat(posts).singleElement().asString().startsWith("/v1/metrics?token=a%20b ");
+        assertThat(outcomes).singleElement().extracting(Outcome::isFailed).isEqualTo(false);
+    }
+
+    @Test
+    void tellsOfACollectorThatRefusesWithoutItsToken() {
+        collector.createContext("/closed", exchange -> {
+            exchange.getRequestBody().readAllBytes();
+            exchange.sendResponseHeaders(403, -1);
+            exchange.close();
+        });
+        URI address = URI.create("http://127.0.0.1:" + collector.getAddress().getPort() + "/closed?token=secret");
+
+        new Meters(new SampleNode().sources(), List.of(open(address))).close();
+
+        assertThat(outcomes).singleElement().satisfies(outcome -> {
+            assertThat(outcome.isFailed()).isTrue();
+            assertThat(outcome.words()).contains("403", "metrics.otlp-url").doesNotContain("secret");
+        });
+    }
+
+    private MeterRegistry open(URI address) {
+        return OtlpOutlet.open(address, SampleNode.SELF, post -> outcomes.add(post.get()));
     }
 }

@@ -40,6 +40,8 @@ final class HealthTest {
     private String otherCluster = "";
     private List<String> otherKeys = List.of();
     private boolean isRestoring;
+    private List<String> tasks = List.of();
+    private String type = "Nats";
 
     private final Health health = new Health(
             new Health.Signs(
@@ -52,11 +54,12 @@ final class HealthTest {
                     () -> offClock,
                     () -> Optional.of(certificateEnds),
                     () -> certificates,
-                    () -> new BusHealth("Nats", coordinator, List.of(), ""),
+                    () -> new BusHealth(type, coordinator, List.of(), ""),
                     () -> peerFault,
                     () -> otherCluster,
                     () -> otherKeys,
-                    () -> isRestoring),
+                    () -> isRestoring,
+                    () -> tasks),
             () -> NOW);
 
     private static Arguments fault(String check, boolean stopsMail, String words, Consumer<HealthTest> injected) {
@@ -78,6 +81,7 @@ final class HealthTest {
                         false,
                         "no answer",
                         node -> node.certificates = List.of("the ACME server gave no answer")),
+                fault("task", false, "nobody runs", node -> node.tasks = List.of("nobody runs task acme.renew")),
                 fault("replica", false, "votes no more", node -> node.failure = Optional.of("an entry is unknown")),
                 fault("blobs", false, "of a backup", node -> node.blobs = Optional.of("copy them of a backup")),
                 fault("restore", false, "agora restore --abandon", node -> node.isRestoring = true),
@@ -128,6 +132,14 @@ final class HealthTest {
                 .singleElement()
                 .asString()
                 .contains("check=~\\\"" + needed + "\\\"");
+    }
+
+    @Test
+    void findsNoFaultInTheChoiceToHaveNoCoordinator() {
+        type = "Disabled";
+        coordinator = new CoordinatorHealth.Degraded("disabled by setting", NOW);
+
+        assertThat(health.get()).extracting(HealthCheck::trouble).allMatch(Optional::isEmpty);
     }
 
     @Test

@@ -81,7 +81,7 @@ export default {
   async load() {
     const address = open;
     const asked = pager.args;
-    const [accounts, passwords] = await callAll(['x:Account/get', asked], ...(address ? [['x:AppPassword/get', { address }]] : []));
+    const [accounts, passwords] = await callAll(['x:Account/get', { ...asked, local: true }], ...(address ? [['x:AppPassword/get', { address }]] : []));
     const isLater = isSought && accounts.next && !accounts.list.some(account => account.address === address);
     isSought = false;
     if (!isLater) return [Object.assign(accounts, { asked }), new Map([[address, passwords]])];

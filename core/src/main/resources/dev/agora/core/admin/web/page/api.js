@@ -4,35 +4,43 @@ import { capital } from './words.js';
 /** Nobody is signed in, or no longer. */
 export class SignedOut extends Error {}
 
-async function ask(path, method, body) {
+export const SILENT = 'This node does not answer. The page tries again by itself; the other nodes have this page too.';
+
+/** A question whose connection hangs is given up after this, and asked again. A change may take longer, and is waited for. */
+const QUESTION_MILLIS = 15_000;
+
+async function ask(path, method, body, signal) {
   let response;
   let answer;
   try {
     response = await fetch(path, {
       method,
+      signal,
       headers: body === undefined ? {} : { 'Content-Type': 'application/json' },
       body: body === undefined ? undefined : JSON.stringify(body),
     });
     answer = await response.json(); // Fails too when a proxy answers for the node with a page of its own.
   } catch {
-    throw new Error('This node does not answer. The page tries again by itself; the other nodes have this page too.');
+    throw new Error(SILENT);
   }
   if (response.status === 401) throw new SignedOut(answer.detail);
   if (!response.ok) throw new Error(answer.detail);
   return answer;
 }
 
-/** Makes several calls in one request; answers are in the order of the calls, one that was refused is an Error. */
-export async function callAll(...calls) {
+async function request(calls, signal) {
   const methodCalls = calls.map(([method, args], index) => [method, args ?? {}, String(index)]);
-  const answer = await ask('api', 'POST', { using: ['urn:ietf:params:jmap:core'], methodCalls });
+  const answer = await ask('api', 'POST', { using: ['urn:ietf:params:jmap:core'], methodCalls }, signal);
   return answer.methodResponses.map(([name, result]) =>
     name === 'error' ? new Error(result.type === 'stateMismatch' ? `${capital(result.description)}.` : result.description) : result);
 }
 
+/** Asks several questions in one request; answers are in the order of the calls, one that was refused is an Error. */
+export const callAll = (...calls) => request(calls, AbortSignal.timeout(QUESTION_MILLIS));
+
 /** Makes one call; throws when it is refused. */
 export async function call(method, args) {
-  const [answer] = await callAll([method, args]);
+  const [answer] = await request([[method, args]]);
   if (answer instanceof Error) throw answer;
   return answer;
 }

@@ -1,7 +1,8 @@
 // The frame of all pages: who is signed in, which page is open, and its data, asked for again and again while somebody looks.
 import { html, nothing, render } from './lit-html.js';
-import { SignedOut, call, session, signIn, signOut } from './api.js';
+import { SILENT, SignedOut, call, session, signIn, signOut } from './api.js';
 import { find, finder } from './finder.js';
+import { moment } from './words.js';
 import overview from './overview.js';
 import events from './events.js';
 import blocked from './blocked.js';
@@ -14,10 +15,12 @@ import coordinator from './coordinator.js';
 
 const PAGES = { overview, events, blocked, certificates, accounts, tasks, audit, settings, coordinator };
 const LINK = '#sign-in=';
+const LATE_MILLIS = 3000; // A frozen node refuses nothing: only its silence tells.
 
 let who; // Who is signed in; nobody at first.
 let page = overview;
 let data; // What the open page was last told; none before its first answer.
+let toldAt; // When that was.
 let problem = ''; // Why nobody is signed in, or the page is not up to date.
 let outcome; // What the last act came to: text, and whether it was refused.
 let round = 0; // Grows with each page that is opened and each time it asks: answers to earlier questions are dropped.
@@ -55,16 +58,24 @@ async function refresh() {
   clearTimeout(timer);
   round += 1;
   const own = round;
+  const late = setTimeout(() => {
+    if (own !== round) return;
+    problem = SILENT;
+    draw();
+  }, LATE_MILLIS);
   try {
     const answers = await page.load();
     if (own !== round) return;
     const [first] = answers;
     if (first instanceof Error) throw first;
     data = answers;
+    toldAt = new Date();
     problem = '';
   } catch (failed) {
     if (own !== round) return;
     fail(failed);
+  } finally {
+    clearTimeout(late);
   }
   draw();
   if (who) timer = setTimeout(refresh, page.every);
@@ -131,7 +142,7 @@ const frame = () => html`<nav aria-label="Pages"><b>Agora</b>
     ${Object.entries(PAGES).map(link)}
     <small>${who.name}${who.role === 'viewer' ? ', who changes nothing' : ''}<br><button class="quiet" @click=${leave}>Sign out</button></small></nav>
   <main>
-    <div aria-live="polite">${problem ? html`<p class="notice bad">${problem}</p>` : nothing}${
+    <div aria-live="polite">${problem ? html`<p class="notice bad">${problem}${data ? html` <b>What follows is as of ${moment(toldAt)}.</b>` : nothing}</p>` : nothing}${
       outcome ? html`<p class="notice ${outcome.isRefused ? 'bad' : 'good'}">${outcome.text}</p>` : nothing}</div>
     ${data ? page.view(data, context) : nothing}
   </main>

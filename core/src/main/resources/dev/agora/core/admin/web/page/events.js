@@ -1,6 +1,7 @@
 // What the nodes tell each other on stwt.agora, as it comes.
 import { html, nothing } from './lit-html.js';
 import { call, callAll } from './api.js';
+import { hearing } from './hearing.js';
 import { moment, nodeNames, number } from './words.js';
 
 const KEPT = 500;
@@ -104,6 +105,7 @@ export default {
           <th class="num">duplicates</th><th class="num">read again</th><th class="num">refused as forged</th><th class="num">round trip</th></tr></thead>
         <tbody>${status.peers.map(peer => nodeRow(peer, status, names))}</tbody>
       </table></div>
+      ${hearing(status, names)}
       <form class="line bar" role="search" @input=${filter} @submit=${event => event.preventDefault()}>
         ${choice('Kind', 'kind', [...kinds].toSorted().map(kind => [kind, kind]))}
         ${choice('Node', 'node', names)}

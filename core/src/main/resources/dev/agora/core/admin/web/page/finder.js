@@ -22,7 +22,7 @@ const learn = (method, args, take, draw) => call(method, args).then(take, refuse
 /** Asks for the accounts that fit what is typed; the answer to earlier words is dropped. */
 function learnAccounts(draw) {
   const text = wanted.trim();
-  learn('x:Account/get', { text, limit: ASKED }, ({ list, next }) => {
+  learn('x:Account/get', { text, limit: ASKED, local: true }, ({ list, next }) => {
     if (text !== wanted.trim()) return;
     hasMore = next !== null;
     accounts = list.flatMap(({ address, aliases }) => [address, ...aliases].map(name =>

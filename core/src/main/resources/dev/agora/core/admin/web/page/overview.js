@@ -8,14 +8,22 @@ import { plot } from './plot.js';
 const isRetired = member => member.replica === 'none' && (member.state === 'stopped' || member.state === 'left');
 const isGone = member => (member.state === 'down' || member.state === 'stopped') && !isRetired(member);
 
-/** One sentence that answers the question, or two. */
+/** To have no coordinator is a choice, not a fault. */
+const isTroubled = ({ type, state }) => state !== 'up' && type !== 'Disabled';
+
+/** One sentence that answers the question, and one for each thing that is wrong. */
 export function headline(status) {
   const gone = status.members.filter(isGone).length;
   const joining = status.mail.causes.some(cause => cause.kind === 'joining');
-  const mail = status.mail.taken ? 'Mail is flowing.' : joining ? 'This node is joining its cluster.' : 'New mail waits.';
-  if (gone > 0) return `${mail} ${capital(plural(gone, 'node is', 'nodes are'))} down.`;
-  return status.coordinator.state === 'up' ? mail : `${mail} ${coordinatorName(status)} is ${status.coordinator.state}.`;
+  return [
+    status.mail.taken ? 'Mail is flowing.' : joining ? 'This node is joining its cluster.' : 'New mail waits.',
+    status.otherCluster && 'Two clusters have met.',
+    gone > 0 && `${capital(plural(gone, 'node is', 'nodes are'))} down.`,
+    isTroubled(status.coordinator) && `${coordinatorName(status)} is ${status.coordinator.state}.`,
+  ].filter(Boolean).join(' ');
 }
+
+const READS = { 'may be old': 'Mail that is read here may be old.', refused: 'Mail is not read here meanwhile.' };
 
 const coordinatorName = status => (status.coordinator.type === 'Default' ? 'The built-in coordinator' : status.coordinator.type);
 
@@ -26,8 +34,10 @@ export function details(status, names) {
     sentences.push(`${names.get(member.id)} has been ${member.state}${member.since ? ` since ${moment(member.since)}` : ''}.`);
   }
   sentences.push(quorum(status));
-  if (status.coordinator.state !== 'up') {
-    sentences.push(`Notifications go from node to node meanwhile, a little slower: ${named(status.coordinator.reason, names)}.`);
+  if (status.reads in READS && status.voters.length > 0) sentences.push(READS[status.reads]);
+  if (isTroubled(status.coordinator)) {
+    const { since, reason } = status.coordinator;
+    sentences.push(`Since ${moment(since)} notifications go from node to node, a little slower: ${named(reason, names)}.`);
   }
   return sentences.join(' ');
 }
@@ -51,6 +61,7 @@ function card(member, status, names) {
   const newest = Math.max(...status.members.map(other => other.appliedIndex ?? 0));
   const behind = newest - (member.appliedIndex ?? newest);
   const { vitals } = member;
+  const silence = status.troubles.find(({ node, kind }) => node === member.id && kind === 'node');
   const facts = [
     member.appliedIndex !== undefined && ['Applied', number(member.appliedIndex)],
     behind > 0 && ['Behind by', `${number(behind)} entries`],
@@ -62,8 +73,8 @@ function card(member, status, names) {
   return html`<article class="card ${tone}" id="thing-${member.id}">
     <header><i class="dot"></i><h3>${names.get(member.id)}</h3><span>${part(member, status)}</span></header>
     <p class="id">node ${member.id}${member.id === status.node ? ', this one' : ''}</p>
-    ${tone && member.reason ? html`<p class="why">${capital(named(member.reason, names))}.</p>` : nothing}
-    ${member.coordinatorReason ? html`<p class="why">Coordinator: ${named(member.coordinatorReason, names)}.</p>` : nothing}
+    ${silence ? html`<p class="why">${capital(named(silence.reason, names))}.</p>` : nothing}
+    ${member.coordinatorReason && status.coordinator.type !== 'Disabled' ? html`<p class="why">Coordinator: ${named(member.coordinatorReason, names)}.</p>` : nothing}
     <dl>${facts.map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`)}</dl>
   </article>`;
 }
@@ -76,6 +87,10 @@ function plots(history) {
     <article class="card">
       <strong>${last(history.messagesPerSecond).toFixed(1)}</strong> <small>messages a second, all nodes together</small>
       ${plot('Messages a second', [history.messagesPerSecond])}
+    </article>
+    <article class="card">
+      <strong>${last(history.eventsPerSecond).toFixed(1)}</strong> <small>notifications a second, all nodes together</small>
+      ${plot('Notifications a second', [history.eventsPerSecond])}
     </article>
     <article class="card">
       <strong>${latency.toFixed(1)} ms</strong> <small>until this node knows what another did, median; above it 99 of 100</small>
@@ -94,13 +109,14 @@ function happened({ list }, names) {
 
 export default {
   name: 'Overview',
-  every: 1000,
+  every: 500,
   load: () => callAll(['x:Cluster/get'], ['x:Happening/get'], ['x:History/get']),
   view([status, happenings, history]) {
     const names = nodeNames(status.members);
     const members = status.members.filter(member => !isRetired(member)).toSorted((one, other) => names.get(one.id).localeCompare(names.get(other.id), 'en', { numeric: true }));
     return html`<h1>${headline(status)}</h1>
       <p class="lead">${details(status, names)}</p>
+      ${status.otherCluster ? html`<p class="notice bad">${capital(named(status.otherCluster, names))}.</p>` : nothing}
       ${status.warnings.map(warning => html`<p class="notice">${capital(named(warning, names))}.</p>`)}
       <section class="nodes" aria-label="Nodes">${members.map(member => card(member, status, names))}</section>
       <h2>The last fifteen minutes</h2>
