@@ -1,8 +1,11 @@
 package dev.agora.distribution;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.admin.AdminException;
+import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,15 +23,24 @@ class ExplainIT {
 
     @Test
     void namesCauseNodeAndRemedyOfEachFault(@TempDir Path folder) throws Exception {
-        // Goal: one line for each fault, without a look at other machines. Method: a broker, a stranger's key and a
-        // node fail in turn; each stays so.
+        // Goal: one line for each fault, without a look at other machines. Method: a jar goes missing and comes back;
+        // then a broker, a stranger's key and a node fail in turn, and each stays so.
         try (BrokerProcess broker = BrokerProcess.start("nats", folder);
                 ProcessCluster cluster = ProcessCluster.start(folder, "", broker.settings())) {
             NodeProcess node = cluster.node(1);
             Awaitility.await().atMost(LIMIT).until(() -> said(node).isEmpty());
 
+            restart(cluster, "-Dagora.home=" + folder);
+            awaitWords(node, "2 coordinator: the coordinator Nats is degraded: ");
+            awaitWords(node, "put its jar there");
+            restart(cluster, "");
+            Awaitility.await().atMost(LIMIT).until(() -> said(node).isEmpty());
+
             broker.kill();
             awaitWords(node, "3 coordinator: the coordinator Nats is ");
+            Awaitility.await("readiness has the same words")
+                    .atMost(LIMIT)
+                    .until(() -> said(node).contains("1 coordinator: " + readiness(node, "coordinator") + "\n"));
 
             Process stranger = stranger(node, folder);
             try {
@@ -41,6 +53,31 @@ class ExplainIT {
             awaitWords(node, "3 node: it is down: ");
             awaitWords(node, "'agora cluster remove 3'");
         }
+    }
+
+    /** Starts node 2 anew, with the coordinator that the store names. */
+    private static void restart(ProcessCluster cluster, String javaOptions) throws IOException {
+        NodeProcess node = cluster.node(2);
+        node.stop();
+        node.move(
+                node.site(),
+                List.of(
+                        "--cluster.node-id=2",
+                        "--seed-nodes=" + cluster.node(1).site().seed()));
+        node.environment("_JAVA_OPTIONS", javaOptions);
+        node.start();
+    }
+
+    /** The reason that {@code /healthz/ready} gives for a check. */
+    private static String readiness(NodeProcess node, String check) throws IOException {
+        URI web = URI.create(node.status().orElseThrow().path("webUrl").asText());
+        return new ObjectMapper()
+                .readTree(web.resolve("healthz/ready").toURL().openStream())
+                .path("checks")
+                .valueStream()
+                .filter(each -> each.path("name").asText().equals(check))
+                .map(each -> each.path("reason").asText())
+                .collect(Collectors.joining());
     }
 
     /** A node that wants to join and was given another key. */

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.Callable;
@@ -17,12 +18,13 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 import org.awaitility.Awaitility;
 
-/** Clients that connect to the JMAP port of each node over and over, and note which certificate they are shown, and since when. Safe for all threads. */
-final class TlsClients implements AutoCloseable {
+/** Clients that connect to JMAP and IMAP of each node over and over, and note which certificate they are shown, and since when. Safe for all threads. */
+public final class TlsClients implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final int READ_MILLIS = 30_000;
     private static final int PAUSE_MILLIS = 20;
@@ -32,32 +34,37 @@ final class TlsClients implements AutoCloseable {
     private final Map<Integer, Sight> last = new ConcurrentHashMap<>();
     private final Queue<String> failures = new ConcurrentLinkedQueue<>();
     private final ScheduledExecutorService threads;
-    private final int nodes;
+    private final int listeners;
 
-    /** What a node shows, and when it was seen first. */
+    /** What a listener shows, and when it was seen first. */
     private record Sight(String fingerprint, long sinceNanos) {}
 
     /** Begins to connect; clients ask for {@code host}. */
-    TlsClients(List<NodeProcess> nodes, String host) {
+    public TlsClients(List<NodeProcess> nodes, String host) {
         this.host = host;
-        this.nodes = nodes.size();
+        List<Integer> ports = nodes.stream()
+                .map(node -> node.status().orElseThrow().path("ports"))
+                .flatMap(open ->
+                        Stream.of(open.path("jmap").asInt(), open.path("imaps").asInt()))
+                .toList();
+        listeners = ports.size();
         threads = Executors.newScheduledThreadPool(nodes.size());
-        for (NodeProcess node : nodes) {
-            var _ = threads.scheduleWithFixedDelay(() -> look(node), 0, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
+        for (int port : ports) {
+            var _ = threads.scheduleWithFixedDelay(() -> look(port), 0, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
         }
     }
 
-    private void look(NodeProcess node) {
+    private void look(int port) {
         try {
-            String shown = shown(node.ports().jmap());
+            String shown = shown(port);
             last.compute(
-                    node.id(),
+                    port,
                     (_, before) -> before != null && before.fingerprint.equals(shown)
                             ? before
                             : new Sight(shown, System.nanoTime()));
         } catch (IOException | GeneralSecurityException failed) {
             if (!threads.isShutdown()) {
-                failures.add("node " + node.id() + ": " + failed);
+                failures.add("port " + port + ": " + failed);
             }
         }
     }
@@ -73,7 +80,7 @@ final class TlsClients implements AutoCloseable {
     }
 
     /** Waits until all nodes show the same certificate, and another one than {@code before}; returns its fingerprint. Calls {@code meanwhile} with each look. */
-    String awaitSame(String before, Callable<?> meanwhile) {
+    public String awaitSame(String before, Callable<?> meanwhile) {
         return Awaitility.await("all nodes show the same new certificate")
                 .atMost(LIMIT)
                 .pollInterval(Duration.ofSeconds(1))
@@ -82,7 +89,7 @@ final class TlsClients implements AutoCloseable {
                             meanwhile.call();
                             return fingerprints();
                         },
-                        shown -> shown.size() == nodes
+                        shown -> shown.size() == listeners
                                 && shown.stream().distinct().count() == 1
                                 && !shown.getFirst().equals(before))
                 .getFirst();
@@ -92,18 +99,26 @@ final class TlsClients implements AutoCloseable {
         return last.values().stream().map(Sight::fingerprint).toList();
     }
 
-    /** The time from the first node that showed a certificate to the last one. */
+    /** The time from the first listener that showed a certificate to the last one. */
     Duration spread(String fingerprint) {
-        List<Long> times = last.values().stream()
+        LongSummaryStatistics times = firstSights(fingerprint);
+        return Duration.ofNanos(times.getMax() - times.getMin());
+    }
+
+    /** When the last listener was first seen to show a certificate, by {@link System#nanoTime()}. */
+    public long shownByAllNanos(String fingerprint) {
+        return firstSights(fingerprint).getMax();
+    }
+
+    private LongSummaryStatistics firstSights(String fingerprint) {
+        return last.values().stream()
                 .filter(sight -> sight.fingerprint.equals(fingerprint))
-                .map(Sight::sinceNanos)
-                .sorted()
-                .toList();
-        return Duration.ofNanos(times.getLast() - times.getFirst());
+                .mapToLong(Sight::sinceNanos)
+                .summaryStatistics();
     }
 
     /** Connections that came to nothing. */
-    Collection<String> failures() {
+    public Collection<String> failures() {
         return List.copyOf(failures);
     }
 

@@ -7,8 +7,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.admin.AdminException;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +28,7 @@ class WebIT {
             "Settings", "cluster.key",
             "Cluster › Coordinator", "stwt.agora");
 
-    /** Goal: an administrator sees the cluster, changes it, and sees a node die. Method: each page in both themes, then a switch of the coordinator, then a kill. */
+    /** Goal: an administrator sees the cluster, changes it, and sees a node die. Method: each page in both themes, below a proxy's path; then a switch of the coordinator, a viewer, kills and a freeze. */
     @Test
     void anAdministratorSeesAndChangesTheCluster(@TempDir Path folder) throws Exception {
         try (ProcessCluster cluster = ProcessCluster.start(folder, "");
@@ -36,8 +36,8 @@ class WebIT {
             NodeProcess node = cluster.node(1);
             refusesWhatCannotWork(node);
             node.run("account", "role", ProcessCluster.ADDRESS, "admin");
-            String link = node.run("ui").lines().toList().getFirst();
-            try (WebPage page = WebPage.open(link)) {
+            try (PathProxy proxy = new PathProxy(link(node).getPort());
+                    WebPage page = WebPage.open(link(node, proxy))) {
                 page.awaitText("Mail is flowing.");
                 assertThat(page.barriers()).isEmpty();
                 for (Map.Entry<String, String> each : PAGES.entrySet()) {
@@ -60,30 +60,109 @@ class WebIT {
                 findsByKeyboard(page);
                 refusesAStaleForm(page, cluster);
 
-                page.go("Cluster › Coordinator");
-                page.awaitText("agora-coordinator-nats");
-                page.choose("Redis");
-                page.fill("Auth secret", "meant for Redis");
-                page.choose("NATS");
-                assertThat(page.values()).doesNotContain("meant for Redis");
-                page.fill("Addresses", "127.0.0.1:" + broker.port());
-                page.fill("Auth secret", "for this server alone");
-                page.press("Test connection");
-                page.awaitText("Works.");
-                cluster.node(2).run("coordinator", "set", "--type", "Disabled");
-                page.awaitText("In use: None");
-                page.press("Switch all nodes");
-                page.awaitText("Somebody else has changed the coordinator meanwhile");
+                switchesTheCoordinator(page, cluster, broker);
+                showsADeadNode(page, cluster);
+                assertThat(page.faults()).isEmpty();
 
-                page.press("Switch all nodes");
-                page.awaitText("All nodes use it.");
-                removesAStoredSecret(page, broker);
-
-                cluster.node(3).kill();
-                page.go("Overview");
-                page.awaitText("Mail is flowing. One node is down.");
-                assertThat(page.faults()).isEqualTo(List.of());
+                showsAViewerAllUntilTheSessionEnds(page, node);
+                signsInWithoutAMajority(page, cluster, proxy);
+                admitsThatItsNodeIsFrozen(page, node);
+                assertThat(page.faults()).allMatch(fault -> fault.contains("status of 401"));
+                assertThat(proxy.strays()).isEmpty();
             }
+        }
+    }
+
+    private static URI link(NodeProcess node) throws IOException {
+        return URI.create(node.run("ui").lines().toList().getFirst());
+    }
+
+    private static String link(NodeProcess node, PathProxy proxy) throws IOException {
+        URI direct = link(node);
+        return "http://" + direct.getHost() + ":" + proxy.port() + PathProxy.PATH + "/#" + direct.getRawFragment();
+    }
+
+    private static void switchesTheCoordinator(WebPage page, ProcessCluster cluster, BrokerProcess broker)
+            throws IOException {
+        page.go("Cluster › Coordinator");
+        page.awaitText("agora-coordinator-nats");
+        page.choose("Redis");
+        page.fill("Auth secret", "meant for Redis");
+        page.choose("NATS");
+        assertThat(page.values()).doesNotContain("meant for Redis");
+        page.fill("Addresses", "127.0.0.1:" + broker.port());
+        page.fill("Auth secret", "for this server alone");
+        page.press("Test connection");
+        page.awaitText("Works.");
+        cluster.node(2).run("coordinator", "set", "--type", "Disabled");
+        page.awaitText("In use: None");
+        page.press("Switch all nodes");
+        page.awaitText("Somebody else has changed the coordinator meanwhile");
+
+        page.press("Switch all nodes");
+        page.awaitText("All nodes use it.");
+        removesAStoredSecret(page, broker);
+    }
+
+    private static void showsADeadNode(WebPage page, ProcessCluster cluster) throws IOException {
+        page.go("Events");
+        page.await(".grid tr:nth-child(3) [aria-label='hears it']");
+        cluster.node(3).kill();
+        page.await(".grid [aria-label='does not hear it']");
+        page.go("Overview");
+        page.awaitText("Mail is flowing. One node is down.");
+        page.awaitText("'agora cluster remove 3'");
+        assertThat(page.barriers()).isEmpty();
+    }
+
+    /** Ends at the form that signs in. */
+    private static void showsAViewerAllUntilTheSessionEnds(WebPage page, NodeProcess node) throws Exception {
+        String script = "<img src=x onerror=alert(1)><script>alert(2)</script>";
+        node.ask(
+                "x:BlockedAddress/block",
+                JsonNodeFactory.instance
+                        .objectNode()
+                        .put("address", "192.0.2.1")
+                        .put("reason", script));
+        ObjectNode viewer = JsonNodeFactory.instance.objectNode().put("address", OTHER);
+        node.ask("x:Account/enable", viewer);
+        node.ask("x:Account/setRole", viewer.deepCopy().put("role", "viewer"));
+        page.press("Sign out");
+        page.fill("Address", OTHER);
+        page.fill("Password", "not her password");
+        page.press("Sign in");
+        page.awaitText("wrong name or password");
+        assertThat(page.barriers()).isEmpty();
+        page.fill("Password", ProcessCluster.PASSWORD);
+        page.press("Sign in");
+        page.awaitText("who changes nothing");
+
+        page.go("Blocked addresses");
+        page.fill("Find", "192.0.2.1");
+        page.awaitText(script);
+        assertThat(page.has("main :is(img, script, form.line, td button)")).isFalse();
+
+        node.ask("x:Account/setPassword", viewer.put("password", "another good password"));
+        page.awaitText("the session is over: sign in again");
+    }
+
+    private static void signsInWithoutAMajority(WebPage page, ProcessCluster cluster, PathProxy proxy)
+            throws IOException {
+        cluster.node(2).kill();
+        page.follow(link(cluster.node(1), proxy));
+        page.awaitText("New mail waits. Two nodes are down.");
+        page.awaitText("Mail that is read here may be old.");
+        page.go("Accounts");
+        page.await("td:has-text('" + OTHER + "')");
+    }
+
+    private static void admitsThatItsNodeIsFrozen(WebPage page, NodeProcess node) throws IOException {
+        page.go("Overview");
+        node.signal("STOP");
+        try {
+            page.awaitText("What follows is as of");
+        } finally {
+            node.signal("CONT");
         }
     }
 

@@ -48,7 +48,7 @@ public final class WebPage implements AutoCloseable {
     private WebPage(Playwright playwright, Browser browser, String site) {
         this.playwright = playwright;
         this.browser = browser;
-        this.page = browser.newPage(new Browser.NewPageOptions().setBypassCSP(true));
+        this.page = browser.newPage();
         page.setDefaultTimeout((double) LIMIT.toMillis());
         page.onPageError(faults::add);
         page.onConsoleMessage(message -> {
@@ -100,11 +100,30 @@ public final class WebPage implements AutoCloseable {
         return new Load(load.get(0), load.get(1));
     }
 
+    /** Waits until an element fits a selector, or none does; the browser looks once a frame. */
+    public void awaitAtOnce(String selector, boolean isThere) {
+        page.waitForFunction(
+                "([selector, isThere]) => (document.querySelector(selector) !== null) === isThere",
+                List.of(selector, isThere));
+    }
+
+    /** Opens another link of the same site. */
+    void follow(String link) {
+        page.navigate(link);
+    }
+
+    /** Whether an element fits a selector now. */
+    boolean has(String selector) {
+        return page.locator(selector).count() > 0;
+    }
+
     /** Follows a link of the navigation and waits for that page. */
     void go(String name) {
-        page.getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName(name).setExact(true))
-                .click();
-        page.waitForCondition(() -> page.locator("main h1").count() == 1);
+        Locator link = page.getByRole(
+                AriaRole.LINK, new Page.GetByRoleOptions().setName(name).setExact(true));
+        link.click();
+        // The page before it stays for a moment, with a heading of its own.
+        page.waitForCondition(() -> link.getAttribute("aria-current") != null && has("main h1"));
     }
 
     /** Opens the page of events, answers its first request for the stream with none, and waits until it has one. */

@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs faults many times over: {@code [--runs N] [--seed N] [--record DOCUMENT] [FAULT ...] [down-on-all]}. Without names it runs all. Exits with 1
+ * Runs faults many times over: {@code [--runs N] [--seed N] [--explain] [--record DOCUMENT] [FAULT ...] [down-on-all]}. Without names it runs all. Exits with 1
  * when a cluster did not keep what it had acknowledged, or a fault could not be done on this machine.
  */
 public final class FaultMatrix {
@@ -28,11 +28,16 @@ public final class FaultMatrix {
     private final Path folder;
     private final long seed;
     private final String document;
+
+    /** Whether the nodes are asked meanwhile what is wrong, which takes some of their time. */
+    private final boolean explains;
+
     private final LocalDate today = LocalDate.ofInstant(WallClock.system().instant(), ZoneOffset.UTC);
     private final AtomicReference<@Nullable Trial> open = new AtomicReference<>();
     private boolean allKept = true;
 
-    private FaultMatrix(Path folder, long seed, String document) {
+    private FaultMatrix(Path folder, long seed, String document, boolean explains) {
+        this.explains = explains;
         this.folder = folder;
         this.seed = seed;
         this.document = document;
@@ -44,13 +49,14 @@ public final class FaultMatrix {
         int runs = Integer.parseInt(option(names, "--runs", "0"));
         long seed = Long.parseLong(option(names, "--seed", Integer.toString(new Random().nextInt(1, 1_000_000))));
         String document = option(names, "--record", "");
+        boolean explains = names.remove("--explain");
         boolean measuresDown = names.remove(DOWN_ON_ALL) || names.isEmpty();
         List<Fault> faults = names.isEmpty() && !List.of(arguments).contains(DOWN_ON_ALL)
                 ? Faults.all()
                 : names.stream().map(Faults::named).toList();
         Path folder = Files.createTempDirectory("agora-faults-");
         say("data and logs are in " + folder + "; repeat with --seed " + seed);
-        FaultMatrix matrix = new FaultMatrix(folder, seed, document);
+        FaultMatrix matrix = new FaultMatrix(folder, seed, document, explains);
         Runtime.getRuntime().addShutdownHook(new Thread(matrix::closeTrial, "faults-end"));
         for (Fault fault : faults) {
             matrix.run(fault, runs > 0 ? runs : fault.isDear() ? DEAR_RUNS : CHEAP_RUNS);
@@ -79,12 +85,15 @@ public final class FaultMatrix {
     /** Runs one fault that often. */
     private void run(Fault fault, int runs) throws Exception {
         List<Outcome> outcomes = new ArrayList<>();
+        List<Explanations.Named> named = new ArrayList<>();
         for (int run = 0; run < runs; run++) {
             Trial trial = cluster(fault, seed + run);
             if (trial == null) {
                 break;
             }
-            Outcome outcome = trial.run(fault, seed + run);
+            Outcome outcome = explains && !fault.strikesAtFirstStart()
+                    ? runExplained(trial, fault, seed + run, named)
+                    : trial.run(fault, seed + run);
             say(FaultTable.line(outcome));
             outcomes.add(outcome);
             allKept &= outcome.isKept();
@@ -94,6 +103,18 @@ public final class FaultMatrix {
         }
         if (!outcomes.isEmpty()) {
             record(FaultTable.HEAD, FaultTable.row(outcomes, today));
+        }
+        for (String row : FaultTable.rows(fault.name(), outcomes.size(), named, today)) {
+            record(Explanations.HEAD, row);
+        }
+    }
+
+    private static Outcome runExplained(Trial trial, Fault fault, long chosen, List<Explanations.Named> named)
+            throws Exception {
+        try (Explanations explanations = trial.explanations()) {
+            Outcome outcome = trial.run(fault, chosen);
+            named.addAll(explanations.since(outcome.markedNanos()));
+            return outcome;
         }
     }
 

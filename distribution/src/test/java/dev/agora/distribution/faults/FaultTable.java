@@ -6,11 +6,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
+import java.util.stream.Collectors;
 
 /** Outcomes as rows of tables in Markdown, one for each fault. */
 final class FaultTable {
@@ -68,6 +71,27 @@ final class FaultTable {
                 on.toString());
     }
 
+    /** The rows of {@link Explanations#HEAD} for one fault: one for each kind of trouble, the soonest first. */
+    static List<String> rows(String fault, int runs, List<Explanations.Named> named, LocalDate on) {
+        return named.stream()
+                .sorted(Comparator.comparing(Explanations.Named::after))
+                .collect(Collectors.groupingBy(Explanations.Named::kind, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .map(alike -> row(
+                        fault,
+                        alike.getFirst().kind(),
+                        alike.size() + " of " + runs,
+                        spread(
+                                alike.stream()
+                                        .map(one -> Optional.of(one.after()))
+                                        .toList(),
+                                1),
+                        cell(alike.getFirst().words()),
+                        on.toString()))
+                .toList();
+    }
+
     private static String row(String... cells) {
         return "| " + String.join(" | ", cells) + " |";
     }
@@ -81,7 +105,7 @@ final class FaultTable {
         Function<Optional<Duration>, Long> nanos =
                 time -> time.map(Duration::toNanos).orElse(Long.MAX_VALUE);
         List<Optional<Duration>> sorted =
-                times.stream().sorted(java.util.Comparator.comparing(nanos)).toList();
+                times.stream().sorted(Comparator.comparing(nanos)).toList();
         return seconds(at(sorted, 0.5)) + " / " + seconds(at(sorted, high));
     }
 
@@ -95,12 +119,15 @@ final class FaultTable {
     }
 
     private static String words(List<Outcome> runs) {
-        String said = runs.stream()
+        return cell(runs.stream()
                 .map(Outcome::said)
                 .filter(words -> !words.isEmpty())
                 .findFirst()
-                .orElse("nothing")
-                .replace("|", "\\|");
+                .orElse("nothing"));
+    }
+
+    private static String cell(String words) {
+        String said = words.replace("|", "\\|");
         return said.length() <= LONGEST_WORDS ? said : said.substring(0, LONGEST_WORDS) + "…";
     }
 

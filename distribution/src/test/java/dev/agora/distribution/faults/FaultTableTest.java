@@ -39,7 +39,7 @@ class FaultTableTest {
     private static Outcome outcome(Optional<Duration> first, Set<String> lost) {
         Audit audit = new Audit(lost, Set.of(), Set.of(), Set.of(), List.of());
         return new Outcome(
-                "cut", 1, 10, audit, List.of(), first, Optional.of(Duration.ofSeconds(1)), "a | b", "", List.of());
+                "cut", 1, 10, audit, List.of(), 0, first, Optional.of(Duration.ofSeconds(1)), "a | b", "", List.of());
     }
 
     @Test

@@ -47,6 +47,8 @@ final class Faults {
             new MailDamaged(),
             new ClockJump(),
             new AddressesChanged(),
+            new TaskHolderFrozen(),
+            new NodeExpelled(),
             new EdgeFault("edge-leader-killed", Scene::leader, Harm.KILLED),
             new EdgeFault("serving-killed", EdgeFault::serving, Harm.KILLED),
             new EdgeFault("serving-frozen", EdgeFault::serving, Harm.FROZEN),

@@ -10,6 +10,7 @@ import java.util.Optional;
  * @param seed repeats the run's choices
  * @param acknowledged mails acknowledged during the run
  * @param denials mail refused for good, and right passwords called wrong
+ * @param markedNanos when the harm began, or ended if it stopped all nodes; by the system's ticker
  * @param first time to the next 250; empty when none came
  * @param recovery time until all nodes showed all that was promised; empty when they never did
  * @param said the decisive log line of a node; empty text when there was none
@@ -22,6 +23,7 @@ record Outcome(
         int acknowledged,
         Audit audit,
         List<String> denials,
+        long markedNanos,
         Optional<Duration> first,
         Optional<Duration> recovery,
         String said,

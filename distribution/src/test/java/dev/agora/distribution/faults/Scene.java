@@ -27,6 +27,7 @@ final class Scene {
     private final Random random;
     private final List<String> problems = new ArrayList<>();
     private String told = "";
+    private long markedNanos;
     private CompletableFuture<Duration> first = new CompletableFuture<>();
 
     Scene(ProcessCluster cluster, Network network, Ledger ledger, Supplier<Users> users, Random random) {
@@ -71,6 +72,12 @@ final class Scene {
     /** The harm begins, or, when it stops all service, ends: the time to the next 250 counts from here. */
     void mark() {
         first = ledger.nextAcknowledgement();
+        markedNanos = Ticker.system().nanos();
+    }
+
+    /** The time of the last {@link #mark}, by {@link Ticker#system()}. */
+    long markedNanos() {
+        return markedNanos;
     }
 
     /** Waits, while mail comes in, until a node has a file whose relative path fits. */

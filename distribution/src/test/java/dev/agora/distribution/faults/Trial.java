@@ -104,6 +104,11 @@ final class Trial implements AutoCloseable {
         return runs;
     }
 
+    /** Begins to note what the nodes name as wrong. */
+    Explanations explanations() {
+        return new Explanations(cluster.nodes());
+    }
+
     /** Strikes once, and compares the ledger with each replica until all is there or the time is up. */
     Outcome run(Fault fault, long seed) throws Exception {
         runs++;
@@ -130,6 +135,7 @@ final class Trial implements AutoCloseable {
                 ledger.count() - acknowledgedBefore,
                 audit,
                 ledger.denials().subList(deniedBefore, ledger.denials().size()),
+                scene.markedNanos(),
                 first,
                 audit.isClean() ? Optional.of(Duration.ofNanos(checked - over)) : Optional.empty(),
                 LogWords.find(cluster.nodes(), printed, fault.words()),

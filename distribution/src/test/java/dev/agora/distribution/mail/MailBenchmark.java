@@ -36,6 +36,7 @@ public final class MailBenchmark {
             new ManyStreams(),
             new NodeAtRest(),
             new FirstPicture(),
+            new CertificateEverywhere(),
             new BlockedEverywhere(),
             new IdlersWhileNodesRestart(),
             new StoreCosts());
