@@ -243,6 +243,11 @@ public final class RaftNode implements AutoCloseable {
         return ratis.failure();
     }
 
+    /** Why this node's log cannot be written, with the remedy; empty while it can. */
+    public Optional<String> logFailure() {
+        return ratis.logFailure();
+    }
+
     /** That the replica is far behind the others, with the remedy; empty while it keeps up. */
     public Optional<String> lag() {
         return progress.lag();

@@ -176,6 +176,7 @@ final class VersionedNodes implements AutoCloseable {
         Health.Signs signs = new Health.Signs(
                 node.raft().readiness()::now,
                 node.store()::damage,
+                node.raft()::logFailure,
                 Optional::empty,
                 node.raft()::lag,
                 node.raft()::failure,

@@ -146,6 +146,17 @@ class FailedLogTest {
         assertThat(replica.standing().last().index()).isEqualTo(acknowledged);
     }
 
+    @Test
+    void namesTheFailureUntilTheReplicaIsOpenAgain() throws IOException {
+        failLogAndAwaitClosed();
+        assertThat(replica.reopens()).isTrue();
+        assertThat(ratis.logFailure()).get().asString().contains("No space left on device", "data.path");
+
+        assertThat(replica.reopens()).isTrue();
+
+        assertThat(ratis.logFailure()).isEmpty();
+    }
+
     /** Else the others take it for one that never was a member, and may go on from a shorter log. */
     @Test
     void aReplicaThatWaitsForRoomStillNamesItsVoters() throws IOException {

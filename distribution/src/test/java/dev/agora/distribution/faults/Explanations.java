@@ -7,13 +7,16 @@ import dev.agora.core.runtime.Ticker;
 import dev.agora.distribution.NodeProcess;
 import dev.agora.distribution.Patience;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BinaryOperator;
+import java.util.stream.Collectors;
 
-/** Asks each node again and again what {@code agora cluster explain} asks, and notes when a kind of trouble is named first. Each node has a thread. */
+/** Asks each node again and again what {@code agora cluster explain} asks, and notes when each trouble is named first. Each node has a thread. */
 final class Explanations implements AutoCloseable {
     static final String HEAD = """
             | fault | kind of trouble | named in runs | after the harm, p50 / longest s | in these words | on |
@@ -21,13 +24,19 @@ final class Explanations implements AutoCloseable {
 
     private static final Duration PAUSE = Duration.ofMillis(200);
 
+    /** By kind and words, whatever their numbers. */
     private final Map<String, Said> first = new ConcurrentHashMap<>();
+
     private final CountDownLatch closed = new CountDownLatch(1);
 
-    /** When a kind of trouble was named, by {@link Ticker#system()}, and its words. */
-    private record Said(long nanos, String words) {}
+    /** A trouble, when it was named first by {@link Ticker#system()}, and how often since. */
+    private record Said(String kind, String words, long nanos, int times) {
+        Said again() {
+            return new Said(kind, words, nanos, times + 1);
+        }
+    }
 
-    /** A kind of trouble, how long after the harm it was named first, and its words. */
+    /** A kind of trouble, its most lasting words, and how long after the harm they were said first. */
     record Named(String kind, Duration after, String words) {}
 
     /** Begins to ask these nodes, once none of them knows of a trouble any more. */
@@ -45,9 +54,14 @@ final class Explanations implements AutoCloseable {
         try {
             while (!closed.await(PAUSE.toMillis(), TimeUnit.MILLISECONDS)) {
                 for (JsonNode trouble : troubles(node)) {
+                    String words =
+                            trouble.path("reason").asText().replace(node.data().getParent() + "/", "");
                     Said said = new Said(
-                            Ticker.system().nanos(), trouble.path("reason").asText());
-                    first.putIfAbsent(trouble.path("kind").asText(), said);
+                            trouble.path("kind").asText(),
+                            words,
+                            Ticker.system().nanos(),
+                            1);
+                    first.merge(said.kind + said.words.replaceAll("[0-9]+", ""), said, (before, _) -> before.again());
                 }
             }
         } catch (InterruptedException ended) {
@@ -68,9 +82,12 @@ final class Explanations implements AutoCloseable {
 
     /** What was named so far; the harm began at {@code harmedNanos}. */
     List<Named> since(long harmedNanos) {
-        return first.entrySet().stream()
-                .map(each -> new Named(
-                        each.getKey(), Duration.ofNanos(each.getValue().nanos - harmedNanos), each.getValue().words))
+        return first.values().stream()
+                .collect(Collectors.toMap(
+                        Said::kind, said -> said, BinaryOperator.maxBy(Comparator.comparingInt(Said::times))))
+                .values()
+                .stream()
+                .map(said -> new Named(said.kind, Duration.ofNanos(said.nanos - harmedNanos), said.words))
                 .toList();
     }
 

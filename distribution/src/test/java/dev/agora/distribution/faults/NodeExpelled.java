@@ -34,7 +34,7 @@ final class NodeExpelled implements Fault {
 
     @Override
     public Pattern words() {
-        return Pattern.compile("another cluster key");
+        return Pattern.compile("takes no mail: no majority");
     }
 
     @Override
@@ -51,6 +51,7 @@ final class NodeExpelled implements Fault {
         for (NodeProcess other : others) {
             other.run("cluster", "key", "add", file);
         }
+        scene.mark();
         String except = "--except=" + id(victim);
         others.getFirst()
                 .run(
@@ -60,12 +61,13 @@ final class NodeExpelled implements Fault {
                         ClusterKey.ofSecret(key).fingerprint().toString(),
                         except);
         others.getFirst().run("cluster", "key", "remove", old, except);
-        scene.mark();
         requireShutOut(scene, victim);
+        // The expelled node accuses them while its key is still good; they refute that at once.
         String doubted = LogWords.find(
                 others,
                 printed,
-                Pattern.compile("member (" + id(others.getFirst()) + "|" + id(others.getLast()) + ") SUSPECT"));
+                Pattern.compile("member (" + id(others.getFirst()) + "|" + id(others.getLast())
+                        + ") (SUSPECT after ALIVE: silent|DOWN)"));
         if (!doubted.isEmpty()) {
             scene.blame("a node that stayed was doubted: " + doubted);
         }

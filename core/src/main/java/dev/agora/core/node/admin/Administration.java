@@ -186,10 +186,7 @@ public final class Administration {
     }
 
     private ObjectNode status(JsonNode arguments) {
-        if (arguments.path("fresh").asBoolean()) {
-            parts.status.vitals().refresh();
-        }
-        ObjectNode status = parts.status.json();
+        ObjectNode status = parts.status.json(arguments.path("fresh").asBoolean());
         url().ifPresent(url -> status.put("webUrl", url));
         return status;
     }

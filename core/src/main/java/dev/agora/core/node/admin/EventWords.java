@@ -1,6 +1,11 @@
 package dev.agora.core.node.admin;
 
 import dev.agora.core.event.ClusterEvent;
+import dev.agora.core.model.ChangeType;
+import dev.agora.core.model.Position;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** Describes cluster events for an operator. Pure. */
@@ -14,11 +19,7 @@ final class EventWords {
     static String text(ClusterEvent event) {
         return switch (event) {
             case ClusterEvent.StateChanged changed ->
-                "account " + changed.account().value() + ": "
-                        + changed.positions().entrySet().stream()
-                                .map(entry -> entry.getKey() + " to "
-                                        + entry.getValue().value())
-                                .collect(Collectors.joining(", "));
+                "account " + changed.account().value() + ": " + changes(changed.positions());
             case ClusterEvent.AddressBlocked blocked ->
                 blocked.cidr() + " until " + blocked.until() + ": " + blocked.reason() + " (version "
                         + blocked.version() + ")";
@@ -32,6 +33,28 @@ final class EventWords {
             case ClusterEvent.CertificateChanged changed ->
                 String.join(", ", changed.names()) + ": " + changed.fingerprint();
             case ClusterEvent.SettingsChanged changed -> String.join(", ", changed.objects());
+        };
+    }
+
+    /** {@code mailboxes, messages at 4711}: one change usually moves several types to the same position. */
+    private static String changes(Map<ChangeType, Position> positions) {
+        Map<Long, StringJoiner> types = new TreeMap<>();
+        positions.forEach((type, position) -> types.computeIfAbsent(position.value(), _ -> new StringJoiner(", "))
+                .add(words(type)));
+        return types.entrySet().stream()
+                .map(alike -> alike.getValue() + " at " + alike.getKey())
+                .collect(Collectors.joining("; "));
+    }
+
+    private static String words(ChangeType type) {
+        return switch (type) {
+            case MAILBOX -> "mailboxes";
+            case EMAIL -> "messages";
+            case THREAD -> "threads";
+            case EMAIL_DELIVERY -> "a delivery";
+            case IDENTITY -> "identities";
+            case EMAIL_SUBMISSION -> "submissions";
+            case VACATION_RESPONSE -> "the vacation response";
         };
     }
 }

@@ -2,6 +2,7 @@ package dev.agora.core.node.security;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.membership.Member;
 import dev.agora.core.membership.Membership;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.rpc.NodeRpc;
@@ -9,14 +10,17 @@ import dev.agora.core.runtime.Ticker;
 import dev.agora.core.wire.jmap.call.Json;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -84,9 +88,17 @@ public final class LastAnswers {
         return live;
     }
 
-    /** Asks the others and waits for their answers, a second at most. */
-    public void refresh() {
+    /** Asks the others and waits for their answers, a second at most. Returns those that gave none. */
+    public Set<NodeId> refresh() {
+        long begun = ticker.nanos();
+        List<NodeId> peers =
+                membership.view().livePeers().stream().map(Member::id).toList();
         ask().completeOnTimeout(null, FRESH.toMillis(), TimeUnit.MILLISECONDS).join();
+        return peers.stream()
+                .filter(node -> Optional.ofNullable(answers.get(node))
+                        .filter(answer -> answer.nanos - begun >= 0)
+                        .isEmpty())
+                .collect(Collectors.toSet());
     }
 
     private synchronized CompletableFuture<Void> ask() {

@@ -33,6 +33,7 @@ public record Health(Signs signs, WallClock clock) implements Supplier<List<Heal
      * The sources that the health checks read.
      *
      * @param damage why the store cannot be read
+     * @param logFailure why the log cannot be written
      * @param blobs that files of large messages are missing
      * @param lag that the replica is behind the others
      * @param failure why the replica has stopped
@@ -48,6 +49,7 @@ public record Health(Signs signs, WallClock clock) implements Supplier<List<Heal
     public record Signs(
             Supplier<Readiness> readiness,
             Supplier<Optional<String>> damage,
+            Supplier<Optional<String>> logFailure,
             Supplier<Optional<String>> blobs,
             Supplier<Optional<String>> lag,
             Supplier<Optional<String>> failure,
@@ -69,6 +71,7 @@ public record Health(Signs signs, WallClock clock) implements Supplier<List<Heal
         Signs signs = new Signs(
                 raft.readiness()::now,
                 replication.store()::damage,
+                raft::logFailure,
                 () -> blobs.trouble().or(replication.store().damagedMessages()::trouble),
                 raft::lag,
                 raft::failure,
@@ -106,7 +109,7 @@ public record Health(Signs signs, WallClock clock) implements Supplier<List<Heal
                 check(now, Hindrance.Kind.NO_SPACE),
                 check(now, Hindrance.Kind.STALLED),
                 new HealthCheck("lag", true, signs.lag.get()),
-                new HealthCheck("store", true, damaged()),
+                new HealthCheck("store", true, damaged().or(signs.logFailure)),
                 new HealthCheck("certificate", true, expired()),
                 new HealthCheck("renewal", false, joined(signs.certificates)),
                 new HealthCheck(Trouble.TASK, false, joined(signs.tasks)),

@@ -36,8 +36,14 @@ public record NodeStatus(
         Vitals vitals,
         Happenings happenings,
         Supplier<Map<String, Integer>> ports) {
-    /** The answer of {@code x:Cluster/get}. */
-    public ObjectNode json() {
+    private static final Trouble UNANSWERED = new Trouble(
+            Trouble.SILENT,
+            false,
+            "it did not answer within a second; if that lasts, look at its processors and at the network to it");
+
+    /** The answer of {@code x:Cluster/get}. With {@code isFresh} the others are asked first, which takes a second when one is silent. */
+    public ObjectNode json(boolean isFresh) {
+        Set<NodeId> silent = isFresh ? vitals.refresh() : Set.of();
         LogStatus log = raft.status();
         ObjectNode status = JsonNodeFactory.instance.objectNode();
         service.write(status, raft.readiness().now(), log.voters(), membership.view());
@@ -56,7 +62,7 @@ public record NodeStatus(
         log.listeners().forEach(listener -> listeners.add(listener.value()));
         ArrayNode members = status.putArray("members");
         membership.view().members().forEach(member -> members.add(member(member)));
-        troubles(status);
+        troubles(status, silent);
         unseen(status, membership.view().unseen(log.replicas()));
         status.set("coordinator", coordinator());
         status.set("feeds", feeds());
@@ -73,7 +79,7 @@ public record NodeStatus(
     }
 
     /** What is wrong on any node, and of that what the status does not say elsewhere, as sentences. */
-    private void troubles(ObjectNode status) {
+    private void troubles(ObjectNode status, Set<NodeId> silent) {
         ArrayNode all = status.putArray("troubles");
         ArrayNode warnings = status.putArray("warnings");
         NodeId self = membership.view().self().id();
@@ -81,7 +87,7 @@ public record NodeStatus(
         Set<Trouble> said = new HashSet<>();
         for (Member member : membership.view().members()) {
             boolean isOwn = member.id().equals(self);
-            for (Trouble trouble : isOwn ? own : troubles(member)) {
+            for (Trouble trouble : isOwn ? own : troubles(member, silent.contains(member.id()))) {
                 if (!isOwn && trouble.kind().equals(Trouble.TASK) && own.contains(trouble)) {
                     continue;
                 }
@@ -109,7 +115,10 @@ public record NodeStatus(
     }
 
     /** What is wrong with another node: it is silent, or it said so. */
-    private List<Trouble> troubles(Member member) {
+    private List<Trouble> troubles(Member member, boolean isUnanswered) {
+        if (isUnanswered && member.state() == MemberState.ALIVE) {
+            return List.of(UNANSWERED); // Nothing is known of it, so nobody may be told that all is well.
+        }
         String why = happenings
                 .state(member.id())
                 .flatMap(Happenings.Happening::reason)

@@ -18,6 +18,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -68,9 +69,9 @@ public final class Vitals {
         return health.get().stream().flatMap(Trouble::of).toList();
     }
 
-    /** Asks the others and waits for their answers, a second at most. */
-    public void refresh() {
-        answers.refresh();
+    /** Asks the others and waits for their answers, a second at most. Returns those that gave none. */
+    Set<NodeId> refresh() {
+        return answers.refresh();
     }
 
     private ObjectNode own() {

@@ -10,6 +10,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
@@ -39,6 +40,7 @@ public final class ApplierStateMachine extends BaseStateMachine {
 
     private final LogApplier applier;
     private final LogMark mark;
+    private final Consumer<Throwable> onLogFailed;
     private final CheckpointStorage storage = new CheckpointStorage();
     private volatile long appliedIndex;
     private volatile @Nullable String failure; // Set by the updater thread, published to all.
@@ -47,7 +49,8 @@ public final class ApplierStateMachine extends BaseStateMachine {
     private final AtomicBoolean logFailed = new AtomicBoolean();
     private volatile boolean isClosing; // Set by the thread that closes the replica, read by the updater thread.
 
-    ApplierStateMachine(LogApplier applier, LogMark mark) {
+    ApplierStateMachine(LogApplier applier, LogMark mark, Consumer<Throwable> onLogFailed) {
+        this.onLogFailed = onLogFailed;
         this.applier = applier;
         this.mark = mark;
         this.appliedIndex = applier.lastApplied().index();
@@ -213,6 +216,7 @@ public final class ApplierStateMachine extends BaseStateMachine {
             log.error(
                     "the log cannot be written; the replica closes, and is opened again when it can be: {}",
                     cause.toString());
+            onLogFailed.accept(cause);
             Thread.ofVirtual().name("raft-log-failed").start(this::closeReplica);
         }
     }

@@ -1,6 +1,7 @@
 package dev.agora.core.raft.log;
 
 import dev.agora.core.raft.directory.LogMark;
+import java.util.Optional;
 import org.apache.ratis.statemachine.StateMachine;
 
 /** The state machine of the group: Ratis closes one with its group, so each opening of the group gets its own. Safe for all threads. */
@@ -9,16 +10,38 @@ public final class Machines {
     private final LogMark mark;
     private volatile ApplierStateMachine current;
 
+    /** Outlives the machine that met it, until the group has opened again; published to all threads. */
+    private volatile Optional<String> logFailure = Optional.empty();
+
     /** Each machine applies to {@code applier}. */
     public Machines(LogApplier applier, LogMark mark) {
         this.applier = applier;
         this.mark = mark;
-        this.current = new ApplierStateMachine(applier, mark);
+        this.current = new ApplierStateMachine(applier, mark, this::logFailed);
     }
 
     /** The machine of the present opening. */
     public ApplierStateMachine current() {
         return current;
+    }
+
+    /** Why the log cannot be written, with the remedy; empty while it can. */
+    Optional<String> logFailure() {
+        return logFailure;
+    }
+
+    private void logFailed(Throwable failure) {
+        Throwable root = failure;
+        while (root.getCause() != null) {
+            root = root.getCause();
+        }
+        logFailure = Optional.of("the log cannot be written (" + root.getMessage()
+                + "), so the replica is closed until it opens again; look at the device under data.path");
+    }
+
+    /** The group has opened again. */
+    void opened() {
+        logFailure = Optional.empty();
     }
 
     /** The log format in force. */
@@ -28,7 +51,7 @@ public final class Machines {
 
     /** A machine for the next opening. */
     public StateMachine open() {
-        ApplierStateMachine next = new ApplierStateMachine(applier, mark);
+        ApplierStateMachine next = new ApplierStateMachine(applier, mark, this::logFailed);
         current = next;
         applier.mayWaitForSpace(true);
         return next;

@@ -65,6 +65,7 @@ public final class RatisLog {
     /** Says that the group of {@code started} runs here. */
     void started(ClusterEpoch started) {
         replica = started;
+        machines.opened();
     }
 
     /** {@link ReplicatedLog#submit}. */
@@ -226,6 +227,11 @@ public final class RatisLog {
     /** Why the replica stopped: an entry that it cannot apply. */
     public Optional<String> failure() {
         return machines.current().failure();
+    }
+
+    /** Why the log cannot be written, with the remedy; empty while it can. */
+    public Optional<String> logFailure() {
+        return machines.logFailure();
     }
 
     /** The log format in force. */

@@ -62,6 +62,17 @@ final class LastAnswersTest implements NodeRpc {
         assertThat(calls).isOne();
     }
 
+    @Test
+    void namesTheNodesThatGiveNoFreshAnswer() {
+        says(1);
+        assertThat(answers.refresh()).isEmpty();
+
+        passed = passed.plusMillis(1);
+        reply = CompletableFuture.failedFuture(new IllegalStateException("cut off"));
+
+        assertThat(answers.refresh()).containsExactly(OTHER);
+    }
+
     private void says(int number) {
         reply = CompletableFuture.completedFuture(("{\"number\":" + number + "}").getBytes(StandardCharsets.UTF_8));
     }

@@ -29,6 +29,7 @@ final class HealthTest {
 
     private List<Hindrance> hindrances = List.of();
     private Optional<String> damage = Optional.empty();
+    private Optional<String> logFailure = Optional.empty();
     private Optional<String> blobs = Optional.empty();
     private Optional<String> lag = Optional.empty();
     private Optional<String> failure = Optional.empty();
@@ -47,6 +48,7 @@ final class HealthTest {
             new Health.Signs(
                     () -> new Readiness(Duration.ZERO, hindrances),
                     () -> damage,
+                    () -> logFailure,
                     () -> blobs,
                     () -> lag,
                     () -> failure,
@@ -75,6 +77,7 @@ final class HealthTest {
                 hindered("disk", Hindrance.Kind.STALLED),
                 fault("lag", true, "is behind", node -> node.lag = Optional.of("it is behind")),
                 fault("store", true, "bad block", node -> node.damage = Optional.of("bad block")),
+                fault("store", true, "Input/output", node -> node.logFailure = Optional.of("Input/output error")),
                 fault("certificate", true, "agora certificate add", node -> node.certificateEnds = NOW.minusSeconds(1)),
                 fault(
                         "renewal",

@@ -1,7 +1,7 @@
 // The first page: is mail flowing, who lives, what the loss of one more node would mean.
 import { html, nothing } from './lit-html.js';
 import { callAll } from './api.js';
-import { capital, count, moment, named, nodeNames, number, plural, span } from './words.js';
+import { byName, capital, count, moment, named, nodeNames, number, plural, span } from './words.js';
 import { plot } from './plot.js';
 
 /** Front ends come and go: one that was stopped or has left is not missed. */
@@ -64,7 +64,7 @@ function card(member, status, names) {
   const silence = status.troubles.find(({ node, kind }) => node === member.id && kind === 'node');
   const facts = [
     member.appliedIndex !== undefined && ['Applied', number(member.appliedIndex)],
-    behind > 0 && ['Behind by', `${number(behind)} entries`],
+    member.appliedIndex !== undefined && ['Entries behind', number(behind)],
     member.state === 'alive' && vitals && ['Sessions', number(vitals.sessions)],
     member.state === 'alive' && vitals?.diskTotal && ['Disk free', `${Math.floor((100 * vitals.diskFree) / vitals.diskTotal)} %`],
     member.state === 'alive' && vitals && ['Runs for', span(vitals.started, status.time)],
@@ -81,19 +81,18 @@ function card(member, status, names) {
 
 function plots(history) {
   if (history instanceof Error) return html`<p class="soft">${history.message}</p>`;
-  const last = values => values.findLast(value => value !== null) ?? 0;
-  const latency = last(history.latencyMedianMillis);
+  const last = (values, unit = '') => values.findLast(value => value !== null)?.toFixed(1).concat(unit) ?? '–';
   return html`<section class="plots">
     <article class="card">
-      <strong>${last(history.messagesPerSecond).toFixed(1)}</strong> <small>messages a second, all nodes together</small>
+      <strong>${last(history.messagesPerSecond)}</strong> <small>messages a second, all nodes together</small>
       ${plot('Messages a second', [history.messagesPerSecond])}
     </article>
     <article class="card">
-      <strong>${last(history.eventsPerSecond).toFixed(1)}</strong> <small>notifications a second, all nodes together</small>
+      <strong>${last(history.eventsPerSecond)}</strong> <small>notifications a second, all nodes together</small>
       ${plot('Notifications a second', [history.eventsPerSecond])}
     </article>
     <article class="card">
-      <strong>${latency.toFixed(1)} ms</strong> <small>until this node knows what another did, median; above it 99 of 100</small>
+      <strong>${last(history.latencyMedianMillis, ' ms')}</strong> <small>until this node knows what another did, median; above it 99 of 100</small>
       ${plot('Latency of notifications in milliseconds', [history.latencyMedianMillis, history.latencyHighMillis])}
     </article>
   </section>`;
@@ -113,7 +112,7 @@ export default {
   load: () => callAll(['x:Cluster/get'], ['x:Happening/get'], ['x:History/get']),
   view([status, happenings, history]) {
     const names = nodeNames(status.members);
-    const members = status.members.filter(member => !isRetired(member)).toSorted((one, other) => names.get(one.id).localeCompare(names.get(other.id), 'en', { numeric: true }));
+    const members = status.members.filter(member => !isRetired(member)).toSorted(byName(names));
     return html`<h1>${headline(status)}</h1>
       <p class="lead">${details(status, names)}</p>
       ${status.otherCluster ? html`<p class="notice bad">${capital(named(status.otherCluster, names))}.</p>` : nothing}

@@ -40,6 +40,9 @@ export function span(from, to) {
 /** A text of the server, in which nodes have their ids, with their names. */
 export const named = (text, names) => text.replace(/\bnode (\d+)/g, (whole, id) => names.get(Number(id)) ?? whole);
 
+/** Orders nodes by their names. */
+export const byName = names => (one, other) => names.get(one.id).localeCompare(names.get(other.id), 'en', { numeric: true });
+
 /** Names of nodes by id: the host, with the port where several nodes run on one host. */
 export function nodeNames(members) {
   const host = member => member.rpc.replace(/:\d+$/, '');
