@@ -43,6 +43,9 @@ public final class SingleNodeLog implements ReplicatedLog {
     /** Once the log has so many entries, it rejects the next ones. */
     public volatile int mostEntries = Integer.MAX_VALUE;
 
+    /** How often a read was to be confirmed. */
+    public final AtomicInteger confirmedReads = new AtomicInteger();
+
     /** How many writes were given up. */
     public final AtomicInteger failedWrites = new AtomicInteger();
 
@@ -113,6 +116,7 @@ public final class SingleNodeLog implements ReplicatedLog {
 
     @Override
     public CompletionStage<CommitOutcome<Long>> readIndex() {
+        confirmedReads.incrementAndGet();
         if (!others.isEmpty()) {
             applyOthers();
         }

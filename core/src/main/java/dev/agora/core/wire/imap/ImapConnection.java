@@ -84,7 +84,7 @@ final class ImapConnection implements ConnectionHandler, Transport {
     @Override
     public void readComplete() {
         finishCommands();
-        client.drain();
+        client.readComplete();
     }
 
     private void take(Frame frame) {

@@ -46,6 +46,9 @@ public final class Client {
     private int badCommands;
     private boolean isToldOld;
 
+    /** Whether this node has caught up with the cluster since the present commands came. */
+    private boolean isConfirmed;
+
     /** The position of the client's last change, until this node is known to show it. */
     private Position written = Position.NONE;
 
@@ -281,7 +284,20 @@ public final class Client {
 
     /** Waits until this node shows what the cluster has acknowledged. Where it may not be read from, the command is answered, and this returns false. */
     boolean catchUp(String tag) {
-        return mayRead(tag, mail.catchUp());
+        return mayRead(tag, freshness());
+    }
+
+    /** Commands that came together share one confirmation: each was sent before that was asked for, so it covers them all. */
+    private Freshness freshness() {
+        Freshness freshness = isConfirmed ? Freshness.NEWEST : mail.catchUp();
+        isConfirmed = freshness == Freshness.NEWEST;
+        return freshness;
+    }
+
+    /** All commands that came together are answered. */
+    public void readComplete() {
+        isConfirmed = false;
+        drain();
     }
 
     /** Whether rows of this freshness may be read; if not, the command is answered. */
@@ -299,7 +315,7 @@ public final class Client {
 
     /** The mailbox of that name; without one the command is answered, and {@code absent} says that there is none only when that is certain. */
     Optional<MailboxInfo> mailbox(String tag, String name, String absent) {
-        Freshness freshness = mail.catchUp();
+        Freshness freshness = freshness();
         if (!mayRead(tag, freshness)) {
             return Optional.empty();
         }

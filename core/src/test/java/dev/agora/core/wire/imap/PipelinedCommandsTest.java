@@ -16,8 +16,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Commands that come without waiting for replies share a commit, and are answered as if they had not. Each test sends less than one read takes. */
-final class PipelinedWritesTest extends OneImapNode {
+/** Commands that come without waiting for replies share a commit or a confirmation, and are answered as if they had not. */
+final class PipelinedCommandsTest extends OneImapNode {
     private Socket socket;
 
     @BeforeEach
@@ -138,6 +138,20 @@ final class PipelinedWritesTest extends OneImapNode {
         send(socket, "x\r\ng UID STO");
 
         assertThat(readUntil(socket, "completed\r\n")).contains("f OK");
+    }
+
+    @Test
+    void confirmsReadsThatCameTogetherOnceAndLaterOnesAnew() throws IOException {
+        tagged(append("c", "INBOX", "x"));
+        int before = node.log.confirmedReads.get();
+
+        assertThat(tagged(each(100, n -> "s" + n + " STATUS Trash (UNSEEN)\r\n")))
+                .hasSize(100);
+
+        assertThat(node.log.confirmedReads.get() - before).isLessThan(10);
+        flagElsewhere();
+        ask(socket, "t STATUS INBOX (UNSEEN)", "completed\r\n");
+        assertThat(node.log.others).isEmpty();
     }
 
     /** Sends commands, and returns their tagged replies. */
