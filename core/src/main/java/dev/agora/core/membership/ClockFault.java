@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Clocks that do not agree.
+ * A difference between the clocks of nodes that an operator should mend.
  *
  * @param nodes the one whose clock is off; or all that were compared, when no majority agrees
  * @param ahead how far it is ahead, negative when it is behind; or how far they lie apart

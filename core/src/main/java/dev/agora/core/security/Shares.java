@@ -17,7 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Lets users use the accounts of others. May block. Safe for all threads. */
+/** Grants and withdraws a user's access to another account. May block. Safe for all threads. */
 record Shares(Store store, OperationWriter writer) {
     /** Sets what the user who logs in as {@code with}, in lower case, may do with an account. The store has caught up. */
     WriteResult<AccountId> set(StoredAccount owner, String with, Sharing sharing) {

@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks peers for the stored coordinator, which a front end or a node that was down needs, and answers the same
- * question. Remembers the answer with the highest revision of each cluster. Safe for all threads.
+ * Fetches the stored coordinator setting from peers, and serves it to them. A front end needs that, and a node that was
+ * down. Remembers the answer with the highest revision of each cluster. Safe for all threads.
  */
 final class ValueCalls {
     /** Node call that asks for the row; answered with no bytes where there is none. */

@@ -68,12 +68,12 @@ public final class ClientCertificates implements BusListener, AutoCloseable {
     /** What was said last of a failure, so that it is said once; confined to the lane, or to the start before it. */
     private String lastProblem = "";
 
-    private ClientCertificates(Sources sources, TlsFiles files, FileUse use) {
-        this.stored = sources.stored;
-        this.clock = sources.clock;
-        this.random = sources.random;
-        this.publish = sources.publish;
-        this.context = new PemTlsContext(sources.proofs);
+    private ClientCertificates(Parts parts, TlsFiles files, FileUse use) {
+        this.stored = parts.stored;
+        this.clock = parts.clock;
+        this.random = parts.random;
+        this.publish = parts.publish;
+        this.context = new PemTlsContext(parts.proofs);
         this.paths = files;
         this.files = new WatchedFiles(files.certificate(), files.key());
         this.use = use;
@@ -87,7 +87,7 @@ public final class ClientCertificates implements BusListener, AutoCloseable {
      * @param publish tells the other nodes
      * @param proofs finds the certificate that proves to an ACME server that a host is ours
      */
-    record Sources(
+    record Parts(
             StoredCertificates stored,
             WallClock clock,
             RandomSource random,
@@ -99,8 +99,8 @@ public final class ClientCertificates implements BusListener, AutoCloseable {
      *
      * @throws IOException when the files cannot be used; the message says what to mend
      */
-    static ClientCertificates start(Sources sources, TlsFiles files, FileUse use) throws IOException {
-        ClientCertificates certificates = new ClientCertificates(sources, files, use);
+    static ClientCertificates start(Parts parts, TlsFiles files, FileUse use) throws IOException {
+        ClientCertificates certificates = new ClientCertificates(parts, files, use);
         try {
             certificates.lookAtFiles();
         } catch (IOException | IllegalArgumentException unusable) {

@@ -131,7 +131,7 @@ public final class NodeSecurity implements ChangeListener {
         ChallengeAnswers answers =
                 closing.add("answers to ACME", new ChallengeAnswers(parts.store, parts.writer::catchUp));
         StoredCertificates stored = new StoredCertificates(parts.store, parts.writer, parts.secrets, sources.clock());
-        ClientCertificates.Sources shown = new ClientCertificates.Sources(
+        ClientCertificates.Parts shown = new ClientCertificates.Parts(
                 stored, sources.clock(), sources.random(), relay::publish, answers::certificate);
         ClientCertificates certificates = closing.add(
                 "certificates",
@@ -176,7 +176,7 @@ public final class NodeSecurity implements ChangeListener {
 
     /** JMAP shows what the other listeners show, unless it was given files of its own. */
     private static ClientCertificates jmapCertificates(
-            AgoraConfig config, Closing closing, ClientCertificates.Sources sources, ClientCertificates shared)
+            AgoraConfig config, Closing closing, ClientCertificates.Parts sources, ClientCertificates shared)
             throws IOException {
         Optional<TlsFiles> own = config.jmap().tls();
         if (own.isEmpty() || own.equals(config.clientTls())) {

@@ -349,8 +349,8 @@ class ClientCertificatesTest {
         return ClientCertificates.start(sources(secret), files, use);
     }
 
-    private ClientCertificates.Sources sources(String secret) {
-        return new ClientCertificates.Sources(
+    private ClientCertificates.Parts sources(String secret) {
+        return new ClientCertificates.Parts(
                 stored(secret),
                 () -> Instant.now().plus(ahead.get()),
                 RandomSource.secure(),

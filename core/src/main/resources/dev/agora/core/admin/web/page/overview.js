@@ -56,10 +56,20 @@ function part(member, status) {
   return member.replica === 'none' ? 'front end' : member.replica === 'voter' ? 'follows' : 'follows, no vote';
 }
 
+/** Gossip tells how far a node is a heartbeat or two late. So a live one is behind only by what another had applied that long ago. */
+const GOSSIP_MILLIS = 2500;
+let newest = []; // The highest index of any node at each look since then, the oldest first.
+
+function noteNewest(status) {
+  const at = Date.parse(status.time);
+  const recent = newest.filter(look => at - look.at <= GOSSIP_MILLIS && look.at < at);
+  newest = [...recent, { at, index: Math.max(...status.members.map(member => member.appliedIndex ?? 0)) }];
+}
+
 function card(member, status, names) {
   const tone = { alive: '', suspect: 'warn' }[member.state] ?? 'bad';
-  const newest = Math.max(...status.members.map(other => other.appliedIndex ?? 0));
-  const behind = newest - (member.appliedIndex ?? newest);
+  const { index } = member.state === 'alive' ? newest[0] : newest.at(-1);
+  const behind = Math.max(0, index - member.appliedIndex);
   const { vitals } = member;
   const silence = status.troubles.find(({ node, kind }) => node === member.id && kind === 'node');
   const facts = [
@@ -111,6 +121,7 @@ export default {
   every: 500,
   load: () => callAll(['x:Cluster/get'], ['x:Happening/get'], ['x:History/get']),
   view([status, happenings, history]) {
+    noteNewest(status);
     const names = nodeNames(status.members);
     const members = status.members.filter(member => !isRetired(member)).toSorted(byName(names));
     return html`<h1>${headline(status)}</h1>
