@@ -39,6 +39,7 @@ class ExplainIT {
             broker.kill();
             awaitWords(node, "3 coordinator: the coordinator Nats is ");
             Awaitility.await("readiness has the same words")
+                    .ignoreExceptionsInstanceOf(IOException.class) // A busy node may answer 503 for a moment.
                     .atMost(LIMIT)
                     .until(() -> said(node).contains("1 coordinator: " + readiness(node, "coordinator") + "\n"));
 

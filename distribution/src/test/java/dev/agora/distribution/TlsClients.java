@@ -48,7 +48,7 @@ public final class TlsClients implements AutoCloseable {
                         Stream.of(open.path("jmap").asInt(), open.path("imaps").asInt()))
                 .toList();
         listeners = ports.size();
-        threads = Executors.newScheduledThreadPool(nodes.size());
+        threads = Executors.newScheduledThreadPool(listeners);
         for (int port : ports) {
             var _ = threads.scheduleWithFixedDelay(() -> look(port), 0, PAUSE_MILLIS, TimeUnit.MILLISECONDS);
         }

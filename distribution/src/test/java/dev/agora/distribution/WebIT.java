@@ -153,6 +153,7 @@ class WebIT {
         page.awaitText("New mail waits. Two nodes are down.");
         page.awaitText("Mail that is read here may be old.");
         page.go("Accounts");
+        page.awaitText("What it shows may be old.");
         page.await("td:has-text('" + OTHER + "')");
     }
 

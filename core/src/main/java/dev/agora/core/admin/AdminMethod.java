@@ -21,7 +21,7 @@ public record AdminMethod(
     public static final List<AdminMethod> ALL = List.of(
             read(
                     "x:Cluster/get",
-                    "The cluster as this node sees it: is mail taken, who leads, who lives and why we think so, what is wrong on which node. What the others say of themselves is a second old, five at most; with fresh they are asked first, and one that does not answer within a second is named.",
+                    "The cluster as this node sees it: is mail taken, who leads, who lives and why we think so, what is wrong on which node. What the others say of themselves is a second old, and missing after five. A monitor should give fresh: then they are asked first, and one that does not answer within a second is named.",
                     "{}",
                     "fresh"),
             read("x:Happening/get", "What happened in the cluster lately, the newest first, in sentences."),

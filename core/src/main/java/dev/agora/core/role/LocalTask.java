@@ -32,12 +32,12 @@ public final class LocalTask {
         return row;
     }
 
-    /** Why the last run failed; empty when it did not. */
-    Optional<String> failure() {
+    /** That the last run failed; empty when it did not. It leaves out why: readiness shows this to anybody. */
+    Optional<String> warning() {
         return row.run()
                 .flatMap(StoredTask.Run::end)
-                .map(StoredTask.End::outcome)
-                .filter(Outcome::isFailed)
-                .map(Outcome::words);
+                .filter(end -> end.outcome().isFailed())
+                .map(_ -> "the last run of task " + unrun.name() + " on node " + unrun.node()
+                        + " failed; that node's log and its page Tasks say why");
     }
 }

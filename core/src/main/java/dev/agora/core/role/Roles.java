@@ -113,7 +113,7 @@ public final class Roles implements AutoCloseable {
         List<String> warnings = new ArrayList<>();
         duties.forEach(duty -> orphaned(duty.task.name(), duty.task.runners()).ifPresent(warnings::add));
         local.forEach((name, own) -> orphaned(name, Runners.ONE_NODE)
-                .or(() -> own.flatMap(LocalTask::failure))
+                .or(() -> own.flatMap(LocalTask::warning))
                 .ifPresent(warnings::add));
         return warnings;
     }

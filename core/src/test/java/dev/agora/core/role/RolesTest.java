@@ -139,7 +139,11 @@ class RolesTest {
         LocalTask task = roles.addLocal(TaskName.METRICS_CALCULATE).orElseThrow();
 
         task.run(() -> new Outcome(true, "nobody answers"));
-        assertThat(roles.warnings()).containsExactly("nobody answers");
+        assertThat(roles.warnings())
+                .singleElement()
+                .asString()
+                .contains("metrics.calculate on node 1 failed")
+                .doesNotContain("nobody answers");
 
         task.run(() -> new Outcome(false, "posted"));
         assertThat(roles.warnings()).isEmpty();

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.AdminHandler;
 import dev.agora.core.admin.web.SignIn;
+import dev.agora.core.model.LinearText;
 import dev.agora.core.security.AccessTokens;
 import dev.agora.core.security.AccessTokens.Use;
 import dev.agora.core.security.AccountService;
@@ -60,6 +61,9 @@ public record TokenAdmin(
                                 + " make one with 'agora account role ADDRESS admin'"))
                 : named;
         LoginOutcome.Accepted user = vouchWithRole(address);
+        if (!user.name().equals(LinearText.lower(address))) {
+            throw new AdminException(address + " is an alias of " + user.name() + ": name the account itself");
+        }
         String token = signIn.link(user.account(), user.credential());
         return JSON.objectNode().put("address", address).put("url", url + "#sign-in=" + token);
     }

@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The state of the cluster as this node sees it, for {@code cluster status}. Safe for all threads. */
 public record NodeStatus(
@@ -36,8 +37,9 @@ public record NodeStatus(
         Vitals vitals,
         Happenings happenings,
         Supplier<Map<String, Integer>> ports) {
+    /** Of a live node. What is wrong with it is not known then, so nobody may be told that all is well. */
     private static final Trouble UNANSWERED = new Trouble(
-            Trouble.SILENT,
+            "answer",
             false,
             "it did not answer within a second; if that lasts, look at its processors and at the network to it");
 
@@ -116,20 +118,19 @@ public record NodeStatus(
 
     /** What is wrong with another node: it is silent, or it said so. */
     private List<Trouble> troubles(Member member, boolean isUnanswered) {
-        if (isUnanswered && member.state() == MemberState.ALIVE) {
-            return List.of(UNANSWERED); // Nothing is known of it, so nobody may be told that all is well.
-        }
         String why = happenings
                 .state(member.id())
                 .flatMap(Happenings.Happening::reason)
                 .map(": "::concat)
                 .orElse("");
-        return member.state() == MemberState.ALIVE
-                ? vitals.of(member.id()).stream()
-                        .flatMap(told -> told.path("troubles").valueStream())
-                        .map(Trouble::of)
-                        .toList()
-                : silence(member, why);
+        if (member.state() != MemberState.ALIVE) {
+            return silence(member, why);
+        }
+        Stream<Trouble> told = vitals.of(member.id()).stream()
+                .flatMap(answer -> answer.path("troubles").valueStream())
+                .map(Trouble::of);
+        return Stream.concat(Stream.of(UNANSWERED).filter(_ -> isUnanswered), told)
+                .toList();
     }
 
     /** The trouble with a member that is silent. Front ends come and go, so one that said that it stops is no trouble. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.web.SignIn;
 import dev.agora.core.crypto.KeyRing;
@@ -66,19 +67,36 @@ final class TokenAdminTest {
         assertThatThrownBy(() -> issue("info@example.org", false)).hasMessageContaining("is an alias of " + ADA);
     }
 
+    @Test
+    void makesALinkWithoutAMajorityButNotForAnAlias() throws AdminException {
+        node.accounts.edit(ADA).setRole(AdminRole.ADMIN);
+        node.accounts.edit(ADA).setAlias("info@example.org", true);
+        node.log.hasMajority = false;
+        node.log.isolation = Optional.of("no majority is in sight");
+        ObjectNode arguments = JsonNodeFactory.instance.objectNode();
+
+        assertThat(admin().link(arguments).path("address").asText()).isEqualTo(ADA);
+        assertThatThrownBy(() -> admin().link(arguments.put("address", "info@example.org")))
+                .hasMessageContaining("is an alias of " + ADA);
+        assertThatThrownBy(() -> issue(true)).hasMessageContaining("cannot confirm");
+    }
+
     private String issue(boolean isForAdministration) throws AdminException {
         return issue(ADA, isForAdministration);
     }
 
-    private String issue(String address, boolean isForAdministration) throws AdminException {
+    private TokenAdmin admin() {
         SignIn signIn = new SignIn(
                 node.accounts,
                 tokens,
                 new EndedSessions(node.store, node.writer, WallClock.system()),
                 node.accounts::role,
                 () -> "test");
-        return new TokenAdmin(node.accounts, tokens, signIn, Optional::empty)
-                .token(JsonNodeFactory.instance
+        return new TokenAdmin(node.accounts, tokens, signIn, () -> Optional.of("http://localhost/"));
+    }
+
+    private String issue(String address, boolean isForAdministration) throws AdminException {
+        return admin().token(JsonNodeFactory.instance
                         .objectNode()
                         .put("address", address)
                         .put("days", 1)

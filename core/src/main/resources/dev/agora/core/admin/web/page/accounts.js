@@ -81,10 +81,10 @@ export default {
   async load() {
     const address = open;
     const asked = pager.args;
-    const [accounts, passwords] = await callAll(['x:Account/get', { ...asked, local: true }], ...(address ? [['x:AppPassword/get', { address }]] : []));
+    const [status, accounts, passwords] = await callAll(['x:Cluster/get'], ['x:Account/get', { ...asked, local: true }], ...(address ? [['x:AppPassword/get', { address }]] : []));
     const isLater = isSought && accounts.next && !accounts.list.some(account => account.address === address);
     isSought = false;
-    if (!isLater) return [Object.assign(accounts, { asked }), new Map([[address, passwords]])];
+    if (!isLater) return [Object.assign(accounts, { asked }), new Map([[address, passwords]]), status];
     pager.begin(address);
     return this.load();
   },
@@ -97,7 +97,7 @@ export default {
     shown = undefined;
     basis = undefined;
   },
-  view([accounts, passwords], context) {
+  view([accounts, passwords, status], context) {
     const { act, draw, refresh, mayChange } = context;
     const add = event => {
       event.preventDefault();
@@ -113,6 +113,7 @@ export default {
     };
     return html`<h1>${pager.isWhole(accounts) ? capital(plural(accounts.list.length, 'account')) : 'Accounts'}</h1>
       <p class="lead">They log in by IMAP and JMAP on any node.</p>
+      ${status.reads === 'up to date' ? nothing : html`<p class="notice">This node is out of touch with its cluster. What it shows may be old.</p>`}
       ${mayChange ? html`<form class="line" @submit=${add}>
         <label>Address<input name="address" inputmode="email" autocapitalize="none" spellcheck="false" required placeholder="ada@example.org"></label>
         <label>Password<input name="password" type="password" autocomplete="new-password" required minlength="8"></label>

@@ -84,6 +84,7 @@ function card(member, status, names) {
     <header><i class="dot"></i><h3>${names.get(member.id)}</h3><span>${part(member, status)}</span></header>
     <p class="id">node ${member.id}${member.id === status.node ? ', this one' : ''}</p>
     ${silence ? html`<p class="why">${capital(named(silence.reason, names))}.</p>` : nothing}
+    ${member.state === 'alive' && !vitals ? html`<p class="id">It has not said lately how it is.</p>` : nothing}
     ${member.coordinatorReason && status.coordinator.type !== 'Disabled' ? html`<p class="why">Coordinator: ${named(member.coordinatorReason, names)}.</p>` : nothing}
     <dl>${facts.map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`)}</dl>
   </article>`;
