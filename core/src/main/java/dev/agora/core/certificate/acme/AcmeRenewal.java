@@ -11,6 +11,7 @@ import dev.agora.core.config.AcmeConfig;
 import dev.agora.core.role.Task;
 import dev.agora.core.role.TaskName;
 import dev.agora.core.role.Tenure;
+import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.store.command.Command;
 import java.io.IOException;
@@ -189,7 +190,7 @@ public final class AcmeRenewal implements Task.Work {
                     | AcmeProtocolException
                     | IllegalArgumentException
                     | UncheckedIOException failed) {
-                if (AcmeServer.root(failed) instanceof InterruptedException) {
+                if (Causes.root(failed) instanceof InterruptedException) {
                     throw new InterruptedException("this node stops");
                 }
                 throw server.failure(failed);

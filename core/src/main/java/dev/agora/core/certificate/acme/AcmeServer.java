@@ -3,6 +3,7 @@ package dev.agora.core.certificate.acme;
 import dev.agora.core.certificate.KeyedChain;
 import dev.agora.core.certificate.acme.Suggestion.Window;
 import dev.agora.core.config.AcmeConfig;
+import dev.agora.core.runtime.Causes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.ConnectException;
@@ -204,7 +205,7 @@ final class AcmeServer implements AutoCloseable {
     }
 
     private static String reason(AcmeNetworkException lost) {
-        Throwable root = root(lost);
+        Throwable root = Causes.root(lost);
         return switch (root) {
             case CertPathBuilderException _ ->
                 "nobody whom this node trusts vouches for it; if the server is your own, name its authority in acme.trust";
@@ -213,15 +214,6 @@ final class AcmeServer implements AutoCloseable {
                 "it takes no connection; look at acme.directory and the firewall";
             default -> String.valueOf(root);
         };
-    }
-
-    /** What an error began with. */
-    static Throwable root(Throwable failed) {
-        Throwable root = failed;
-        while (root.getCause() != null) {
-            root = root.getCause();
-        }
-        return root;
     }
 
     /** What a server wrote of a problem, with what it wrote of single names. */

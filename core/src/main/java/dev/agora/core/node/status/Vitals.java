@@ -54,7 +54,7 @@ public final class Vitals {
         this.answers = new LastAnswers("vitals", this::own, rpc, membership, ticker);
     }
 
-    /** What is known of a node; empty when it has not answered yet. */
+    /** What is known of a node; empty when it has not answered lately. */
     Optional<JsonNode> of(NodeId node) {
         return answers.of(node);
     }

@@ -1,6 +1,7 @@
 package dev.agora.core.raft.log;
 
 import dev.agora.core.raft.directory.LogMark;
+import dev.agora.core.runtime.Causes;
 import java.util.Optional;
 import org.apache.ratis.statemachine.StateMachine;
 
@@ -31,12 +32,9 @@ public final class Machines {
     }
 
     private void logFailed(Throwable failure) {
-        Throwable root = failure;
-        while (root.getCause() != null) {
-            root = root.getCause();
-        }
-        logFailure = Optional.of("the log cannot be written (" + root.getMessage()
-                + "), so the replica is closed until it opens again; look at the device under data.path");
+        logFailure =
+                Optional.of("the log cannot be written (" + Causes.root(failure).getMessage()
+                        + "), so the replica is closed until it opens again; look at the device under data.path");
     }
 
     /** The group has opened again. */
