@@ -141,6 +141,11 @@ final class ZenohConfig {
         node.properties().forEach(field -> {
             String here = path.isEmpty() ? field.getKey() : path + "/" + field.getKey();
             if (ALLOWED.contains(here)) {
+                if (field.getValue()
+                        .toString()
+                        .contains("#")) { // An endpoint's own options would override those of TLS.
+                    refused.add("options behind '#' in " + here);
+                }
                 return;
             }
             boolean leadsOn = ALLOWED.stream().anyMatch(allowed -> allowed.startsWith(here + "/"));

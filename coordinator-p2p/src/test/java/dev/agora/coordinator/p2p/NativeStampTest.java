@@ -50,6 +50,15 @@ class NativeStampTest {
         }
     }
 
+    /** No test can get a certificate of the web, so it looks for the best-known authority itself (ADR 12). */
+    @Test
+    void holdsNoPublicAuthority() throws Exception {
+        String library =
+                Files.readString(NATIVE.resolve("linux-x86_64/libagora_zenoh.so"), StandardCharsets.ISO_8859_1);
+
+        assertThat(library.indexOf("ISRG Root X1")).isNegative();
+    }
+
     private static String sources() throws Exception {
         StringBuilder listing = new StringBuilder();
         for (String name : SOURCES) {

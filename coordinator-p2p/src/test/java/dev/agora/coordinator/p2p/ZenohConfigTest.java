@@ -72,6 +72,13 @@ class ZenohConfigTest {
     }
 
     @Test
+    void refusesAnEndpointWithOptionsOfItsOwn() {
+        assertThatThrownBy(
+                        () -> settings("{ connect: { endpoints: ['tls/other:7447#verify_name_on_connect=false'] } }"))
+                .hasMessageContaining("options behind '#' in connect/endpoints");
+    }
+
+    @Test
     void whatTouchesTlsListenIdOrPluginsIsRefused() {
         assertThatThrownBy(() -> settings("{ id: 'a1', listen: { endpoints: [] }, plugins: {},"
                         + " transport: { link: { tls: { enable_mtls: false } }, auth: 1 } }"))
