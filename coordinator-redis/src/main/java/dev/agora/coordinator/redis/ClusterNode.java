@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 record ClusterNode(RedisServer server, boolean isReplica, boolean isReached) {
     // id host:port@bus-port[,name] flags primary ping pong epoch link-state [slots]
     private static final Pattern LINE = Pattern.compile(
-            "^\\S+ (\\S*):([1-9]\\d*)@\\S+ (?!\\S*(?:noaddr|handshake))(\\S+) (?:\\S+ ){4}(connected|disconnected)\\b",
+            "^\\S+ (\\S*):([1-9]\\d*)@\\d+,?([^\\s,]*)\\S* (?!\\S*(?:noaddr|handshake))(\\S+) (?:\\S+ ){4}(connected|disconnected)\\b",
             Pattern.MULTILINE);
 
     /** Reads what {@code asked} answered; nodes without an address, and lines of another shape, are left out. */
@@ -23,13 +23,17 @@ record ClusterNode(RedisServer server, boolean isReplica, boolean isReached) {
     }
 
     private static ClusterNode of(MatchResult line, RedisServer asked) {
-        String host = line.group(1).isEmpty() ? asked.host() : line.group(1);
-        List<String> flags = List.of(line.group(3).split(","));
+        // Where the operator has given a name, the certificates may have no addresses.
+        boolean isNamed =
+                asked.tls() && !line.group(3).isEmpty() && !asked.host().matches("[0-9.]+|.*:.*");
+        String announced = line.group(isNamed ? 3 : 1);
+        String host = announced.isEmpty() ? asked.host() : announced;
+        List<String> flags = List.of(line.group(4).split(","));
         return new ClusterNode(
                 new RedisServer(host, Integer.parseInt(line.group(2)), asked.tls(), asked.account()),
                 flags.contains("slave"),
                 !flags.contains("fail")
                         && !flags.contains("fail?")
-                        && line.group(4).equals("connected"));
+                        && line.group(5).equals("connected"));
     }
 }

@@ -99,7 +99,9 @@ final class RedisErrors {
                 ? config(
                         "WRONG_KIND_OF_SERVER",
                         where + " lacks a command that is needed: " + answer
-                                + "; choose the type that fits this server")
+                                + (answer.contains("HELLO")
+                                        ? "; set protocolVersion to resp2"
+                                        : "; choose the type that fits this server"))
                 : passing("SERVER_NOT_READY", where + " is not ready: " + answer + "; tried again");
     }
 
@@ -112,11 +114,11 @@ final class RedisErrors {
                                 + " +subscribe +unsubscribe +ping +hello &" + topic));
     }
 
-    /** What the server itself answered. */
+    /** What the server itself answered, without the arguments that it quotes: the password is among those of HELLO. */
     private static Optional<String> answer(Throwable failure) {
         return Failures.causes(failure).stream()
                 .filter(RedisCommandExecutionException.class::isInstance)
-                .map(Failures::words)
+                .map(cause -> Failures.words(cause).replaceFirst("(?s),? with args .*", ""))
                 .reduce((outer, inner) -> inner);
     }
 }

@@ -38,4 +38,19 @@ class ClusterNodeTest {
     void findsNothingInAnEmptyAnswer() {
         assertThat(ClusterNode.all("", ASKED)).isEmpty();
     }
+
+    @Test
+    void dialsTheAnnouncedNameWhereTlsChecksNames() {
+        String answer = """
+                07c3 10.0.0.1:7001@17001,host1,shard-id=69bc master - 0 1 4 connected
+                67ed 10.0.0.2:7002@17002,,shard-id=114f master - 0 1 2 connected
+                """;
+
+        assertThat(ClusterNode.all(answer, RedisServer.parse("rediss://asked", 7_000)))
+                .extracting(node -> node.server().host())
+                .containsExactly("host1", "10.0.0.2");
+        assertThat(ClusterNode.all(answer, RedisServer.parse("rediss://10.0.0.2", 7_000)))
+                .extracting(node -> node.server().host())
+                .containsExactly("10.0.0.1", "10.0.0.2");
+    }
 }

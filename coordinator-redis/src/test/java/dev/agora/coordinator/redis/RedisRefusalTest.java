@@ -80,6 +80,14 @@ class RedisRefusalTest {
     }
 
     @Test
+    void hidesThePasswordThatAServerWithoutHelloQuotes() {
+        try (RedisProcess old = RedisProcess.start("--rename-command", "HELLO", "GREET")) {
+            refusesToStart(
+                    PROVIDER, quick("url", old.url(), "authSecret", "s3cret"), "'HELLO'; set protocolVersion to resp2");
+        }
+    }
+
+    @Test
     void aMissingPasswordIsRefused() {
         refusesToStart(PROVIDER, quick("url", guarded.url()), "127.0.0.1 port " + guarded.port(), "none given");
     }
