@@ -9,6 +9,7 @@ import dev.agora.spi.support.Failures;
 import java.io.DataInputStream;
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
@@ -16,6 +17,7 @@ import java.net.UnknownHostException;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -44,6 +46,9 @@ final class BrokerProbe {
 
     private final KafkaSettings settings;
 
+    /** How many brokers have failed. The next try goes on behind them, so that silent ones do not use up each budget. */
+    private int failed;
+
     BrokerProbe(KafkaSettings settings) {
         this.settings = settings;
     }
@@ -55,7 +60,9 @@ final class BrokerProbe {
         List<String> seen = new ArrayList<>();
         Optional<CoordinatorException> wrong = Optional.empty();
         long deadline = System.nanoTime() + BUDGET_NANOS;
-        for (ServerAddress broker : settings.brokers()) {
+        List<ServerAddress> brokers = new ArrayList<>(settings.brokers());
+        Collections.rotate(brokers, -failed);
+        for (ServerAddress broker : brokers) {
             if (System.nanoTime() - deadline >= 0) {
                 seen.add(broker + " was not asked any more");
                 continue;
@@ -69,6 +76,7 @@ final class BrokerProbe {
             } catch (IOException | RuntimeException e) {
                 seen.add(broker + " " + told(e));
             }
+            failed++;
         }
         throw wrong.orElseGet(() -> passing(
                 "BROKER_UNREACHABLE",
@@ -93,11 +101,24 @@ final class BrokerProbe {
         }
     }
 
-    /** Connects, and returns what answers there when it is asked without TLS; nothing when it is not {@code isAsked}. */
+    /** Tries each address of a broker's name until one answers, as Kafka's clients do. */
     private static String look(ServerAddress broker, boolean isAsked) throws IOException {
+        List<IOException> failures = new ArrayList<>();
+        for (InetAddress address : InetAddress.getAllByName(broker.host())) {
+            try {
+                return look(new InetSocketAddress(address, broker.port()), isAsked);
+            } catch (IOException absent) {
+                failures.add(absent);
+            }
+        }
+        throw failures.getFirst();
+    }
+
+    /** Connects, and returns what answers there when it is asked without TLS; nothing when it is not {@code isAsked}. */
+    private static String look(InetSocketAddress address, boolean isAsked) throws IOException {
         try (SocketChannel channel = SocketChannel.open()) { // unlike a socket it ends when its thread is interrupted
             Socket socket = channel.socket();
-            socket.connect(new InetSocketAddress(broker.host(), broker.port()), TIMEOUT_MILLIS);
+            socket.connect(address, TIMEOUT_MILLIS);
             if (!isAsked) {
                 return "";
             }

@@ -8,14 +8,18 @@ import dev.agora.coordinator.kafka.TestNodes.Node;
 import dev.agora.spi.CoordinatorException;
 import dev.agora.spi.CoordinatorException.Kind;
 import dev.agora.spi.CoordinatorHealth.Down;
+import dev.agora.spi.CoordinatorSettings;
 import dev.agora.spi.Payload;
 import dev.agora.spi.tck.TestContext;
+import java.net.ServerSocket;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -134,6 +138,24 @@ class KafkaReconnectTest {
         Node one = nodes.started(1, Map.of("brokers", absent + ";" + broker.plain()));
         one.awaitUp();
         one.accepted(payload(1));
+    }
+
+    @Test
+    void reachesABrokerThatIsListedBehindThreeSilentOnes() throws Exception {
+        try (ServerSocket one = new ServerSocket(0);
+                ServerSocket two = new ServerSocket(0);
+                ServerSocket three = new ServerSocket(0)) {
+            String silent = Stream.of(one, two, three)
+                    .map(socket -> "127.0.0.1:" + socket.getLocalPort() + ";")
+                    .collect(Collectors.joining());
+            BrokerProbe probe = new BrokerProbe(KafkaSettings.of(
+                    CoordinatorSettings.of(KafkaProperties.TABLE, Map.of("brokers", silent + broker.plain()))));
+
+            assertThatThrownBy(probe::requireOne).hasMessageContaining("was not asked any more");
+            await().atMost(TestNodes.PATIENCE)
+                    .ignoreException(CoordinatorException.class)
+                    .untilAsserted(probe::requireOne);
+        }
     }
 
     private static void publish(Node from, int first, List<Payload> accepted) {
