@@ -19,7 +19,6 @@ public final class GossipEngine {
     /** Room for the message itself in a packet with facts. */
     static final int MESSAGE_BYTES = 100;
 
-    private static final int MAX_OWN_ADDRESSES = 64;
     private static final int FAREWELLS = 2;
     private static final int SEEDS_EVERY_HEARTBEATS = 10;
 
@@ -37,7 +36,7 @@ public final class GossipEngine {
     private final NodeClash clash;
     private final Refutation refutation;
     private final Reconciliation reconciliation;
-    private final Set<HostPort> ownAddresses = new LinkedHashSet<>();
+    private final HostPort advertised;
     private boolean ended;
     private long heartbeats;
     private long nextHeartbeatNanos;
@@ -79,7 +78,7 @@ public final class GossipEngine {
         this.clash = new NodeClash(parts);
         this.refutation = new Refutation(parts);
         this.reconciliation = new Reconciliation(parts);
-        this.ownAddresses.add(advertised);
+        this.advertised = advertised;
         this.nextHeartbeatNanos = nowNanos;
         this.nextSyncNanos = nowNanos + config.syncNanos();
         this.lastTickNanos = nowNanos;
@@ -200,7 +199,7 @@ public final class GossipEngine {
     }
 
     private void contactSeeds(List<HostPort> addresses, long nowNanos) {
-        Set<HostPort> skipped = new LinkedHashSet<>(ownAddresses);
+        Set<HostPort> skipped = new LinkedHashSet<>(Set.of(advertised));
         table.live().forEach(peer -> skipped.add(peer.address()));
         for (HostPort address : addresses) {
             if (skipped.add(address)) {
@@ -230,10 +229,7 @@ public final class GossipEngine {
 
     private void received(GossipEvent.Received datagram, long nowNanos) {
         if (datagram.boot().equals(self.fact().start().boot())) {
-            if (ownAddresses.size() < MAX_OWN_ADDRESSES) {
-                ownAddresses.add(datagram.from()); // This node pinged itself through a seed.
-            }
-            return;
+            return; // A seed names this node, or somebody reflects its datagrams.
         }
         boolean proven = proofs.isProven(datagram.boot());
         if (proven && !proofs.accept(datagram.boot(), datagram.counter())) {

@@ -211,6 +211,27 @@ class GossipEngineSimTest {
     }
 
     @Test
+    void keepsCallingASeedWhoseAddressReflectedADatagram() {
+        SimNetwork network = new SimNetwork(16);
+        SimNode joiner = network.start(1, 2, 3);
+        network.start(3);
+        network.run(5);
+        GossipEvent.Received own = network.recording.stream()
+                .filter(datagram -> datagram.to() == 3)
+                .map(Recorded::event)
+                .findFirst()
+                .orElseThrow();
+
+        network.give(
+                joiner,
+                new GossipEvent.Received(SimNetwork.address(2), own.origin(), own.boot(), own.counter(), own.packet()));
+        network.start(2);
+        network.run(60);
+
+        assertThat(network.viewsConverge()).isTrue();
+    }
+
+    @Test
     void recordedDatagramsMoveNothingAfterEverybodyRestarted() {
         SimNetwork old = cluster(3, 14);
         old.secondsToConverge(20);
