@@ -3,21 +3,18 @@ package dev.agora.core.push;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.crypto.TrustAnchors;
 import dev.agora.core.crypto.WebPushCipher;
 import dev.agora.core.crypto.WebPushKey;
 import dev.agora.core.runtime.Deadline;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.security.AddressRanges;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -26,8 +23,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
-import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.apache.hc.client5.http.classic.methods.HttpPost;
 import org.apache.hc.client5.http.config.ConnectionConfig;
@@ -43,7 +38,6 @@ import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.io.CloseMode;
 import org.apache.hc.core5.util.Timeout;
-import org.jspecify.annotations.Nullable;
 
 /** Posts one message to a push service (RFC 8030), encrypted when the client gave keys, and signed by the cluster (RFC 8292). Safe for all threads; blocks. */
 public final class PushClient implements AutoCloseable {
@@ -104,9 +98,7 @@ public final class PushClient implements AutoCloseable {
 
     private static SSLContext trusting(Path file) throws IOException {
         try {
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, new TrustManager[] {trustWith(file)}, null);
-            return context;
+            return TrustAnchors.client(trustWith(file));
         } catch (IOException | GeneralSecurityException unreadable) {
             throw new IOException("push.trust = " + file + " cannot be used: " + unreadable, unreadable);
         }
@@ -114,23 +106,9 @@ public final class PushClient implements AutoCloseable {
 
     /** Trusts the authorities of the JDK and those in a PEM file. */
     static X509TrustManager trustWith(Path file) throws IOException, GeneralSecurityException {
-        List<Certificate> all = new ArrayList<>(List.of(trustOf(null).getAcceptedIssuers()));
-        try (InputStream pem = Files.newInputStream(file)) {
-            all.addAll(CertificateFactory.getInstance("X.509").generateCertificates(pem));
-        }
-        KeyStore authorities = KeyStore.getInstance(KeyStore.getDefaultType());
-        authorities.load(null, null);
-        for (Certificate one : all) {
-            authorities.setCertificateEntry("authority " + authorities.size(), one);
-        }
-        return trustOf(authorities);
-    }
-
-    /** Null stands for the authorities of the JDK. */
-    private static X509TrustManager trustOf(@Nullable KeyStore authorities) throws GeneralSecurityException {
-        TrustManagerFactory managers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        managers.init(authorities);
-        return (X509TrustManager) managers.getTrustManagers()[0];
+        List<Certificate> all = new ArrayList<>(TrustAnchors.ofJdk());
+        all.addAll(TrustAnchors.read(file));
+        return TrustAnchors.manager(all);
     }
 
     /** Posts for the account with this address; returns the status of the answer. @throws IOException when there was none */

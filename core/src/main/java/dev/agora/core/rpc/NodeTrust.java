@@ -1,6 +1,7 @@
 package dev.agora.core.rpc;
 
 import dev.agora.core.crypto.Pem;
+import dev.agora.core.crypto.TrustAnchors;
 import dev.agora.spi.TlsMaterial;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -16,7 +17,6 @@ import java.security.cert.X509Certificate;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.Collection;
 import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 import javax.security.auth.x500.X500Principal;
@@ -47,15 +47,7 @@ public final class NodeTrust {
     /** Trusts the authorities of the key ring and checks the name that the connection asks for. */
     public static X509ExtendedTrustManager trustManager(TlsMaterial tls) {
         try {
-            KeyStore store = KeyStore.getInstance("PKCS12");
-            store.load(null, NO_PASSWORD);
-            int number = 0;
-            for (Certificate authority : certificates(tls.trustedPem())) {
-                store.setCertificateEntry("authority-" + number++, authority);
-            }
-            TrustManagerFactory factory = TrustManagerFactory.getInstance("PKIX");
-            factory.init(store);
-            return (X509ExtendedTrustManager) factory.getTrustManagers()[0];
+            return TrustAnchors.manager(certificates(tls.trustedPem()));
         } catch (GeneralSecurityException | IOException unreadable) {
             throw new IllegalArgumentException("the cluster's authorities cannot be read", unreadable);
         }

@@ -3,20 +3,16 @@ package dev.agora.core.certificate.acme;
 import dev.agora.core.certificate.KeyedChain;
 import dev.agora.core.certificate.acme.Suggestion.Window;
 import dev.agora.core.config.AcmeConfig;
+import dev.agora.core.crypto.TrustAnchors;
 import dev.agora.core.runtime.Causes;
 import java.io.IOException;
-import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.URI;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.UnresolvedAddressException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
 import java.security.cert.CertPathBuilderException;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -26,7 +22,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 import org.shredzone.acme4j.AccountBuilder;
 import org.shredzone.acme4j.Login;
 import org.shredzone.acme4j.Problem;
@@ -116,18 +111,8 @@ final class AcmeServer implements AutoCloseable {
     }
 
     private static SSLContext trusting(Path file) throws AcmeFailure {
-        try (InputStream pem = Files.newInputStream(file)) {
-            KeyStore authorities = KeyStore.getInstance(KeyStore.getDefaultType());
-            authorities.load(null, null);
-            for (Certificate certificate :
-                    CertificateFactory.getInstance("X.509").generateCertificates(pem)) {
-                authorities.setCertificateEntry(Integer.toString(authorities.size()), certificate);
-            }
-            TrustManagerFactory managers = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-            managers.init(authorities);
-            SSLContext context = SSLContext.getInstance("TLS");
-            context.init(null, managers.getTrustManagers(), null);
-            return context;
+        try {
+            return TrustAnchors.client(TrustAnchors.manager(TrustAnchors.read(file)));
         } catch (IOException | GeneralSecurityException unreadable) {
             throw new AcmeFailure("acme.trust = " + file + " cannot be used: " + unreadable);
         }
