@@ -43,7 +43,7 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
     private final Guests.Stay stay;
     private final NetLimits limits;
     private final TlsContextSource tls;
-    private final Ticker ticker;
+    private final IdleTimer idle;
     private final SerialTasks tasks;
     private final Outbox outbox;
     private @Nullable ConnectionHandler handler;
@@ -61,11 +61,6 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
     private volatile boolean isSecure;
 
     private volatile boolean isClosing;
-    private volatile long idleNanos;
-    private volatile long lastHeard;
-
-    /** Owned by the event loop. */
-    private @Nullable Future<?> idleTimer;
 
     NettyConnection(
             String name,
@@ -80,11 +75,9 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
         this.channel = channel;
         this.limits = limits;
         this.tls = tls;
-        this.ticker = ticker;
         this.tasks = new SerialTasks(name + "-" + id, this);
         this.outbox = new Outbox(channel, limits);
-        this.idleNanos = limits.idle().toNanos();
-        this.lastHeard = ticker.nanos();
+        this.idle = new IdleTimer(channel, ticker, limits.idle(), () -> post(this::tellIfIdle));
     }
 
     /** Begins; on the event loop while the channel is set up. A balancer may have made it secure already. */
@@ -95,7 +88,7 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
         channel.pipeline().addLast(new Inbound(protocol, implicitTls));
         channel.closeFuture().addListener(closed -> {
             isClosing = true;
-            cancelIdleCheck();
+            idle.stop();
             tasks.execute(() -> {
                 endCompression();
                 protocol.closed();
@@ -303,10 +296,7 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
 
     @Override
     public void idleTimeout(Duration timeout) {
-        idleNanos = timeout.toNanos();
-        if (channel.isRegistered()) {
-            channel.eventLoop().execute(() -> scheduleIdleCheck(idleNanos));
-        }
+        idle.timeout(timeout);
     }
 
     @Override
@@ -362,38 +352,11 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
         var _ = channel.close();
     }
 
-    private void cancelIdleCheck() {
-        if (idleTimer != null) {
-            idleTimer.cancel(false);
+    /** A command that ran meanwhile has ended the silence. */
+    private void tellIfIdle() {
+        if (handler != null && idle.isIdle()) {
+            handler.idledOut();
         }
-    }
-
-    private void scheduleIdleCheck(long nanos) {
-        cancelIdleCheck();
-        if (channel.isOpen()) {
-            idleTimer = channel.eventLoop().schedule(this::checkIdle, nanos, TimeUnit.NANOSECONDS);
-        }
-    }
-
-    private void checkIdle() {
-        long rest = nanosUntilIdle();
-        if (rest > 0) {
-            scheduleIdleCheck(rest);
-            return;
-        }
-        ConnectionHandler protocol = handler;
-        scheduleIdleCheck(Math.max(idleNanos, TimeUnit.SECONDS.toNanos(1)));
-        if (protocol != null) {
-            post(() -> {
-                if (nanosUntilIdle() <= 0) {
-                    protocol.idledOut();
-                }
-            });
-        }
-    }
-
-    private long nanosUntilIdle() {
-        return lastHeard + idleNanos - ticker.nanos();
     }
 
     /** Hands bytes from the event loop to the serial thread. */
@@ -410,7 +373,7 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
 
         @Override
         public void channelActive(ChannelHandlerContext context) {
-            scheduleIdleCheck(idleNanos);
+            idle.start();
             if (!waitsForTls) {
                 post(protocol::opened);
             }
@@ -432,7 +395,7 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
                 // What came in clear before TLS began is nobody's word.
                 if (wasSecure == isSecure && !isClosing) {
                     NettyConnection.this.received(protocol, bytes);
-                    lastHeard = ticker.nanos(); // A client that waits for its answer is not silent.
+                    idle.heard(); // A client that waits for its answer is not silent.
                 }
             });
         }
