@@ -187,12 +187,13 @@ public final class JmapService implements HttpService {
 
     /** Nobody has logged in here: only the request that is held says whose it is, and whether a body is worth reading. */
     private HttpBody fetch(HttpExchange exchange, String place) {
-        Optional<AccountId> owner = routing.owner(place);
+        Optional<User> owner = routing.owner(place);
         if (owner.isEmpty()) {
             return HttpBody.unread(() -> Replies.answer(exchange, routing.fetch(place, MissingNode.getInstance())));
         }
-        Allowance held = Room.USERS.of(owner.get());
-        return body(exchange, held, repeated -> send(exchange, routing.fetch(place, repeated), held));
+        Allowance held = Room.USERS.of(owner.get().account());
+        return body(
+                exchange, held, repeated -> send(exchange, owner.get(), () -> routing.fetch(place, repeated), held));
     }
 
     private void answer(HttpExchange exchange, Errand errand, Allowance held) {
@@ -201,15 +202,16 @@ public final class JmapService implements HttpService {
             Replies.redirect(exchange, elsewhere.get());
             return;
         }
-        Answer answer = routing.answer(errand);
-        try (Sessions.Session _ = events.guard(exchange, errand.user(), () -> {})) {
-            send(exchange, answer, held);
-        }
+        send(exchange, errand.user(), () -> routing.answer(errand), held);
     }
 
-    private static void send(HttpExchange exchange, Answer answer, Allowance held) {
-        var _ = held.take(Json.weight(answer.json())); // Until the client has read it.
-        Replies.answer(exchange, answer);
+    /** The session begins before the work, so that it hears of a password that is revoked meanwhile. */
+    private void send(HttpExchange exchange, User user, Supplier<Answer> work, Allowance held) {
+        try (Sessions.Session _ = events.guard(exchange, user, () -> {})) {
+            Answer answer = work.get();
+            var _ = held.take(Json.weight(answer.json())); // Until the client has read it.
+            Replies.answer(exchange, answer);
+        }
     }
 
     @Override

@@ -2,12 +2,12 @@ package dev.agora.core.wire.jmap;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.agora.core.model.AccountId;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.wire.http.HttpExchange;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.RequestError;
+import dev.agora.core.wire.jmap.call.User;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -167,12 +167,9 @@ final class Routing {
     }
 
     /** Whose request this node holds at a place; empty when it holds none there. */
-    Optional<AccountId> owner(String place) {
+    Optional<User> owner(String place) {
         String own = cluster.self() + "-";
-        return place.startsWith(own)
-                ? held.find(place.substring(own.length()))
-                        .map(errand -> errand.user().account())
-                : Optional.empty();
+        return place.startsWith(own) ? held.find(place.substring(own.length())).map(Errand::user) : Optional.empty();
     }
 
     private Answer fetchHere(String token, JsonNode repeated) {

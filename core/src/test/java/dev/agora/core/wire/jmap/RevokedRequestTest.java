@@ -14,6 +14,7 @@ import java.io.OutputStream;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 /** Requests whose password is revoked while they are at work. */
@@ -34,6 +35,16 @@ final class RevokedRequestTest extends OnJmapNode {
                 .isEqualTo("forbidden");
         assertThat(answers.at("/1/1/type").asText()).isEqualTo("forbidden");
         assertThat(node.node.inbox(node.account).messages()).isEqualTo(2);
+    }
+
+    @Test
+    void hasASessionToEndWhileItIsAtWork() throws IOException {
+        AtomicInteger open = new AtomicInteger();
+        node.node.log.before(Command.ChangeMailbox.class, () -> open.set(node.sessions.count()));
+
+        var _ = node.call("Mailbox/set", "{'create':{'a':{'name':'new'}}}");
+
+        assertThat(open).hasValue(1);
     }
 
     @Test
