@@ -138,6 +138,13 @@ public final class AnsweringDelivery implements DeliveryService {
                         sources.clock().instant());
                 Outgoing.Sent sent = outgoing.send(new Outgoing.Letter("", List.of(sender), List.of(message)));
                 log.debug("vacation of account {}: {}", account, sent);
+                if (sent instanceof Outgoing.Sent.Unavailable(String reason)) {
+                    log.info(
+                            "an answer for account {}, who is away, waits for the sender's next mail: {}",
+                            account,
+                            reason);
+                    forget(account, sender);
+                }
             }
         } catch (RuntimeException failed) {
             log.warn("an answer for account {}, who is away, was not sent", account, failed);
@@ -158,6 +165,18 @@ public final class AnsweringDelivery implements DeliveryService {
         while (answered.size() > MOST_REMEMBERED || write(answered).length > ObjectChange.MOST_OCTETS) {
             answered.remove(answered.fieldNames().next()); // The oldest.
         }
+        return note(account, answered);
+    }
+
+    private synchronized void forget(AccountId account, String sender) {
+        ObjectNode answered = read(one(account, ObjectKind.VACATION_ANSWERED));
+        answered.remove(AccountView.plain(sender));
+        if (!note(account, answered)) {
+            log.warn("a sender counts as answered for account {}, though no answer was sent", account);
+        }
+    }
+
+    private boolean note(AccountId account, ObjectNode answered) {
         var noted = mail.setObjects(
                 account,
                 ObjectKind.VACATION_ANSWERED,

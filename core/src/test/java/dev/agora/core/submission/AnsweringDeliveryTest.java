@@ -49,6 +49,7 @@ class AnsweringDeliveryTest {
     private SingleNodeMail node;
     private AccountId anna;
     private AnsweringDelivery delivery;
+    private volatile int deferrals;
 
     @BeforeEach
     void start() {
@@ -60,7 +61,9 @@ class AnsweringDeliveryTest {
                 node.objects,
                 letter -> {
                     sent.add(letter);
-                    return new Sent.Accepted(Map.of(), false);
+                    return sent.size() <= deferrals
+                            ? new Sent.Unavailable("later")
+                            : new Sent.Accepted(Map.of(), false);
                 },
                 Sources.system());
     }
@@ -217,6 +220,19 @@ class AnsweringDeliveryTest {
         assertThat(over.isOn(now.minusSeconds(9))).isTrue();
         assertThat(Vacation.OFF.isOn(now)).isFalse();
         assertThat(Vacation.decode(over.encode())).isEqualTo(over);
+    }
+
+    @Test
+    void answersTheNextMailWhenTheFirstAnswerWasDeferred() {
+        away(always("away"));
+        deferrals = 1;
+
+        await().atMost(LONG).untilAsserted(() -> {
+            deliver(
+                    "bob@example.com",
+                    "To: anna@example.org\n\n" + node.inbox(anna).messages());
+            assertThat(sent).hasSize(2);
+        });
     }
 
     private void rememberAsAnswered(String json) {
