@@ -28,7 +28,8 @@ public record Envelope(
         }
     }
 
-    static Envelope of(HeaderBlock header) {
+    /** The envelope of a message with this header. */
+    public static Envelope of(HeaderBlock header) {
         List<Address> from = addresses(header, "From");
         List<Address> sender = addresses(header, "Sender");
         List<Address> replyTo = addresses(header, "Reply-To");

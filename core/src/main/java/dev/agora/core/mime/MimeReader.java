@@ -40,6 +40,9 @@ final class MimeReader {
     private int headerOctets;
     private int addresses;
 
+    /** Whether the line lies in an encoded message. Each of those costs a pass over its body, so they do not nest. */
+    private boolean isInEncoded;
+
     /** A line that ends a part of the multipart at that index of {@link #boundaries}. */
     private record Delimiter(int level, boolean isClosing) {}
 
@@ -74,20 +77,22 @@ final class MimeReader {
                 .map(field -> MediaType.parse(field, otherwise))
                 .orElse(otherwise);
         boolean mayNest = depth < DEEPEST && parts < MOST_PARTS && headerOctets < MOST_HEADER_OCTETS;
+        Labels labels = Labels.of(header);
+        boolean isEncoded = TransferEncoding.changesOctets(labels.encoding());
         List<PartStructure> children = List.of();
         Optional<Embedded> embedded = Optional.empty();
         if (type.isType("MULTIPART") && mayNest) {
             children = children(type, depth);
             // A sender that forgot its boundaries still wrote something to be read.
             type = children.isEmpty() ? MediaType.PLAIN : type;
-        } else if (type.isMessage() && mayNest && addresses < MOST_ADDRESSES) {
-            embedded = Optional.of(embedded(depth));
+        } else if (type.isMessage() && mayNest && addresses < MOST_ADDRESSES && !(isEncoded && isInEncoded)) {
+            embedded = Optional.of(embedded(depth, isEncoded));
         } else if (type.isType("MULTIPART") || type.isMessage()) {
             type = MediaType.OCTETS;
         }
         Place place = passRest(header);
         Slice body = Slice.of(bytes, place.headerEnd(), place.bodyEnd());
-        Labels labels = Labels.of(header);
+
         return new PartStructure(
                 place,
                 type.isType("TEXT") || type.isMessage() ? lines(place, linesBefore) : 0,
@@ -98,11 +103,15 @@ final class MimeReader {
                 embedded);
     }
 
-    private Embedded embedded(int depth) {
+    private Embedded embedded(int depth, boolean isEncoded) {
         HeaderBlock header = header();
         Envelope envelope = Envelope.of(header);
         addresses += envelope.participants().count();
-        return new Embedded(envelope, part(header, MediaType.PLAIN, depth + 1));
+        boolean wasInEncoded = isInEncoded;
+        isInEncoded |= isEncoded;
+        PartStructure structure = part(header, MediaType.PLAIN, depth + 1);
+        isInEncoded = wasInEncoded;
+        return new Embedded(envelope, structure);
     }
 
     private List<PartStructure> children(MediaType type, int depth) {

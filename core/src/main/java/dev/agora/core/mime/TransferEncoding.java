@@ -13,6 +13,10 @@ final class TransferEncoding {
         return Set.of("7BIT", "8BIT", "BINARY", "BASE64", "QUOTED-PRINTABLE").contains(encoding);
     }
 
+    static boolean changesOctets(String encoding) {
+        return encoding.equals("BASE64") || encoding.equals("QUOTED-PRINTABLE");
+    }
+
     /** The first {@code most} octets; empty when the encoding is not known. */
     static Optional<Slice> decode(String encoding, Slice body, int most) {
         return switch (encoding) {
@@ -26,7 +30,7 @@ final class TransferEncoding {
     /** All {@code octets} of a body; a large one is decoded while it is read. Empty when the encoding is not known. */
     static Optional<Slice> decodeAll(String encoding, Slice body, int octets) {
         boolean isBase64 = encoding.equals("BASE64");
-        return body.size() > MOST_IN_MEMORY && (isBase64 || encoding.equals("QUOTED-PRINTABLE"))
+        return body.size() > MOST_IN_MEMORY && changesOctets(encoding)
                 ? Optional.of(Slice.of(new DecodedBytes(body, isBase64, octets), 0, octets))
                 : decode(encoding, body, Integer.MAX_VALUE);
     }

@@ -27,10 +27,11 @@ public final class Turns {
     /** Begins a turn. */
     public Turns() {
         this(PROCESSORS, System::nanoTime, LockSupport::parkNanos);
+        began[0] = nanos.getAsLong();
     }
 
     /**
-     * The same by another clock.
+     * Goes on with the thread's turn, by any clock.
      *
      * @param free for each processor, when its next turn can begin
      * @param waiting waits so many nanoseconds
@@ -39,7 +40,11 @@ public final class Turns {
         this.free = free;
         this.nanos = nanos;
         this.waiting = waiting;
-        began[0] = nanos.getAsLong();
+    }
+
+    /** Goes on with the thread's turn: for a loop that begins again and again within another one. */
+    public static Turns inner() {
+        return new Turns(PROCESSORS, System::nanoTime, LockSupport::parkNanos);
     }
 
     /** So many processors, which are free from {@code now} on. */
@@ -53,11 +58,16 @@ public final class Turns {
 
     /** Goes on; after 2 ms it waits for its next turn first. To be called often. */
     public void next() {
-        long now = nanos.getAsLong();
-        if (now - began[0] > TURN_NANOS) {
-            waiting.accept(Math.max(1, reserve(now) - now));
-            began[0] = nanos.getAsLong();
+        if (nanos.getAsLong() - began[0] > TURN_NANOS) {
+            end();
         }
+    }
+
+    /** Waits for the next turn. */
+    public void end() {
+        long now = nanos.getAsLong();
+        waiting.accept(Math.max(1, reserve(now) - now));
+        began[0] = nanos.getAsLong();
     }
 
     /** Takes the earliest turn, and returns when it begins. */

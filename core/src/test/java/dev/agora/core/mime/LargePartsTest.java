@@ -65,6 +65,16 @@ final class LargePartsTest {
                 .hasSize(5);
     }
 
+    @Test
+    void leavesAnEncodedMessageWithinAnotherUnread() {
+        String header = "Content-Type: message/rfc822\r\nContent-Transfer-Encoding: quoted-printable\r\n\r\n";
+
+        MimePart inner = read(header.repeat(30) + "text").embedded().orElseThrow();
+
+        assertThat(inner.embedded()).isEmpty();
+        assertThat(inner.body()).hasToString(header.repeat(28) + "text");
+    }
+
     private static MimePart read(String message) {
         return MimePart.of(MessageBytes.of(message.getBytes(StandardCharsets.ISO_8859_1)));
     }

@@ -44,12 +44,12 @@ class TurnsTest {
             waited[0] += nanos;
         });
         Turns outer = loop.get();
-        Turns inner = loop.get();
+        outer.end();
 
         for (int message = 0; message < 100_000; message++) {
             outer.next();
             now[0] += 10_000;
-            inner.next();
+            loop.get().next();
         }
 
         assertThat(waited[0]).isLessThan(now[0] / 100);

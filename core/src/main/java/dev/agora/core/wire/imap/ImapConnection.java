@@ -3,6 +3,7 @@ package dev.agora.core.wire.imap;
 import dev.agora.core.config.ImapConfig;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.runtime.Allowance;
+import dev.agora.core.runtime.Turns;
 import dev.agora.core.security.AddressRange;
 import dev.agora.core.wire.imap.decode.Frame;
 import dev.agora.core.wire.imap.decode.FrameLimits;
@@ -27,6 +28,9 @@ final class ImapConnection implements ConnectionHandler, Transport {
     /** How long a client may be silent after it logged in (RFC 9051 §5.4: at least 30 minutes). */
     private static final Duration IDLE = Duration.ofMinutes(30);
 
+    /** Quick commands take no turns by themselves, and one compressed read can hold a million of them. */
+    private static final int COMMANDS_PER_TURN = 100;
+
     private final Connection connection;
     private final ImapConfig settings;
     private final ImapServices services;
@@ -40,6 +44,7 @@ final class ImapConnection implements ConnectionHandler, Transport {
     private Runnable keepalive = () -> {};
     private Runnable loginDeadline = () -> {};
     private boolean isCompressed;
+    private int framesOfRead;
 
     ImapConnection(Connection connection, ImapConfig settings, ImapServices services, Shared shared) {
         this.connection = connection;
@@ -82,12 +87,16 @@ final class ImapConnection implements ConnectionHandler, Transport {
                 return;
             }
             client.drainWhenLarge();
+            if (++framesOfRead % COMMANDS_PER_TURN == 0) {
+                Turns.inner().end();
+            }
         }
         client.drain();
     }
 
     @Override
     public void readComplete() {
+        framesOfRead = 0;
         finishCommands();
         client.readComplete();
     }
@@ -141,7 +150,8 @@ final class ImapConnection implements ConnectionHandler, Transport {
     }
 
     /** Commands that are held keep the place, which so bounds their memory. */
-    private void inPlace(Runnable work) {
+    @Override
+    public void inPlace(Runnable work) {
         if (taken == null) {
             places.acquireUninterruptibly();
             taken = places;

@@ -8,6 +8,7 @@ import dev.agora.core.model.EmailId;
 import dev.agora.core.model.FlagMode;
 import dev.agora.core.model.OperationId;
 import dev.agora.core.model.UidSet;
+import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.CommandCodec;
@@ -15,6 +16,7 @@ import dev.agora.core.store.command.Entry;
 import dev.agora.core.store.command.Operation;
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -108,6 +110,19 @@ final class OvertakenCommandsTest extends OneImapNode {
         });
 
         assertThat(ask(socket, "d COPY 1:* Trash", "\r\n")).startsWith(UNKNOWN);
+    }
+
+    @Test
+    void leavesAMessageUnreadWhoseFileIsAway() throws IOException {
+        node.write(new Command.SetQuota("anna", 0));
+        var large = new MailService.NewMail(
+                node.spool("a line\r\n".repeat(40_000).getBytes(StandardCharsets.US_ASCII)), Set.of(), Instant.EPOCH);
+        node.mail.append(account, node.inbox(account).id(), List.of(large));
+        ask(socket, "c NOOP", "completed\r\n");
+        DurableFiles.deleteTree(folder.resolve("blobs"));
+
+        assertThat(ask(socket, "d FETCH 2:3 BODY[]", "d NO [UNAVAILABLE]")).contains("* 2 FETCH");
+        assertThat(node.inbox(account).unseen()).isEqualTo(2);
     }
 
     private Command destroyTheFirst() {

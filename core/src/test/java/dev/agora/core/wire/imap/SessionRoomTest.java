@@ -17,6 +17,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.Semaphore;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
@@ -29,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class SessionRoomTest {
     private final Room kept = Room.ofUsers(100_000);
 
+    private final Shared shared = new Shared(kept);
     private SingleNodeMail node;
     private ImapServer server;
 
@@ -45,7 +47,7 @@ final class SessionRoomTest {
                         new Sessions(node.notifier),
                         Sources.system()),
                 TlsContextSource.none(),
-                new Shared(kept));
+                shared);
         server.start();
     }
 
@@ -129,6 +131,24 @@ final class SessionRoomTest {
 
         assertThat(transcript).containsSubsequence("c OK", "d NO [LIMIT]");
         assertThat(kept.taken()).isZero();
+    }
+
+    @Test
+    void fetchesForNotifyInAPlaceOfItsAccount() throws IOException {
+        Semaphore places = shared.places().of(new AccountId(1));
+        try (Socket socket = connect()) {
+            send(
+                    socket,
+                    "a LOGIN anna secret\r\nb SELECT INBOX\r\nc NOTIFY SET (selected (MessageNew (ENVELOPE) MessageExpunge))\r\n");
+            var _ = Loopback.readUntil(socket.getInputStream(), "c OK");
+            places.acquireUninterruptibly(CommandPlaces.AT_ONCE);
+
+            node.fill(new AccountId(1), 1, _ -> "Subject: news\r\n\r\n");
+
+            Awaitility.await().atMost(Duration.ofSeconds(30)).until(places::hasQueuedThreads);
+            places.release(CommandPlaces.AT_ONCE);
+            assertThat(Loopback.readUntil(socket.getInputStream(), "news")).contains("ENVELOPE");
+        }
     }
 
     private String talk(String commands) throws IOException {

@@ -11,6 +11,8 @@ import dev.agora.core.mime.Slice;
 import dev.agora.core.wire.imap.command.Section;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * most once. Confined to one connection.
  */
 public final class MessageContent {
+    /** Up to so many names of fields, a list is quicker than a set. */
+    private static final int FEW_NAMES = 64;
+
     private final @Nullable EncodedSummary summary;
     private final Supplier<MessageBytes> source;
     private @Nullable MessageBytes bytes;
@@ -60,7 +65,8 @@ public final class MessageContent {
     /** Its envelope. */
     public Envelope envelope() {
         if (envelope == null) {
-            envelope = summary != null && summary.isWhole() ? summary.envelope() : root().envelope();
+            envelope =
+                    summary != null && summary.isWhole() ? summary.envelope() : Envelope.of(HeaderBlock.of(message()));
         }
         return envelope;
     }
@@ -110,6 +116,11 @@ public final class MessageContent {
 
     private static Slice fields(HeaderBlock header, Section section) {
         boolean areWanted = section.text() == Section.Text.HEADER_FIELDS;
+        if (section.fields().size() > FEW_NAMES) {
+            Set<String> names = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
+            names.addAll(section.fields());
+            return header.fields(name -> names.contains(name) == areWanted);
+        }
         return header.fields(name -> containsIgnoringCase(section.fields(), name) == areWanted);
     }
 

@@ -4,6 +4,7 @@ import dev.agora.core.mail.MessageRow;
 import dev.agora.core.mime.Slice;
 import dev.agora.core.model.Ids;
 import dev.agora.core.model.Uid;
+import dev.agora.core.runtime.Turns;
 import dev.agora.core.wire.imap.command.FetchItem;
 import dev.agora.core.wire.imap.command.FetchItem.Simple;
 import dev.agora.core.wire.imap.command.Partial;
@@ -16,6 +17,9 @@ import java.util.stream.Collectors;
 
 /** Writes FETCH responses (RFC 9051 §7.5.2). Confined to its connection. */
 public final class FetchWriter {
+    /** Ordinary clients ask for no more, and take their turns between messages. */
+    private static final int FEW_ITEMS = 10;
+
     private static final Section HEADER = new Section(List.of(), Section.Text.HEADER, List.of());
     private static final Section TEXT = new Section(List.of(), Section.Text.TEXT, List.of());
 
@@ -85,6 +89,9 @@ public final class FetchWriter {
                 case FetchItem.Body body -> body(body, content.orElseThrow());
                 case FetchItem.Binary binary -> binary(binary, content.orElseThrow());
                 case FetchItem.BinarySize size -> binarySize(size, content.orElseThrow());
+            }
+            if (items.size() > FEW_ITEMS) {
+                Turns.inner().next();
             }
         }
         if (!isFirst) {

@@ -57,25 +57,36 @@ final class FetchCommand {
     private void readAndTell(UidSet wanted) {
         UidSet changed = mailbox.changedAmong(wanted, fetch.changedSince().orElse(0));
         UidSet seen = markSeen(changed);
+        UidSet.Builder unread = new UidSet.Builder();
         mailbox.withContents(changed, message -> {
-            if (isChanged(message.row())) {
-                tell(message, seen.contains(message.row().uid()));
+            boolean isNewlySeen = seen.contains(message.row().uid());
+            if (isChanged(message.row()) && !tell(message, isNewlySeen) && isNewlySeen) {
+                unread.add(message.row().uid().value());
             }
         });
+        unmark(unread.build());
+    }
+
+    /** Takes {@code \Seen} from messages that could not be read. When that fails too, the client is told that they have it. */
+    private void unmark(UidSet unread) {
+        if (!unread.isEmpty() && !storeSeen(FlagMode.REMOVE, unread)) {
+            Updates updates = mailbox.updates();
+            mailbox.messages(unread, row -> updates.flags(row, updates.flagItems(fetch.uid(), false)));
+        }
     }
 
     private boolean isChanged(MessageRow row) {
         return row.modSeq().value() > fetch.changedSince().orElse(-1);
     }
 
-    private void tell(LazyMessage message, boolean isNewlySeen) {
+    private boolean tell(LazyMessage message, boolean isNewlySeen) {
         List<FetchItem> items = new ArrayList<>(fetch.items());
         if (isNewlySeen) {
             mailbox.updates().flagItems(false, false).stream()
                     .filter(item -> !fetch.items().contains(item))
                     .forEach(items::add);
         }
-        telling.tell(message, items);
+        return telling.tell(message, items);
     }
 
     /** Those that CHANGEDSINCE lets through. */
@@ -98,14 +109,17 @@ final class FetchCommand {
             return UidSet.EMPTY;
         }
         UidSet unseen = changedOf(named.without(mailbox.withFlag("\\Seen")));
-        FlagChange seen = new FlagChange(FlagMode.ADD, Set.of("\\Seen"));
-        if (!unseen.isEmpty()
-                && client.mail.store(client.account(), mailbox.id(), unseen, seen, Optional.empty())
+        return !unseen.isEmpty() && storeSeen(FlagMode.ADD, unseen) ? unseen : UidSet.EMPTY;
+    }
+
+    private boolean storeSeen(FlagMode mode, UidSet uids) {
+        FlagChange change = new FlagChange(mode, Set.of("\\Seen"));
+        if (client.mail.store(client.account(), mailbox.id(), uids, change, Optional.empty())
                         instanceof WriteResult.Done<FlagsStored> done
                 && client.showsOwn(done)) {
             mailbox.view().know(done.value().own());
-            return unseen;
+            return true;
         }
-        return UidSet.EMPTY;
+        return false;
     }
 }

@@ -26,8 +26,8 @@ final class MessageTelling {
         this.mailbox = mailbox;
     }
 
-    /** Tells items of one message; to a client that knows MODSEQ flags with theirs (RFC 7162 §3.2). */
-    void tell(LazyMessage message, List<FetchItem> wanted) {
+    /** Tells items of one message; to a client that knows MODSEQ flags with theirs (RFC 7162 §3.2). False when its content cannot be had. */
+    boolean tell(LazyMessage message, List<FetchItem> wanted) {
         List<FetchItem> items = new ArrayList<>(wanted);
         if (client.enabled.isCondstore
                 && items.contains(FetchItem.Simple.FLAGS)
@@ -36,9 +36,11 @@ final class MessageTelling {
         }
         FetchWriter.Need need = FetchWriter.need(items);
         Optional<MessageContent> content = content(message, need);
-        if (content.isPresent() || need == FetchWriter.Need.ROW) {
-            isComplete &= mailbox.updates().fetch(message.row(), items, content);
+        if (content.isEmpty() && need != FetchWriter.Need.ROW) {
+            return false;
         }
+        isComplete &= mailbox.updates().fetch(message.row(), items, content);
+        return true;
     }
 
     /** How a command that told them ends. */

@@ -78,6 +78,14 @@ final class News {
 
     /** Comes between commands. */
     private void changed() {
+        if (itemsOfArrivals().isEmpty()) {
+            tellUnasked();
+        } else {
+            client.transport.inPlace(this::tellUnasked);
+        }
+    }
+
+    private void tellUnasked() {
         if (isIdling || notifications != null) {
             boolean isDelayed = ofSelected()
                     .filter(group -> group.scope() instanceof EventGroup.Scope.Selected(boolean waits) && waits)

@@ -14,7 +14,10 @@ public interface Transport {
     /** Room for what a session of an account keeps of each mailbox or message. */
     Allowance roomToKeep(AccountId account);
 
-    /** Whether they are packed already. */
+    /** Runs work that may hold as much as a command does, in one of the account's places for commands. Waits until one is free. */
+    void inPlace(Runnable work);
+
+    /** Whether both directions are packed already. */
     boolean isCompressed();
 
     /** Waits for the line that ends IDLE, and tells the client meanwhile that the server is there. */
