@@ -114,10 +114,12 @@ public final class CoordinatorLoader {
 
     /** The keys of those properties of a type that are of a kind; none for an unknown type. */
     public Set<String> keys(String type, Predicate<PropertySpec> kind) {
-        return find(type).map(CoordinatorProvider::properties).orElse(List.of()).stream()
-                .filter(kind)
-                .map(PropertySpec::key)
-                .collect(Collectors.toSet());
+        return properties(type).stream().filter(kind).map(PropertySpec::key).collect(Collectors.toSet());
+    }
+
+    /** The properties of a type; none of an unknown one. */
+    public List<PropertySpec> properties(String type) {
+        return find(type).map(CoordinatorProvider::properties).orElse(List.of());
     }
 
     /** Whether coordinators of a type listen on the node's own address, so that only one of them can be open; false for an unknown type. */

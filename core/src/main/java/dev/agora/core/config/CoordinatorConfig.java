@@ -21,12 +21,12 @@ public record CoordinatorConfig(
         fields = Map.copyOf(fields);
     }
 
-    /** The fields as they may be shown: hidden are those of {@code secretKeys}, and those whose name sounds like a secret's. */
+    /** The fields as they may be shown: hidden are those of {@code secretKeys}, those whose name sounds like a secret's, and PEM with a key. */
     public Map<String, String> shown(Set<String> secretKeys) {
         Map<String, String> shown = new TreeMap<>();
         fields.forEach((name, value) -> shown.put(
                 name,
-                secretKeys.contains(name) || Secrets.looksSecret(name)
+                secretKeys.contains(name) || Secrets.looksSecret(name) || value.contains("PRIVATE KEY-----")
                         ? Secrets.HIDDEN
                         : Secrets.withoutUserInfo(value)));
         return shown;

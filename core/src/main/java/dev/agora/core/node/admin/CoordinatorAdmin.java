@@ -15,6 +15,7 @@ import dev.agora.core.bus.switching.CoordinatorChange;
 import dev.agora.core.bus.switching.CoordinatorProbe;
 import dev.agora.core.config.EffectiveSetting;
 import dev.agora.core.membership.CoordinatorReport;
+import dev.agora.core.model.LinearText;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.node.coordinator.ClusterCoordinator;
 import dev.agora.core.node.coordinator.CoordinatorListing;
@@ -25,9 +26,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -170,29 +169,50 @@ public final class CoordinatorAdmin {
                 .present()
                 .filter(row -> row.value().type().equals(type))
                 .isPresent();
-        Set<String> servers =
-                coordinator.maker().loader().keys(type, spec -> spec.type() == PropertySpec.Type.ADDRESSES);
+
         boolean needsStored = isPresent && given.containsValue(EffectiveSetting.HIDDEN);
-        return withSecrets(given, needsStored ? presentFields() : Map.of(), servers);
+        return withSecrets(
+                given,
+                needsStored ? presentFields() : Map.of(),
+                coordinator.maker().loader().properties(type));
     }
 
     /**
      * Puts the stored secrets in place of those that came as they are shown.
      *
-     * @param servers the fields that say where the coordinator connects
-     * @throws AdminException when a stored secret would go to another server, whose owner could read it
+     * @throws AdminException when a stored secret would go to another server, or with other protection, so that somebody could read it
      */
-    static Map<String, String> withSecrets(Map<String, String> given, Map<String, String> stored, Set<String> servers)
+    static Map<String, String> withSecrets(
+            Map<String, String> given, Map<String, String> stored, List<PropertySpec> properties)
             throws AdminException {
         Map<String, String> fields = new TreeMap<>(given);
         fields.replaceAll(
                 (key, value) -> value.equals(EffectiveSetting.HIDDEN) ? stored.getOrDefault(key, value) : value);
-        boolean isMoved = servers.stream().anyMatch(key -> !Objects.equals(fields.get(key), stored.get(key)));
+        boolean isMoved = properties.stream()
+                .filter(CoordinatorAdmin::mayExposeSecrets)
+                .anyMatch(spec -> !meaning(spec, fields).equals(meaning(spec, stored)));
         if (isMoved && !fields.equals(given)) {
             throw new AdminException(
-                    "stored secrets go only to the servers that they were given for: type them again, or remove them");
+                    "stored secrets go only to the servers that they were given for, and with the same protection: type them again, or remove them");
         }
         return fields;
+    }
+
+    /** A plug-in does not say which of its flags and choices switch TLS off. */
+    private static boolean mayExposeSecrets(PropertySpec spec) {
+        return switch (spec.type()) {
+            case ADDRESSES, PEM, FLAG, CHOICE -> true;
+            case TEXT, LIST, NUMBER, DURATION -> false;
+        };
+    }
+
+    /** A form may name a default that the command line has left out, or write a value in its own way. */
+    private static List<String> meaning(PropertySpec spec, Map<String, String> fields) {
+        String value =
+                fields.getOrDefault(spec.key(), spec.defaultValue().orElse("")).strip();
+        return (spec.type() == PropertySpec.Type.CHOICE ? LinearText.lower(value) : value)
+                .lines()
+                .toList();
     }
 
     private static ObjectNode texts(Map<String, String> texts) {

@@ -4,7 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.agora.core.admin.AdminException;
+import dev.agora.core.config.CoordinatorConfig;
+import dev.agora.spi.PropertySpec;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +17,12 @@ final class CoordinatorAdminTest {
     private static final Map<String, String> STORED = Map.of("url", "redis:6379", "authSecret", "old");
 
     private static Map<String, String> fields(Map<String, String> given) throws AdminException {
-        return CoordinatorAdmin.withSecrets(given, STORED, Set.of("url"));
+        return CoordinatorAdmin.withSecrets(
+                given,
+                STORED,
+                List.of(
+                        PropertySpec.address("url", "redis:1", "Server"),
+                        PropertySpec.flag("useTls", true, "Encryption")));
     }
 
     @Test
@@ -35,5 +44,21 @@ final class CoordinatorAdminTest {
         Map<String, String> given = Map.of("url", "other:6379", "authSecret", "new");
 
         assertThat(fields(given)).isEqualTo(given);
+    }
+
+    @Test
+    void sendsNoStoredSecretWithOtherProtection() throws AdminException {
+        assertThat(fields(Map.of("url", "***", "authSecret", "***", "useTls", "true")))
+                .containsAllEntriesOf(STORED);
+        assertThatThrownBy(() -> fields(Map.of("url", "***", "authSecret", "***", "useTls", "false")))
+                .hasMessageContaining("type them again");
+    }
+
+    @Test
+    void hidesACertificateThatComesWithItsKey() {
+        var config = new CoordinatorConfig(
+                "Kafka", true, Optional.empty(), Map.of("tlsCertificate", "-----BEGIN EC PRIVATE KEY-----"));
+
+        assertThat(config.shown(Set.of())).containsEntry("tlsCertificate", "***");
     }
 }
