@@ -5,6 +5,7 @@ import dev.agora.core.disk.DiskSpace;
 import dev.agora.core.gossip.GossipCounters;
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.MembershipView;
+import dev.agora.core.membership.Quorum;
 import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.log.LogStatus;
@@ -193,10 +194,8 @@ final class Meters implements AutoCloseable {
         return members.stream().filter(member -> member.state() == state).count();
     }
 
-    private static long spareVoters(List<NodeId> voters, MembershipView members) {
-        List<Member> known =
-                voters.stream().flatMap(voter -> members.member(voter).stream()).toList();
-        return count(known, MemberState.ALIVE) - (voters.size() / 2 + 1);
+    private static double spareVoters(List<NodeId> voters, MembershipView members) {
+        return voters.isEmpty() ? Double.NaN : Quorum.of(voters, members).spare();
     }
 
     private void bus(MeterSources.Bus bus) {

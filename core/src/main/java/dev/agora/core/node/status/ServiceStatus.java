@@ -1,12 +1,10 @@
 package dev.agora.core.node.status;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.membership.MembershipView;
-import dev.agora.core.model.MemberState;
+import dev.agora.core.membership.Quorum;
 import dev.agora.core.model.NodeId;
-import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.raft.readiness.Hindrance;
 import dev.agora.core.raft.readiness.Readiness;
 import dev.agora.core.runtime.WallClock;
@@ -22,7 +20,6 @@ import java.util.List;
  * @param servesWhenIsolated whether mail is read while the cluster is out of reach
  */
 public record ServiceStatus(WallClock clock, boolean servesWhenIsolated) {
-    private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
     void write(ObjectNode status, Readiness readiness, List<NodeId> voters, MembershipView view) {
         Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
@@ -38,7 +35,11 @@ public record ServiceStatus(WallClock clock, boolean servesWhenIsolated) {
                     .put("since", now.minus(hindrance.age()).toString());
         }
         status.put("reads", reads(readiness));
-        status.set("quorum", quorum(voters, view));
+        Quorum quorum = Quorum.of(voters, view);
+        status.putObject("quorum")
+                .put("live", quorum.live())
+                .put("needed", quorum.needed())
+                .put("spare", Math.max(0, quorum.spare()));
     }
 
     private String reads(Readiness readiness) {
@@ -46,17 +47,5 @@ public record ServiceStatus(WallClock clock, boolean servesWhenIsolated) {
             return "up to date";
         }
         return servesWhenIsolated ? "may be old" : "refused";
-    }
-
-    private static ObjectNode quorum(List<NodeId> voters, MembershipView view) {
-        long live = view.members().stream()
-                .filter(member -> member.state() == MemberState.ALIVE && voters.contains(member.id()))
-                .filter(member -> member.metadata().replica() != ReplicaKind.NONE)
-                .count();
-        int needed = voters.size() / 2 + 1;
-        return JSON.objectNode()
-                .put("live", live)
-                .put("needed", voters.isEmpty() ? 0 : needed)
-                .put("spare", voters.isEmpty() ? 0 : Math.max(0, live - needed));
     }
 }

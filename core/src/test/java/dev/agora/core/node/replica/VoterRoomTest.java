@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.MembershipView;
 import dev.agora.core.membership.NodeMetadata;
+import dev.agora.core.membership.Quorum;
 import dev.agora.core.membership.SampleMembers;
 import dev.agora.core.model.BootId;
 import dev.agora.core.model.MemberState;
@@ -57,6 +58,13 @@ class VoterRoomTest {
         VoterRoom room = room(true, member(TWO, MemberState.ALIVE, true), member(THREE, MemberState.ALIVE, false));
 
         assertThat(room.voters().stream().filter(room::hasRoom)).containsExactly(THREE);
+    }
+
+    @Test
+    void hasNoVoterToSpareWhileOneOfThreeLacksRoom() {
+        VoterRoom room = room(false, member(TWO, MemberState.ALIVE, true), member(THREE, MemberState.ALIVE, false));
+
+        assertThat(Quorum.of(room.voters(), room.view())).isEqualTo(new Quorum(3, 2, 0));
     }
 
     private static VoterRoom room(boolean isShort, Member two, Member three) {
