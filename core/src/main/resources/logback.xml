@@ -13,7 +13,7 @@
   <appender name="json" class="ch.qos.logback.core.ConsoleAppender">
     <target>System.err</target>
     <filter class="dev.agora.core.bootstrap.EarlyEntryFilter"/>
-    <encoder class="ch.qos.logback.classic.encoder.JsonEncoder"/>
+    <encoder class="ch.qos.logback.classic.encoder.JsonEncoder"><withFormattedMessage>true</withFormattedMessage></encoder>
   </appender>
   <logger name="dev.agora" level="${level}"/>
   <logger name="org.apache.ratis" level="ERROR"/>

@@ -21,6 +21,8 @@ spec:
   ports:
     - {name: lmtp, port: 24, targetPort: 1024}
     - {name: imaps, port: 993, targetPort: 1993}
+    # Mail programs that set themselves up are told the port on which the node listens.
+    - {name: imaps-announced, port: 1993}
     - {name: jmap, port: 443, targetPort: 8080}
 ---
 apiVersion: policy/v1

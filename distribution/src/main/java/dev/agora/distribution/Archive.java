@@ -30,6 +30,8 @@ final class Archive {
         ProcessBuilder builder = new ProcessBuilder(new ArrayList<>(through)).redirectErrorStream(true);
         builder.command().add(home().resolve("bin/agora").toString());
         builder.command().addAll(arguments);
+        // Else the nodes of a trial would take the seeds, the broker and the certificates of a real cluster.
+        builder.environment().keySet().removeIf(name -> name.startsWith("AGORA_") && !name.startsWith("AGORA_JAVA_"));
         builder.environment().merge("AGORA_JAVA_OPTIONS", SHORT_LIFE + javaOptions, (given, own) -> own + " " + given);
         return builder;
     }

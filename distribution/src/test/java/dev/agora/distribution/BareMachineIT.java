@@ -34,6 +34,7 @@ class BareMachineIT {
                                 "--imap.port=" + ports.imap(),
                                 "--imap.tls-port=0",
                                 "--jmap.port=0",
+                                "--log.format=json",
                                 "--data.path=" + folder.resolve("data")),
                         "-Djava.net.preferIPv4Stack=true -Djava.io.tmpdir=" + folder.resolve("absent"))
                 .redirectOutput(folder.resolve("node.log").toFile())
@@ -44,6 +45,9 @@ class BareMachineIT {
                     .ignoreExceptionsInstanceOf(IOException.class)
                     .untilAsserted(() -> {
                         assertThat(greeting(ports)).startsWith("* OK");
+                        assertThat(folder.resolve("node.log"))
+                                .content()
+                                .contains("\"formattedMessage\":\"store opened in " + folder);
                         assertThat(Files.readString(Path.of("/proc/" + node.pid() + "/maps")))
                                 .contains(
                                         "native/libagora_zenoh",

@@ -19,9 +19,9 @@ class DemoIT {
     @ValueSource(strings = {"default", "nats"})
     void theDemonstrationSucceedsAndLeavesNothingRunning(String coordinator, @TempDir Path folder) throws Exception {
         Path output = folder.resolve("demo.log");
-        Process demo = Archive.agora(List.of("demo", "--coordinator", coordinator), "")
-                .redirectOutput(output.toFile())
-                .start();
+        ProcessBuilder builder = Archive.agora(List.of("demo", "--coordinator", coordinator), "");
+        builder.environment().put("AGORA_CONFIG", "of-a-real-cluster.toml"); // Its nodes must not look for it.
+        Process demo = builder.redirectOutput(output.toFile()).start();
         try {
             assertThat(demo.waitFor(3, TimeUnit.MINUTES))
                     .as("the demonstration ends within three minutes")

@@ -173,11 +173,14 @@ class MainTest {
     @Test
     void findsTheNodeByItsSettings() throws Exception {
         Path data = Files.createDirectories(directory.resolve("elsewhere"));
-        Files.writeString(directory.resolve("node.toml"), "[data]\npath = \"" + data + "\"\n");
+        Files.writeString(
+                directory.resolve("node.toml"),
+                "[data]\npath = \"" + data + "\"\n[cluster]\nkey = \"env:OF_THE_SERVICE\"\n");
         try (AdminServer server = AdminServers.start(
                 data, Map.of("x:Account/get", _ -> Paging.answer(new Listing<>(List.of(), Optional.empty()))))) {
             assertThat(server.socket()).exists();
             assertThat(run("account", "list", "--config=node.toml")).isEqualTo(ExitCode.OK);
+            assertThat(run("wait", "--config=absent.toml")).isEqualTo(ExitCode.USAGE);
             assertThat(run("account", "list")).isEqualTo(ExitCode.FAILURE);
         }
     }

@@ -2,7 +2,10 @@ package dev.agora.core.bootstrap.command;
 
 import dev.agora.core.admin.AdminClient;
 import dev.agora.core.bootstrap.terminal.CommandFailure;
+import dev.agora.core.bootstrap.terminal.Environment;
 import dev.agora.core.bootstrap.terminal.ExitCode;
+import dev.agora.core.bootstrap.terminal.Settings;
+import dev.agora.core.config.load.ConfigLoader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +19,20 @@ final class NodeFinder {
     /** Where packages of systems put it. */
     private static final Path OF_THE_SYSTEM = Path.of("/var/lib/agora");
 
+    /** The service of the package reads this file, and names its directory on the command line. */
+    private static final Path SETTINGS_OF_THE_SYSTEM = Path.of("/etc/agora/agora.toml");
+
     private NodeFinder() {}
+
+    /** The one that runs with a file of settings; it may have secrets that only that node can read. @throws CommandFailure when the file cannot be read */
+    static Path ofSettings(String file, Environment environment) {
+        Path named = ConfigLoader.dataPath(file, environment.variables(), environment.workingDirectory())
+                .orElseGet(() ->
+                        Settings.load(List.of("--config=" + file), environment).dataPath());
+        boolean isOfTheSystem =
+                environment.workingDirectory().resolve(file).normalize().equals(SETTINGS_OF_THE_SYSTEM);
+        return isOfTheSystem && !Files.isDirectory(named) ? OF_THE_SYSTEM : named;
+    }
 
     /** The one named, else the only one that runs below {@code ./data}, else the system's. @throws CommandFailure when there is none or several */
     static Path find(String named, Path workingDirectory) {

@@ -9,13 +9,11 @@ import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.PartChannel;
 import dev.agora.core.bootstrap.terminal.CommandFailure;
 import dev.agora.core.bootstrap.terminal.Environment;
-import dev.agora.core.bootstrap.terminal.Settings;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.function.Function;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -146,7 +144,7 @@ class NodeOptions {
         Environment environment = AgoraCommand.of(spec).environment();
         String file = config.isEmpty() ? environment.variables().getOrDefault("AGORA_CONFIG", "") : config;
         if (dataPath.isEmpty() && !file.isEmpty()) {
-            return Settings.load(List.of("--config=" + file), environment).dataPath();
+            return NodeFinder.ofSettings(file, environment);
         }
         String named = dataPath.isEmpty() ? environment.variables().getOrDefault("AGORA_DATA_PATH", "") : dataPath;
         return NodeFinder.find(named, environment.workingDirectory());

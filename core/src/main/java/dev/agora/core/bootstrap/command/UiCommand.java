@@ -23,8 +23,11 @@ final class UiCommand extends NodeCommand implements Runnable {
     }
 
     private static String words(JsonNode link) {
-        String url = link.path("url").asText();
-        int port = URI.create(url).getPort();
-        return url + "\n\nFrom another machine, first:  ssh -L " + port + ":127.0.0.1:" + port + " THIS-MACHINE\n";
+        URI url = URI.create(link.path("url").asText());
+        String host = String.valueOf(url.getHost());
+        boolean isLocal = host.startsWith("127.") || host.equals("[::1]") || host.equals("localhost");
+        String tunnel = "\nFrom another machine, first:  ssh -L " + url.getPort() + ":" + url.getAuthority()
+                + " THIS-MACHINE\n";
+        return url + "\n" + (isLocal ? tunnel : "");
     }
 }

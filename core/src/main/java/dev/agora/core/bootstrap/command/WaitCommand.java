@@ -1,6 +1,7 @@
 package dev.agora.core.bootstrap.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.agora.core.admin.AdminException;
 import dev.agora.core.bootstrap.terminal.Colours;
 import dev.agora.core.bootstrap.terminal.CommandFailure;
@@ -42,7 +43,8 @@ final class WaitCommand extends NodeCommand implements Callable<Integer> {
             Thread.sleep(PAUSE);
             reason = look();
         }
-        print(isForMail ? "the node takes mail\n" : "the node runs\n");
+        String state = isForMail ? "takes mail" : "runs";
+        print((node.isJson() ? JsonNodeFactory.instance.objectNode().put("node", state) : "the node " + state) + "\n");
         return ExitCode.OK;
     }
 
@@ -57,6 +59,9 @@ final class WaitCommand extends NodeCommand implements Callable<Integer> {
                             .findFirst()
                             .orElse("");
         } catch (AdminException | CommandFailure notYet) {
+            if (notYet instanceof CommandFailure failure && failure.exitCode() == ExitCode.USAGE) {
+                throw failure;
+            }
             return String.valueOf(notYet.getMessage());
         }
     }

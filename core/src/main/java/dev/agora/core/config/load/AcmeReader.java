@@ -41,6 +41,10 @@ final class AcmeReader {
         if (hasWildcard && config.challenge() != Challenge.DNS_01) {
             values.refuse("acme.names", "has a wildcard, which only acme.challenge = dns-01 can prove");
         }
+        int port = values.number("acme.http-port");
+        if (config.answersHttp() && port != 0 && port == values.number("jmap.port")) {
+            values.refuse("acme.http-port", "is the same port as jmap.port; give them two");
+        }
         Optional<Path> hook = config.dnsHook();
         if (config.challenge() == Challenge.DNS_01 && hook.isEmpty()) {
             values.refuse("acme.challenge", "needs acme.dns-hook too: a program that changes your DNS");

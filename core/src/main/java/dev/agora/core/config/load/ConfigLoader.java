@@ -67,7 +67,16 @@ public final class ConfigLoader {
         return new ConfigLoader(env, cwd, coordinatorRules).result(args, env);
     }
 
-    private LoadResult result(List<String> args, Map<String, String> env) {
+    /** The data directory that a file and the environment name, whatever is wrong with other values; empty when the file cannot be read. */
+    public static Optional<Path> dataPath(String file, Map<String, String> env, Path cwd) {
+        ConfigLoader loader = new ConfigLoader(env, cwd, _ -> List.of());
+        Values values = new Values(loader.read(List.of("--config=" + file), env).merged(), loader.secrets, cwd);
+        boolean isClear = loader.problems.isEmpty()
+                && values.wasSet("data.path") == values.path("data.path").isPresent();
+        return isClear ? Optional.of(new Relations(values).dataPath(cwd)) : Optional.empty();
+    }
+
+    private Merge read(List<String> args, Map<String, String> env) {
         SourceReading commandLine = CommandLineSource.read(args);
         Optional<String> file =
                 CommandLineSource.takeFile(commandLine).or(() -> Optional.ofNullable(env.get("AGORA_CONFIG")));
@@ -77,6 +86,11 @@ public final class ConfigLoader {
         take(EnvironmentSource.read(env), merge);
         take(commandLine, merge);
         problems.addAll(merge.problems());
+        return merge;
+    }
+
+    private LoadResult result(List<String> args, Map<String, String> env) {
+        Merge merge = read(args, env);
         Values values = new Values(merge.merged(), secrets, workingDirectory);
         AgoraConfig config = assemble(values, merge.merged());
         problems.addAll(values.problems());

@@ -22,7 +22,11 @@ public record ConfigProblem(String where, String key, String value, String messa
                         || ConfigKeys.find(given.name()).map(ConfigKey::secret).orElse(false)
                 ? Secrets.HIDDEN
                 : LOGIN.matcher(Secrets.withoutUserInfo(given.value())).replaceFirst("$1" + Secrets.HIDDEN + "@");
-        return new ConfigProblem(given.origin().toString(), given.name(), shown, message);
+        return new ConfigProblem(
+                given.origin().toString(),
+                given.name(),
+                shown.contains("://") ? Secrets.withoutQuery(shown) : shown,
+                message);
     }
 
     /** A problem of no single setting. */

@@ -54,6 +54,9 @@ final class Relations {
         }
         samePorts("imap.port", "imap.tls-port");
         samePorts("cluster.rpc-port", "cluster.bus-port");
+        if (values.path("push.trust").filter(file -> !Files.isReadable(file)).isPresent()) {
+            values.refuse("push.trust", "cannot be read; create the file, correct the path, or leave it out");
+        }
         mailNeedsTrust();
         proxiesAreNamed();
         clusterNeedsKey();

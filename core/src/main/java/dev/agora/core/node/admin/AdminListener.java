@@ -49,7 +49,8 @@ record AdminListener(HttpServer server, String scheme, String host) {
 
     /** Where the web interface is, for a browser on this machine; empty when the port is not bound. */
     Optional<String> url() {
-        String reached = host.contains(":") ? "[" + host + "]" : host;
+        String own = host.equals("0.0.0.0") || host.equals("::") ? "127.0.0.1" : host;
+        String reached = own.contains(":") ? "[" + own + "]" : own;
         OptionalInt port = server.boundPort();
         return port.isPresent()
                 ? Optional.of(scheme + "://" + reached + ":" + port.getAsInt() + "/")

@@ -461,4 +461,19 @@ class ConfigLoaderTest {
                 .asString()
                 .contains("absent.toml");
     }
+
+    @Test
+    void refusesWhatWouldFailOnlyAfterTheNodeHasJoined() {
+        assertThat(problems(load("--acme.names=mail.example.org", "--acme.http-port=8080", "--push.trust=absent.pem"))
+                        .toString())
+                .contains("the same port as jmap.port", "push.trust = absent.pem: cannot be read");
+    }
+
+    @Test
+    void hidesTheQueryOfAnAddressThatItRefuses() {
+        assertThat(problems(load("--metrics.otlp-url=htps://collector/v1?token=s3cret"))
+                        .toString())
+                .contains("collector")
+                .doesNotContain("s3cret");
+    }
 }
