@@ -124,7 +124,9 @@ final class AddressRead {
         List<String> apart = List.of(text.split(" ", MOST - addresses.size()));
         // Some senders put only a blank between addresses.
         boolean isList = !hasQuotes && apart.stream().allMatch(word -> word.contains("@"));
-        (isList ? apart : List.of(text)).forEach(address -> add("", address, comment));
+        List<String> found = isList ? apart : List.of(text);
+        found.subList(0, found.size() - 1).forEach(address -> add("", address, ""));
+        add("", found.getLast(), comment); // Given to each, a long comment would fill the heap.
     }
 
     /** RFC 5322 §4.4: blanks may stand around the dots and the at sign of an address. */

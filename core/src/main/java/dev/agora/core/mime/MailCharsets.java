@@ -48,11 +48,14 @@ final class MailCharsets {
 
     private MailCharsets() {}
 
-    /** The charset to read with; UTF-8 without a name, empty for a name that is not known. */
+    /** The charset to read with; UTF-8 without a name, empty for a name that is not known. Other letters than ASCII are not even lowered, which can be slow. */
     static Optional<Charset> named(String name) {
         return name.isEmpty()
                 ? Optional.of(StandardCharsets.UTF_8)
-                : Optional.ofNullable(ALL.get(LinearText.lower(name)));
+                : Optional.of(name)
+                        .filter(DecodedText::isAscii)
+                        .map(LinearText::lower)
+                        .map(ALL::get);
     }
 
     private static Map<String, Charset> all() {

@@ -71,13 +71,16 @@ final class MimeReader {
     /** Reads the body behind a header, to a delimiter of a multipart around it or to the end of the message. */
     private PartStructure part(HeaderBlock header, MediaType otherwise, int depth) {
         parts++;
+        // Each open multipart has one more part when the budget is spent. Its header is not read.
+        boolean isRead = headerOctets < MOST_HEADER_OCTETS;
+        HeaderBlock fields = isRead ? header : HeaderBlock.at(bytes, header.end(), header.end());
         headerOctets += Math.min(header.end() - header.start(), HeaderBlock.MOST_OCTETS);
         int linesBefore = linesPassed;
-        MediaType type = header.value("Content-Type")
+        MediaType type = fields.value("Content-Type")
                 .map(field -> MediaType.parse(field, otherwise))
-                .orElse(otherwise);
+                .orElse(isRead ? otherwise : MediaType.OCTETS);
         boolean mayNest = depth < DEEPEST && parts < MOST_PARTS && headerOctets < MOST_HEADER_OCTETS;
-        Labels labels = Labels.of(header);
+        Labels labels = Labels.of(fields);
         boolean isEncoded = TransferEncoding.changesOctets(labels.encoding());
         List<PartStructure> children = List.of();
         Optional<Embedded> embedded = Optional.empty();

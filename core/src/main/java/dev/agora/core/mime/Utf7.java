@@ -18,7 +18,7 @@ public final class Utf7 {
 
     /** Whether the name of a charset means UTF-7. */
     public static boolean isNamed(String charset) {
-        return NAMES.contains(LinearText.lower(charset));
+        return DecodedText.isAscii(charset) && NAMES.contains(LinearText.lower(charset));
     }
 
     /** The text with its runs decoded; half a character becomes U+FFFD. */

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * The readable text of a message, with at most {@value #MOST_CHARACTERS} characters of its parts. Pure.
+ * The readable text of a message, with at most {@value #MOST_CHARACTERS} characters of its parts, and as many of their headers. Pure.
  *
  * @param headers all header fields, those of its parts too, each with its name on a line of its own
  */
@@ -64,12 +64,16 @@ public record MessageText(String from, String to, String cc, String bcc, String 
     }
 
     private static void headers(MimePart part, StringBuilder text) {
+        if (text.length() >= MOST_CHARACTERS) {
+            return;
+        }
         for (HeaderField field : part.headerBlock().fields()) {
             text.append(text.isEmpty() ? "" : "\n")
                     .append(field.name())
                     .append(": ")
                     .append(DecodedText.ofHeader(field.value()));
         }
+        text.setLength(Math.min(text.length(), MOST_CHARACTERS));
         part.children().forEach(child -> headers(child, text));
     }
 
@@ -86,16 +90,18 @@ public record MessageText(String from, String to, String cc, String bcc, String 
 
     /** A message within a message may be encoded (RFC 6532 §3.7). Only the outermost is decoded, which bounds the work. */
     private static void texts(MimePart part, StringBuilder text, boolean mayDecode) {
+        if (text.length() >= MOST_CHARACTERS) {
+            return;
+        }
         List<MimePart> children = part.children();
         children.forEach(child -> texts(child, text, mayDecode));
         part.embedded().ifPresent(written -> {
-            boolean decodes = mayDecode
-                    && text.length() < MOST_CHARACTERS
-                    && ENCODINGS.contains(part.structure().labels().encoding());
+            boolean decodes =
+                    mayDecode && ENCODINGS.contains(part.structure().labels().encoding());
             MimePart inner = decodes
                     ? MimePart.of(MessageBytes.of(part.readable(MOST_OCTETS).toByteArray()))
                     : written;
-            text.append(headers(inner)).append('\n');
+            append(headers(inner), text);
             texts(inner, text, mayDecode && !decodes);
         });
         String name = part.structure().fileName();
@@ -107,10 +113,13 @@ public record MessageText(String from, String to, String cc, String bcc, String 
         boolean isText = part.type().isType("TEXT")
                 || (part.type().isType("MESSAGE") && part.embedded().isEmpty());
         if (children.isEmpty() && isText && text.length() < MOST_CHARACTERS) {
-            String own = text(part);
-            text.append(own, 0, Math.min(own.length(), MOST_CHARACTERS - text.length()))
-                    .append('\n');
+            append(text(part), text);
         }
+    }
+
+    private static void append(String more, StringBuilder text) {
+        text.append(more, 0, Math.min(more.length(), MOST_CHARACTERS - text.length()))
+                .append('\n');
     }
 
     private static String text(MimePart part) {

@@ -3,6 +3,7 @@ package dev.agora.core.search;
 import dev.agora.core.model.LinearText;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
 
@@ -17,14 +18,14 @@ public final class Snippet {
     /** The whole text, for a subject; empty when none of the words is in it. */
     public static Optional<String> whole(String subject, List<Words> wanted) {
         String text = LinearText.composed(subject);
-        List<int[]> marks = marks(text, wanted);
+        List<int[]> marks = marks(text, wanted, text.length());
         return marks.isEmpty() ? Optional.empty() : Optional.of(html(text, 0, text.length(), marks));
     }
 
     /** At most {@value #MOST_OCTETS} octets around the first of the words; empty when none is in the text. */
     public static Optional<String> around(String text, List<Words> wanted) {
         String flat = LinearText.composed(text).replaceAll("\\s+", " ").strip();
-        List<int[]> marks = marks(flat, wanted);
+        List<int[]> marks = marks(flat, wanted, MOST_OCTETS);
         if (marks.isEmpty()) {
             return Optional.empty();
         }
@@ -34,7 +35,8 @@ public final class Snippet {
         while (octets(html(flat, start, first, List.of())) > MOST_OCTETS / 2) {
             start++;
         }
-        int end = Math.min(flat.length(), Math.max(start + MOST_CHARACTERS, marks.getFirst()[1]));
+        int end =
+                Math.min(flat.length(), Math.clamp(marks.getFirst()[1], start + MOST_CHARACTERS, start + MOST_OCTETS));
         String html = html(flat, start, end, marks);
         while (octets(html) > MOST_OCTETS && end > start + 1) {
             end = Math.max(start + 1, end - 8);
@@ -47,31 +49,37 @@ public final class Snippet {
         return html.getBytes(StandardCharsets.UTF_8).length;
     }
 
-    /** Where words and phrases stand in a text, ascending and apart from each other. */
-    private static List<int[]> marks(String text, List<Words> wanted) {
-        List<Terms.Term> terms = Terms.of(text);
+    /** Where words and phrases stand in a text, ascending and apart from each other, up to {@code reach} characters behind the first. */
+    private static List<int[]> marks(String text, List<Words> wanted, int reach) {
         List<List<String>> phrases =
                 wanted.stream().flatMap(words -> words.phrases().stream()).toList();
         List<int[]> marks = new ArrayList<>();
-        int at = 0;
-        while (at < terms.size()) {
-            int length = longestAt(terms, at, phrases);
+        int longest = phrases.stream().mapToInt(List::size).max().orElse(0);
+        Iterator<Terms.Term> terms = Terms.stream(text).iterator();
+        List<Terms.Term> ahead = new ArrayList<>();
+        while (true) {
+            while (ahead.size() < longest && terms.hasNext()) {
+                ahead.add(terms.next());
+            }
+            if (ahead.isEmpty() || (!marks.isEmpty() && ahead.getFirst().start() - marks.getFirst()[0] > reach)) {
+                return marks;
+            }
+            int length = longestAtStart(ahead, phrases);
             if (length > 0) {
                 marks.add(new int[] {
-                    terms.get(at).start(), terms.get(at + length - 1).end()
+                    ahead.getFirst().start(), ahead.get(length - 1).end()
                 });
             }
-            at += Math.max(1, length);
+            ahead.subList(0, Math.max(1, length)).clear();
         }
-        return marks;
     }
 
-    private static int longestAt(List<Terms.Term> terms, int at, List<List<String>> phrases) {
+    private static int longestAtStart(List<Terms.Term> terms, List<List<String>> phrases) {
         int longest = 0;
         for (List<String> phrase : phrases) {
-            boolean isHere = at + phrase.size() <= terms.size();
+            boolean isHere = phrase.size() <= terms.size();
             for (int index = 0; isHere && index < phrase.size(); index++) {
-                isHere = terms.get(at + index).text().equals(phrase.get(index));
+                isHere = terms.get(index).text().equals(phrase.get(index));
             }
             longest = isHere ? Math.max(longest, phrase.size()) : longest;
         }

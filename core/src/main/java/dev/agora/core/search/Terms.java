@@ -1,7 +1,7 @@
 package dev.agora.core.search;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Takes text apart into the terms that the index has, see {@link TermStream}. Safe for all threads. */
 final class Terms {
@@ -11,11 +11,14 @@ final class Terms {
     record Term(String text, int start, int end) {}
 
     static List<Term> of(String text) {
-        List<Term> terms = new ArrayList<>();
-        TermStream stream = new TermStream().over(text);
-        while (stream.incrementToken()) {
-            terms.add(new Term(stream.term().utf8ToString(), stream.start(), stream.limit()));
-        }
-        return terms;
+        return stream(text).toList();
+    }
+
+    /** Reads each term when it is asked for. */
+    static Stream<Term> stream(String text) {
+        TermStream terms = new TermStream().over(text);
+        return Stream.generate(() -> terms)
+                .takeWhile(TermStream::incrementToken)
+                .map(at -> new Term(at.term().utf8ToString(), at.start(), at.limit()));
     }
 }

@@ -75,6 +75,24 @@ final class LargePartsTest {
         assertThat(inner.body()).hasToString(header.repeat(28) + "text");
     }
 
+    @Test
+    void givesACommentToOneAddressOnly() {
+        assertThat(read("To: a@b c@d (name)\r\n\r\n").envelope().participants().to())
+                .extracting(address -> address.name().orElse(""))
+                .containsExactly("", "name");
+    }
+
+    @Test
+    void readsNoLabelsBeyondTheBudgetForHeaders() {
+        String part = "--b\r\nContent-ID: <x>\r\nX: " + "a".repeat(HeaderBlock.MOST_OCTETS) + "\r\n\r\nx\r\n";
+
+        MimePart message = read("Content-Type: multipart/mixed; boundary=b\r\n\r\n" + part.repeat(5));
+
+        assertThat(message.children())
+                .extracting(child -> child.structure().labels().id().isPresent())
+                .containsExactly(true, true, true, true, false);
+    }
+
     private static MimePart read(String message) {
         return MimePart.of(MessageBytes.of(message.getBytes(StandardCharsets.ISO_8859_1)));
     }

@@ -113,4 +113,16 @@ final class MessageTextTest {
         assertThat(body("\r\n", "ab ".repeat(MOST_CHARACTERS).getBytes(StandardCharsets.US_ASCII)))
                 .hasSize(MOST_CHARACTERS + 1);
     }
+
+    @Test
+    void readsNoMoreOfAllHeadersThanItsBound() {
+        String fields = ("X: " + "a".repeat(1000) + "\r\n").repeat(600);
+        String parts = ("--b\r\n" + fields + "\r\n" + fields + "\r\n").repeat(3);
+
+        MessageText text = MessageText.of(MessageBytes.of(
+                ("Content-Type: multipart/digest; boundary=b\r\n\r\n" + parts).getBytes(StandardCharsets.US_ASCII)));
+
+        assertThat(text.headers().length()).isEqualTo(MOST_CHARACTERS);
+        assertThat(text.body().length()).isEqualTo(MOST_CHARACTERS + 1);
+    }
 }

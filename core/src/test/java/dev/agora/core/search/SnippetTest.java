@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -16,6 +17,15 @@ final class SnippetTest {
 
         assertThat(Snippet.whole("Ku\u0308ndigung", wanted)).contains("<mark>Kündigung</mark>");
         assertThat(Snippet.around("fu\u0308r Ku\u0308ndigung", wanted)).contains("für <mark>Kündigung</mark>");
+    }
+
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void cutsAPhraseWhoseWordsLieFarApart() {
+        String text = "bob" + "-".repeat(1_000_000) + "example.org";
+
+        assertThat(Snippet.around(text, List.of(new Words(Words.Field.TEXT, "bob@example.org"))))
+                .contains(text.substring(0, 255));
     }
 
     @ParameterizedTest

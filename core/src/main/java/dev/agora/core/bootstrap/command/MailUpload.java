@@ -1,6 +1,7 @@
 package dev.agora.core.bootstrap.command;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.admin.AdminClient;
@@ -11,6 +12,7 @@ import dev.agora.core.bootstrap.terminal.CommandFailure;
 import dev.agora.core.bootstrap.terminal.Environment;
 import dev.agora.core.bootstrap.terminal.Meter;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicLong;
@@ -19,6 +21,9 @@ import java.util.concurrent.atomic.AtomicLong;
 final class MailUpload implements MailSource.Reader {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
     private static final String INBOX = "INBOX";
+
+    /** More than a message can keep, and less than the node reads as one line. In an mbox the sender may have chosen them. */
+    private static final int MOST_FLAG_OCTETS = 40_000;
 
     private final Environment environment;
     private final PartChannel parts;
@@ -137,7 +142,18 @@ final class MailUpload implements MailSource.Reader {
         ObjectNode part = JSON.objectNode().put("source", message.source());
         message.received().ifPresent(received -> part.put("received", received.toEpochMilli()));
         message.mailboxes().forEach(mailbox -> part.withArray("mailboxes").add(place(mailbox)));
-        message.flags().forEach(part.putArray("flags")::add);
+        ArrayNode flags = part.putArray("flags");
+        int octets = 0;
+        for (String flag : message.flags()) {
+            octets += JSON.textNode(flag).toString().getBytes(StandardCharsets.UTF_8).length + 1;
+            if (octets > MOST_FLAG_OCTETS) {
+                leftOut(
+                        message.source(),
+                        "only the last of its " + message.flags().size() + " keywords; the message is stored");
+                break;
+            }
+            flags.add(flag);
+        }
         try {
             parts.begin(part);
         } catch (IOException gone) {

@@ -168,6 +168,16 @@ class MailTransferTest {
     }
 
     @Test
+    void importsAMessageWhoseSenderChoseTooManyKeywords() throws IOException {
+        String keywords = (" a".repeat(400) + "\n").repeat(50);
+        Files.writeString(home.resolve("box"), "From a Mon Jun  1 09:00:00 2026\nX-Keywords:" + keywords + "\nx\n");
+
+        var _ = run("import", BOB, "--mbox", "box");
+
+        assertThat(command.out()).as(command.err()).contains("1 messages stored");
+    }
+
+    @Test
     void reportsNoFaultWhenTheCommandLineLeavesAnImport() throws IOException {
         String request = "{\"command\":\"x:Mail/import\",\"arguments\":{\"address\":\"" + ANN + "\"}}\n";
         String leftOut = "{\"mailboxes\":[\"" + "x".repeat(3000) + "\"]}\n\0\0\0\0";

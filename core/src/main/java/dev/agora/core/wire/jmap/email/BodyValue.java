@@ -3,6 +3,7 @@ package dev.agora.core.wire.jmap.email;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.mime.DecodedText;
 import dev.agora.core.mime.MimePart;
+import dev.agora.core.mime.PartStructure;
 import dev.agora.core.mime.Slice;
 import dev.agora.core.mime.Utf7;
 import dev.agora.core.wire.jmap.call.Json;
@@ -14,6 +15,11 @@ final class BodyValue {
     private static final int MOST_OCTETS = 10_000_000;
 
     private BodyValue() {}
+
+    /** About how much memory {@link #of} needs at once: the octets, and their text twice. */
+    static long workingOctets(PartStructure part) {
+        return 4L * Math.min(part.decodedOctets(), MOST_OCTETS);
+    }
 
     /** The text of a part, of which at most {@code most} octets in UTF-8 are given; 0 for no limit of the client. */
     static ObjectNode of(MimePart part, long most) {

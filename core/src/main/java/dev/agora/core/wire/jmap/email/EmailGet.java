@@ -44,7 +44,7 @@ final class EmailGet {
         var bytes = context.mail().bytes(answer.emails);
         for (EmailObject email : answer.emails) {
             int place = list.size();
-            context.hold(wanted.values().areWanted() ? email.octets() : 0);
+
             ObjectNode json = stored(email, wanted.properties());
             writer.write(
                     content(email, answer.summaries.get(place).map(EncodedSummary::decode), () -> bytes.get(place)),

@@ -22,10 +22,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the properties of messages as JSON (RFC 8621 §4.1.2 to §4.1.4). Confined to its call. */
 final class EmailWriter {
+    private static final int MOST_LANGUAGES = 16;
+
     private final Wanted wanted;
 
     private final CallContext context;
@@ -136,6 +139,7 @@ final class EmailWriter {
                 json.set(property, value(property, part, content));
             }
         }
+        hold(json);
         for (HeaderProperty header : wanted.partHeaders()) {
             set(json, header, content.read(part).headerBlock().fields());
         }
@@ -169,7 +173,11 @@ final class EmailWriter {
             case "language" ->
                 labels.language()
                         .<JsonNode>map(value -> Json.array(
-                                List.of(FieldValue.parse(value).value().split("[\\s,]+")), one -> one))
+                                Stream.of(FieldValue.parse(value).value().split("[\\s,]+", MOST_LANGUAGES + 1))
+                                        .limit(MOST_LANGUAGES)
+                                        .filter(tag -> !tag.isEmpty())
+                                        .toList(),
+                                one -> one))
                         .orElse(NullNode.instance);
             case "location" -> text(labels.location());
             case "headers" -> headers(content.read(part).headerBlock().fields());
@@ -206,7 +214,12 @@ final class EmailWriter {
         ObjectNode values = Json.object();
         for (MessageParts.Part part : parts) {
             if (part.structure().type().isType("TEXT")) {
-                values.set(Integer.toString(part.number()), BodyValue.of(content.read(part), which.most()));
+                long decoding = BodyValue.workingOctets(part.structure());
+                context.hold(decoding);
+                ObjectNode value = BodyValue.of(content.read(part), which.most());
+                context.release(decoding);
+                hold(value);
+                values.set(Integer.toString(part.number()), value);
             }
         }
         return values;

@@ -49,12 +49,7 @@ record Wanted(
             "partId", "blobId", "size", "name", "type", "charset", "disposition", "cid", "language", "location");
 
     /** Which texts are wanted, and how much of each; 0 for all. */
-    record Values(boolean ofText, boolean ofHtml, boolean ofAll, long most) {
-        /** Whether any are. */
-        boolean areWanted() {
-            return ofText || ofHtml || ofAll;
-        }
-    }
+    record Values(boolean ofText, boolean ofHtml, boolean ofAll, long most) {}
 
     /** What a call of {@code Email/get} asks for. */
     static Wanted ofGet(Arguments arguments) {
