@@ -1,6 +1,7 @@
 package dev.agora.core.wire.http;
 
 import dev.agora.core.runtime.Allowance;
+import dev.agora.core.runtime.Room;
 import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.runtime.UncaughtFailures;
 import dev.agora.core.runtime.WallClock;
@@ -22,6 +23,9 @@ final class HttpConnection implements ConnectionHandler, HttpReader.Taker {
 
     /** A head as short as this needs no allowance: whoever wants something small gets it. */
     private static final int FREE_OCTETS = 2048;
+
+    /** What the reader keeps after ordinary requests needs none either. */
+    private static final int FREE_KEPT = 8 * 1024;
 
     /** The reader keeps no more of one request. */
     private static final int MOST_KEPT = 64 * 1024;
@@ -45,6 +49,9 @@ final class HttpConnection implements ConnectionHandler, HttpReader.Taker {
 
     /** The longest request since somebody logged in. The reader's buffers stay as large, so its room stays taken. */
     private long counted = FREE_OCTETS;
+
+    /** After a login, those buffers count for the user. */
+    private Allowance kept = Allowance.UNBOUNDED;
 
     HttpConnection(
             Connection connection,
@@ -89,11 +96,16 @@ final class HttpConnection implements ConnectionHandler, HttpReader.Taker {
         if (exchange == null && deadline == null) {
             expect(HEAD_TIME);
         }
-        if ((exchange == null || !exchange.isKnown()) && !hasRoom(input.remaining())) {
+        if ((exchange == null || exchange.user().isEmpty()) && !hasRoom(input.remaining())) {
             connection.close();
             return;
         }
         open.read(input, this);
+        kept.giveBack();
+        int excess = open.keptOctets() - FREE_KEPT;
+        if (excess > 0 && !kept.take(excess)) {
+            connection.close();
+        }
     }
 
     private boolean hasRoom(int octets) {
@@ -135,7 +147,9 @@ final class HttpConnection implements ConnectionHandler, HttpReader.Taker {
         } catch (RuntimeException fault) {
             fail(begun, fault);
         }
-        if (begun.isKnown()) {
+        if (begun.user().isPresent()) {
+            kept.giveBack();
+            kept = Room.USERS.of(begun.user().get());
             counted = FREE_OCTETS;
             room.giveBack();
         }
@@ -251,6 +265,7 @@ final class HttpConnection implements ConnectionHandler, HttpReader.Taker {
         settle();
         abort();
         room.giveBack();
+        kept.giveBack();
         HttpExchange open = exchange;
         exchange = null;
         if (open != null) {

@@ -12,9 +12,11 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Date;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A request and its answer. An answer that is not ended when the request's body is whole is a stream: it keeps the connection to itself, and whoever began
@@ -36,7 +38,7 @@ public final class HttpExchange {
     private final boolean isOldClient;
     private boolean keepsConnection;
     private boolean isBodyHeldBack;
-    private boolean isKnown;
+    private @Nullable AccountId user;
     private boolean isBegun;
     private boolean isEnded;
     private boolean isChunked;
@@ -61,12 +63,13 @@ public final class HttpExchange {
 
     /** Whoever asks has logged in. */
     public void loggedIn(AccountId account) {
-        isKnown = true;
+        user = account;
         connection.loggedIn(account);
     }
 
-    boolean isKnown() {
-        return isKnown;
+    /** Who has logged in; empty while nobody has. */
+    Optional<AccountId> user() {
+        return Optional.ofNullable(user);
     }
 
     /** Where the client is. */

@@ -1,6 +1,8 @@
 package dev.agora.core.wire.http;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.DecoderResult;
 import io.netty.handler.codec.TooLongFrameException;
@@ -40,13 +42,14 @@ final class HttpReader implements AutoCloseable {
     private static final int PIECE_OCTETS = 64 * 1024;
     private static final Pattern ABSOLUTE_FORM = Pattern.compile("(?i)https?://([^/?#@]+)(/.*)");
 
-    private final EmbeddedChannel decoder = new EmbeddedChannel(new Decoder(new HttpDecoderConfig()
+    private final Decoder parser = new Decoder(new HttpDecoderConfig()
             .setMaxInitialLineLength(LONGEST_LINE)
             .setMaxHeaderSize(MOST_HEADER_OCTETS)
             .setMaxChunkSize(PIECE_OCTETS)
             .setStrictLineParsing(true)
             .setUseRfc9112TransferEncoding(true)
-            .setAllowDuplicateContentLengths(false)));
+            .setAllowDuplicateContentLengths(false));
+    private final EmbeddedChannel decoder = new EmbeddedChannel(parser);
 
     /** Receives the head and the body of each request. */
     interface Taker {
@@ -134,22 +137,46 @@ final class HttpReader implements AutoCloseable {
         taker.head(new HttpRequest(head.method().name(), target.rawPath(), query, fields), isOldClient);
     }
 
+    /** About how much memory the longest head so far and the unread bytes hold. Netty's buffer for lines grows by doubling, and never shrinks. */
+    int keptOctets() {
+        return 3 * parser.longest + parser.unreadOctets();
+    }
+
     @Override
     public void close() {
         decoder.finishAndReleaseAll();
     }
 
-    /** Counts the fields of each request, with those of its trailer. */
+    /** Counts the fields of each request and their octets, with those of its trailer. */
     private static final class Decoder extends HttpRequestDecoder {
         private int fields;
+        private int octets;
+        private int longest;
 
         Decoder(HttpDecoderConfig config) {
             super(config);
         }
 
+        int unreadOctets() {
+            return internalBuffer().capacity();
+        }
+
+        @Override
+        protected void decode(ChannelHandlerContext context, ByteBuf input, List<Object> decoded) throws Exception {
+            int before = input.readableBytes();
+            super.decode(context, input, decoded);
+            int body = !decoded.isEmpty() && decoded.getLast() instanceof HttpContent piece
+                    ? piece.content().readableBytes()
+                    : 0;
+            octets = Math.min(LONGEST_LINE + MOST_HEADER_OCTETS, octets + before - input.readableBytes() - body);
+            longest = Math.max(longest, octets);
+            octets = body > 0 ? 0 : octets; // The lines between chunks do not add up.
+        }
+
         @Override
         protected HttpMessage createMessage(String[] firstLine) throws Exception {
             fields = 0;
+            octets = 0;
             return super.createMessage(firstLine);
         }
 

@@ -13,10 +13,8 @@ import io.netty.handler.codec.http.websocketx.PingWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.PongWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.TextWebSocketFrame;
 import io.netty.handler.codec.http.websocketx.Utf8FrameValidator;
-import io.netty.handler.codec.http.websocketx.WebSocket13FrameDecoder;
 import io.netty.handler.codec.http.websocketx.WebSocket13FrameEncoder;
 import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
-import io.netty.handler.codec.http.websocketx.WebSocketDecoderConfig;
 import io.netty.handler.codec.http.websocketx.WebSocketFrame;
 import io.netty.handler.codec.http.websocketx.WebSocketFrameAggregator;
 import io.netty.util.ReferenceCountUtil;
@@ -47,6 +45,7 @@ public final class WebSocket {
     private final HttpExchange exchange;
     private final Allowance room;
     private final Taker taker;
+    private final FrameDecoder decoder;
     private final EmbeddedChannel codec;
 
     /** Receives the client's text messages. */
@@ -62,14 +61,10 @@ public final class WebSocket {
         this.exchange = exchange;
         this.room = room;
         this.taker = taker;
-        WebSocketDecoderConfig strict = WebSocketDecoderConfig.newBuilder()
-                .maxFramePayloadLength(mostOctets)
-                .expectMaskedFrames(true)
-                .allowExtensions(false)
-                .build();
+        this.decoder = new FrameDecoder(mostOctets);
         this.codec = new EmbeddedChannel(
                 new WebSocket13FrameEncoder(false),
-                new WebSocket13FrameDecoder(strict),
+                decoder,
                 new Utf8FrameValidator(),
                 new WebSocketFrameAggregator(mostOctets) {
                     @Override
@@ -191,6 +186,10 @@ public final class WebSocket {
             case TextWebSocketFrame text -> {
                 taker.text(ByteBufUtil.getBytes(text.content()));
                 room.giveBack();
+                int unread = decoder.shrink(codec);
+                if (unread > 0 && !room.take(unread)) {
+                    close(WebSocketCloseStatus.TRY_AGAIN_LATER);
+                }
             }
             case PingWebSocketFrame ping -> {
                 passed(ping);

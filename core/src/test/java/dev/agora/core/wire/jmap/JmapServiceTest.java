@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.agora.core.runtime.Room;
 import dev.agora.core.wire.jmap.call.Json;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -17,9 +18,11 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -302,5 +305,22 @@ final class JmapServiceTest extends OnJmapNode {
             assertThat(next(lines, "event: ")).isEqualTo("ping");
             assertThat(next(lines, "data: ")).isEqualTo("{\"interval\":1}");
         }
+    }
+
+    @Test
+    void countsWhatALongHeadLeavesBehindForItsUser() throws IOException {
+        var _ = node.send(
+                node.request("/jmap/session").header("X-Long", "a".repeat(20_000)),
+                HttpResponse.BodyHandlers.discarding());
+
+        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> Room.USERS.taken() > 50_000);
+    }
+
+    @Test
+    void namesOnlyTheFirstLanguagesOfAPart() throws IOException {
+        node.node.fill(node.account, 1, _ -> "Content-Language: " + "a,".repeat(1000) + "\r\n\r\nx");
+
+        assertThat(node.call("Email/get", "{'ids':null}").at("/list/0/textBody/0/language"))
+                .hasSize(16);
     }
 }
