@@ -169,7 +169,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
     private void bring(AccountId account, Position wanted, CompletableFuture<Void> ready) {
         try {
             WordIndex open = open();
-            if (wanted.isAfter(open.position(account)) && !readPortion(open, account).isLast) {
+            if (wanted.isAfter(complete.getOrDefault(account, Position.NONE)) && !readPortion(open, account).isLast) {
                 lane.execute(() -> bring(account, wanted, ready));
                 return;
             }

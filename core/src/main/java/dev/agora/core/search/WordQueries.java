@@ -66,7 +66,9 @@ final class WordQueries {
             case HEADERS -> {
                 // The index does not know in which order they are.
                 BooleanQuery.Builder each = new BooleanQuery.Builder();
-                terms.forEach(term -> each.add(new TermQuery(new Term(field.name(), term)), Occur.FILTER));
+                terms.stream()
+                        .limit(MOST_TERMS)
+                        .forEach(term -> each.add(new TermQuery(new Term(field.name(), term)), Occur.FILTER));
                 yield each.build();
             }
             case FROM, TO, CC, BCC, SUBJECT, BODY ->
