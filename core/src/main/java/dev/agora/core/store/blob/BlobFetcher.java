@@ -18,9 +18,11 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -30,6 +32,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +50,9 @@ final class BlobFetcher {
     /** An upload that is under way to this node usually comes first. */
     private static final int FIRST_PAUSE_MILLIS = 500;
 
-    private static final int MOST_FETCHES = 2;
+    /** Fetches that nobody waits for. As many again are kept for readers. */
+    private static final int MOST_UNASKED = 2;
+
     private static final int MOST_WAITS = 10;
     /** One try may fail because a node restarts. */
     private static final int FAILURES_TO_TELL = 3;
@@ -60,7 +65,12 @@ final class BlobFetcher {
     private final BlobSettings settings;
     private final ExecutorService threads;
     private final Lane lane;
-    private final Semaphore fetches = new Semaphore(MOST_FETCHES, true);
+    private final Semaphore fetches = new Semaphore(2 * MOST_UNASKED, true);
+
+    /** Blobs whose next try is due and that nobody waits for. Confined to the lane, as is the number of their tries under way. */
+    private final SequencedSet<Missing> due = new LinkedHashSet<>();
+
+    private int unasked;
     private final Map<BlobId, Missing> missing = new ConcurrentHashMap<>();
 
     /** Damaged blobs that the others were asked for in vain: not each reader is to wait for that again. */
@@ -108,11 +118,24 @@ final class BlobFetcher {
     /** Waits for a blob that is missing, and has it fetched at once; whether it is here. The limit counts silence, and ten times it is the end. */
     boolean await(LargeBlob blob, Duration limit) {
         Missing wanted = want(blob);
-        attempt(wanted);
+        wanted.readers.incrementAndGet();
+        try {
+            // What all were asked for in vain gets one try: an index or an export would wait for each such blob.
+            CompletableFuture<Void> tried = new CompletableFuture<>();
+            boolean isLast = wanted.isUnobtainable();
+            var _ = attempt(wanted, () -> tried.complete(null));
+            awaitWhileItComes(wanted, isLast ? CompletableFuture.anyOf(tried, wanted.arrived) : wanted.arrived, limit);
+        } finally {
+            wanted.readers.decrementAndGet();
+        }
+        return files.has(blob.blob(), blob.octets());
+    }
+
+    private static void awaitWhileItComes(Missing wanted, CompletableFuture<?> end, Duration limit) {
         for (int round = 0; round < MOST_WAITS; round++) {
             long before = wanted.copied.get();
             try {
-                wanted.arrived.get(limit.toNanos(), TimeUnit.NANOSECONDS);
+                end.get(limit.toNanos(), TimeUnit.NANOSECONDS);
                 break; // Also when no row names it any more.
             } catch (TimeoutException | ExecutionException late) {
                 if (wanted.copied.get() == before) {
@@ -120,20 +143,41 @@ final class BlobFetcher {
                 }
             } catch (InterruptedException interrupted) {
                 Thread.currentThread().interrupt();
-                return false;
+                return;
             }
         }
-        return files.has(blob.blob(), blob.octets());
     }
 
     private void later(Missing wanted, int millis) {
-        wanted.plan(() -> lane.after(Duration.ofMillis(millis), () -> attempt(wanted)));
+        wanted.plan(() -> lane.after(Duration.ofMillis(millis), () -> becomesDue(wanted)));
     }
 
-    /** Begins a try unless one runs. */
-    private void attempt(Missing wanted) {
+    private void becomesDue(Missing wanted) {
+        if (wanted.readers.get() > 0) {
+            var _ = attempt(wanted, () -> {});
+        } else {
+            due.add(wanted);
+            attemptDue();
+        }
+    }
+
+    private void attemptDue() {
+        while (unasked < MOST_UNASKED && !due.isEmpty()) {
+            if (attempt(due.removeFirst(), () -> lane.execute(this::unaskedEnded))) {
+                unasked++;
+            }
+        }
+    }
+
+    private void unaskedEnded() {
+        unasked--;
+        attemptDue();
+    }
+
+    /** Begins a try, and runs {@code after} behind it; false when one runs already. */
+    private boolean attempt(Missing wanted, Runnable after) {
         if (!wanted.begin()) {
-            return;
+            return false;
         }
         try {
             threads.execute(() -> {
@@ -146,11 +190,13 @@ final class BlobFetcher {
                 } finally {
                     wanted.end();
                     ended(wanted, isOver, isComing);
+                    after.run();
                 }
             });
         } catch (RejectedExecutionException closed) {
             log.debug("blob {} is not fetched, the node stops", wanted.blob.blob());
         }
+        return true;
     }
 
     /** Whether another node sends the blob at the moment: more of it has come since the last try. */
@@ -327,6 +373,7 @@ final class BlobFetcher {
     static final class Missing {
         private final LargeBlob blob;
         private final CompletableFuture<Boolean> arrived = new CompletableFuture<>();
+        private final AtomicInteger readers = new AtomicInteger();
         /** Chunks that came, of all tries. */
         private final AtomicLong copied = new AtomicLong();
 

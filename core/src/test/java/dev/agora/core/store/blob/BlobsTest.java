@@ -150,6 +150,22 @@ class BlobsTest {
     }
 
     @Test
+    void servesAReaderBeforeTheBlobsThatNobodyWaitsFor() throws IOException {
+        List<LargeBlob> all = new ArrayList<>();
+        for (int size = 1024; size < 1124; size++) {
+            all.add(blob(new byte[size]));
+            nodes.get(0).files.place(directory.resolve("content"), all.getLast().blob());
+        }
+        wire.eachKibibyte = Duration.ofMillis(200);
+        Node late = nodes.get(2);
+        all.forEach(late::name);
+        await().atMost(PATIENCE).until(() -> late.files.has(all.get(10).blob(), 1034));
+
+        assertThat(late.blobs.open(all.getLast())).isPresent();
+        assertThat(late.files.path(all.get(90).blob())).doesNotExist();
+    }
+
+    @Test
     void fetchesAFileThatWasLostAndNeverTakesADamagedOne() throws IOException {
         assertThat(nodes.get(0).keep(bytes)).isTrue();
         LargeBlob blob = blob(bytes);
