@@ -116,6 +116,10 @@ final class TopicSetup {
         String retention = Long.toString(asked.retention().toMillis());
         NewTopic created = new NewTopic(topic, Optional.of(asked.partitions()), copies)
                 .configs(Map.of(
+                        // So the limit counts unpacked bytes: a small record could otherwise fill the heaps of all
+                        // nodes.
+                        "compression.type",
+                        "uncompressed",
                         "cleanup.policy",
                         "delete",
                         "retention.ms",

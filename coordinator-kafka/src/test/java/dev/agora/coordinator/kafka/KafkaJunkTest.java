@@ -1,6 +1,7 @@
 package dev.agora.coordinator.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.agora.coordinator.kafka.TestNodes.Node;
@@ -35,5 +36,19 @@ class KafkaJunkTest {
         }
         await().atMost(TestNodes.PATIENCE).until(() -> one.taken().contains(after));
         assertThat(List.copyOf(one.taken())).containsExactly(Payload.EMPTY, after);
+    }
+
+    @Test
+    void makesATopicThatRefusesWhatIsHugeOnceUnpacked() throws Exception {
+        nodes.started(1, Map.of("brokers", broker.plain())).awaitUp();
+        Map<String, Object> packing =
+                Map.of("bootstrap.servers", broker.plain(), "compression.type", "gzip", "max.request.size", 30 << 20);
+
+        try (KafkaProducer<byte[], byte[]> stranger =
+                new KafkaProducer<>(packing, new ByteArraySerializer(), new ByteArraySerializer())) {
+            assertThatThrownBy(() -> stranger.send(new ProducerRecord<>(nodes.topic(), new byte[20 << 20]))
+                            .get())
+                    .hasMessageContaining("larger than the max message size");
+        }
     }
 }
