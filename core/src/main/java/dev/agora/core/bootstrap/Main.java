@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import picocli.CommandLine;
@@ -29,6 +30,7 @@ public final class Main {
 
     /** Runs the command of this process and ends it; {@code more} are subcommands of other modules, annotated for picocli. */
     public static void execute(String[] args, Object... more) {
+        Locale.setDefault(Locale.ROOT); // Some locales would format keys and DNS records with other digits.
         Environment environment = Environment.ofProcess();
         String[] arguments = HiddenArguments.restore(args, environment.variables());
         System.exit(run(arguments, environment, Main::start, more));

@@ -37,6 +37,7 @@ import org.apache.hc.core5.http.HttpHeaders;
 import org.apache.hc.core5.http.config.Http1Config;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.io.CloseMode;
+import org.apache.hc.core5.util.TimeValue;
 import org.apache.hc.core5.util.Timeout;
 
 /** Posts one message to a push service (RFC 8030), encrypted when the client gave keys, and signed by the cluster (RFC 8292). Safe for all threads; blocks. */
@@ -88,6 +89,8 @@ public final class PushClient implements AutoCloseable {
         }
         this.client = HttpClients.custom()
                 .setConnectionManager(connections.build())
+                // Else the pool would remember each host for ever.
+                .evictIdleConnections(TimeValue.ofSeconds(30))
                 .disableRedirectHandling()
                 .disableAutomaticRetries()
                 .disableCookieManagement()

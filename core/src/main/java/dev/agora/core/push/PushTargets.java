@@ -56,7 +56,16 @@ final class PushTargets extends SystemDefaultDnsResolver {
     boolean isOpen(InetAddress given) {
         InetAddress address = unmapped(given);
         return allowed.contains(address)
-                || (!PRIVATE.contains(address) && !members.get().contains(address.getHostAddress()));
+                || (!PRIVATE.contains(address) && members.get().stream().noneMatch(member -> isAt(member, address)));
+    }
+
+    /** A member may have a name, and IPv6 addresses have many spellings. */
+    private static boolean isAt(String member, InetAddress address) {
+        try {
+            return List.of(InetAddress.getAllByName(member)).contains(address);
+        } catch (UnknownHostException gone) {
+            return false;
+        }
     }
 
     /** An AAAA record can give an IPv4 address in the form of IPv6, and a connection then goes to that address (RFC 4291 §2.5.5.2). */

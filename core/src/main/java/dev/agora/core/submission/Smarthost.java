@@ -53,6 +53,9 @@ public final class Smarthost implements Outgoing {
                 return sent;
             });
         } catch (IOException broken) {
+            if (client.getReplyCode() == SMTPReply.SERVICE_NOT_AVAILABLE) {
+                return talk.refusal(); // The library throws at this reply.
+            }
             String text = "the smarthost " + host + " does not answer: " + broken.getMessage();
             log.warn("mail of {} was not sent: {}", letter.sender(), text);
             return talk.isGiven ? new Sent.Unknown(text) : new Sent.Unavailable(text);

@@ -17,15 +17,28 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A user chooses where a node posts to, but not among what only the node can reach. */
 class PushTargetsTest {
     private static final PushTargets TARGETS =
-            new PushTargets(AddressRanges.parse(List.of("10.1.0.0/16")), () -> Set.of("198.51.100.7"));
+            new PushTargets(AddressRanges.parse(List.of("10.1.0.0/16")), () -> Set.of("198.51.100.7", "2001:db8::7"));
 
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "127.0.0.1", "0.0.0.0", "10.0.0.1", "172.20.1.1", "192.168.1.1", "169.254.169.254", "100.64.0.1",
-                        "224.0.0.1",
-                "198.51.100.7", "::1", "::", "fe80::1", "fc00::1", "::ffff:127.0.0.1", "64:ff9b::7f00:1",
-                        "2002:7f00:1::"
+                "127.0.0.1",
+                "0.0.0.0",
+                "10.0.0.1",
+                "172.20.1.1",
+                "192.168.1.1",
+                "169.254.169.254",
+                "100.64.0.1",
+                "224.0.0.1",
+                "198.51.100.7",
+                "::1",
+                "::",
+                "fe80::1",
+                "fc00::1",
+                "::ffff:127.0.0.1",
+                "64:ff9b::7f00:1",
+                "2002:7f00:1::",
+                "2001:db8::7"
             })
     void refusesPrivateAddressesAndThoseOfTheCluster(String address) throws UnknownHostException {
         assertThat(TARGETS.isOpen(InetAddress.getByName(address))).isFalse();

@@ -171,10 +171,11 @@ class SmarthostTest {
         all.add(send(letter("bob@example.com"), Map.of(".", "452 full")));
         all.add(send(letter("bob@example.com"), Map.of("MAIL", "")));
         all.add(send(letter("bob@example.com"), Map.of(".", "")));
+        all.add(send(letter("bob@example.com"), Map.of(".", "421 busy")));
 
         assertThat(all)
                 .extracting(sent -> sent.getClass().getSimpleName())
-                .containsExactly("Unavailable", "Refused", "Unavailable", "Unavailable", "Unknown");
+                .containsExactly("Unavailable", "Refused", "Unavailable", "Unavailable", "Unknown", "Unavailable");
         assertThat(all.getFirst().toString()).contains("451 greylisted");
     }
 

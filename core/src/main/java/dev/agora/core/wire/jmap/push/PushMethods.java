@@ -45,6 +45,7 @@ import java.util.Set;
 public final class PushMethods {
     private static final Duration LONGEST = ObjectKind.LIFE;
     private static final int POINT_BYTES = 65;
+    private static final int LONGEST_HOST = 253;
     private static final String URL = "url";
     private static final String KEYS = "keys";
     private static final String DEVICE = "deviceClientId";
@@ -230,7 +231,8 @@ public final class PushMethods {
     private static String url(String url) {
         try {
             URI place = URI.create(url);
-            if ("https".equals(place.getScheme()) && place.getHost() != null && place.getRawUserInfo() == null) {
+            boolean hasHost = place.getHost() != null && place.getHost().length() <= LONGEST_HOST;
+            if ("https".equals(place.getScheme()) && hasHost && place.getRawUserInfo() == null) {
                 return url;
             }
         } catch (IllegalArgumentException none) {
