@@ -191,7 +191,7 @@ public final class NodeAssembly {
             if (!failed.isDamaged()) {
                 throw failed;
             }
-            Path aside = SetAside.damagedStore(directory.path(), clock);
+            Path aside = SetAside.damaged(directory.path(), path, clock.instant());
             log.warn(
                     "{}: it is kept in {} and built again from this node's log and snapshot",
                     failed.getMessage(),

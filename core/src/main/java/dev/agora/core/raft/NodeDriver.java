@@ -206,9 +206,10 @@ final class NodeDriver implements Joining.Hears {
         decide(view, true);
     }
 
-    /** An answer spares the node that starts a heartbeat of waiting. */
+    /** An answer spares the node that starts a heartbeat of waiting. A fork must not wait either. */
     private void heard() {
-        if (!replica.isRunning() && !stopping && !setAside.isDone()) {
+        boolean isUrgent = !replica.isRunning() || standings.recent().stream().anyMatch(Resolver.Heard::isForked);
+        if (isUrgent && !stopping && !setAside.isDone()) {
             decide(membership.view(), false);
         }
     }
@@ -326,6 +327,10 @@ final class NodeDriver implements Joining.Hears {
         return open();
     }
 
+    long highestEpoch() {
+        return Math.max(directory.identity().epoch(), standings.highestEpoch());
+    }
+
     /** What the nodes in sight say of their replicas, this one first. */
     List<Standing> standings() {
         lane.requireOwner();
@@ -362,7 +367,8 @@ final class NodeDriver implements Joining.Hears {
             }
         } else if (directory.identity().cluster().isPresent()) {
             waits("waits for a member of cluster "
-                    + directory.identity().cluster().get());
+                    + directory.identity().cluster().get()
+                    + "; if none has data any more, see 'aside/' in docs/disks-and-recovery.md");
         } else if (settings.replica() == ReplicaKind.VOTER) {
             formation.beat(view).ifPresent(this::waits);
         } else {

@@ -7,6 +7,7 @@ import dev.agora.core.model.NodeId;
 import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.raft.directory.ClusterEpoch;
 import dev.agora.core.raft.directory.DataDirectory;
+import dev.agora.core.raft.directory.DataLoss;
 import dev.agora.core.raft.formation.Founder;
 import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.raft.log.RatisGroup;
@@ -263,9 +264,9 @@ public final class RaftNode implements AutoCloseable {
         return progress.slowDisk();
     }
 
-    /** Why this node builds its replica anew, with the remedy; empty once it has joined, and when it lost nothing. */
-    public Optional<String> dataLoss() {
-        return directory.loss().words();
+    /** Why this node builds its replica anew, and whether its former one waits for the import. */
+    public DataLoss dataLoss() {
+        return directory.loss();
     }
 
     /** Where it listens, with the port that was chosen when the settings said 0. */

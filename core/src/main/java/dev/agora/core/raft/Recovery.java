@@ -125,6 +125,7 @@ public final class Recovery {
         if (isLed(self)) {
             return "its cluster has a leader";
         }
-        return driver.beginEpoch(Standing.nextEpoch(self.epoch(), founder.node())) ? "" : "its log says why";
+        // A replica gives way only to a higher epoch than its own.
+        return driver.beginEpoch(Standing.nextEpoch(driver.highestEpoch(), founder.node())) ? "" : "its log says why";
     }
 }

@@ -308,7 +308,10 @@ final class Replica {
                     .filter(known -> !PeerNames.peerId(founder).equals(self))
                     .ifPresent(known -> others.putIfAbsent(founder.data(), known));
         }
-        mark.raise(division.getRaftLog().getFlushIndex(), view.self().boot(), others);
+        boolean isLogged = division.getRaftConf().getLogEntryIndex() >= 0; // Not before an epoch has elected.
+        LogMark.Voters voters =
+                new LogMark.Voters(directory.identity().epoch(), isLogged ? voters(division) : List.of());
+        mark.raise(division.getRaftLog().getFlushIndex(), view.self().boot(), others, voters);
         RaftMeta.mendMembers(division, ratis.status().appliedIndex());
     }
 }

@@ -51,14 +51,16 @@ final class StandingRecords {
                 .forEach(run -> record.addRuns(RunRecord.newBuilder()
                         .setFirstIndex(run.firstIndex())
                         .setEpoch(run.epoch())
-                        .setTerm(run.term())));
+                        .setTerm(run.term())
+                        .setDigest(run.digest())));
         return record.build();
     }
 
     static History read(HistoryRecord record) {
         return new History(
                 record.getRunsList().stream()
-                        .map(run -> new History.Run(run.getFirstIndex(), run.getEpoch(), run.getTerm()))
+                        .map(run ->
+                                new History.Run(run.getFirstIndex(), run.getEpoch(), run.getTerm(), run.getDigest()))
                         .toList(),
                 record.getLastIndex());
     }

@@ -50,6 +50,8 @@ final class Standings {
     private final Map<NodeId, Answer> answers = new HashMap<>();
     private final Set<NodeId> asked = new HashSet<>();
 
+    private long highestEpoch;
+
     private record Answer(Heard heard, boolean isDamaged, long askedNanos, long atNanos) {}
 
     Standings(Replica replica, LogApplier applier, LogMark mark, DataDirectory directory, Surroundings around) {
@@ -74,10 +76,12 @@ final class Standings {
     }
 
     private StandingAnswer answer(StandingRequest request) {
+        History theirs = StandingRecords.read(request.getHistory());
         StandingAnswer.Builder answer = StandingAnswer.newBuilder()
                 .setStanding(StandingRecords.write(replica.standing()))
                 .setDamaged(applier.damage().isPresent())
-                .setCommon(applier.history().common(StandingRecords.read(request.getHistory())));
+                .setForked(applier.history().fork(theirs).isPresent())
+                .setCommon(applier.history().common(theirs));
         mark.seen(Records.data(request.getData()))
                 .ifPresent(seen -> answer.setSeen(PeerMarkRecord.newBuilder()
                         .setData(request.getData())
@@ -116,10 +120,12 @@ final class Standings {
     private void note(NodeId node, byte[] bytes, long askedNanos) {
         try {
             StandingAnswer answer = StandingAnswer.parseFrom(bytes);
+            highestEpoch = Math.max(highestEpoch, answer.getStanding().getEpoch());
             answers.put(
                     node,
                     new Answer(
-                            new Heard(StandingRecords.read(answer.getStanding()), answer.getCommon()),
+                            new Heard(
+                                    StandingRecords.read(answer.getStanding()), answer.getCommon(), answer.getForked()),
                             answer.getDamaged(),
                             askedNanos,
                             ticker.nanos()));
@@ -133,6 +139,11 @@ final class Standings {
         } catch (InvalidProtocolBufferException | IllegalArgumentException garbage) {
             log.warn("node {} gave an unreadable answer to {}", node, METHOD, garbage);
         }
+    }
+
+    /** The highest epoch that another node has named since the start. */
+    long highestEpoch() {
+        return highestEpoch;
     }
 
     /** Whether nodes were asked and none has answered yet. */

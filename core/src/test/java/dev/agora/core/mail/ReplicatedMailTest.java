@@ -278,6 +278,7 @@ class ReplicatedMailTest {
         assertThat(done(mail.create(ann, "new", Optional.empty())).id().value()).isGreaterThan(1_000_000);
         List<StoredEmail> emails = node.store.read(reads -> reads.messages(ann).from(new EmailId(1), 2));
         assertThat(emails).map(StoredEmail::id).containsExactly(new EmailId(1_000_501));
+        assertThat(done(accounts.add("bob@example.org", "secret")).value()).isEqualTo(1_000_502);
     }
 
     @Test

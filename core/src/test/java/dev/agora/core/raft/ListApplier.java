@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -54,8 +55,8 @@ final class ListApplier implements LogApplier {
                     .filter(text -> !text.isEmpty())
                     .mapToLong(Long::parseLong)
                     .toArray();
-            for (int i = 0; i < numbers.length; i += 3) {
-                runs.add(new History.Run(numbers[i], numbers[i + 1], numbers[i + 2]));
+            for (int i = 0; i < numbers.length; i += 4) {
+                runs.add(new History.Run(numbers[i], numbers[i + 1], numbers[i + 2], numbers[i + 3]));
             }
             entries.clear();
             entries.addAll(lines.subList(2, lines.size()));
@@ -66,7 +67,7 @@ final class ListApplier implements LogApplier {
     private void store(Path target) {
         try {
             String told = runs.stream()
-                    .map(run -> run.firstIndex() + " " + run.epoch() + " " + run.term())
+                    .map(run -> run.firstIndex() + " " + run.epoch() + " " + run.term() + " " + run.digest())
                     .collect(Collectors.joining(" "));
             List<String> lines = new ArrayList<>(List.of(last.term() + " " + last.index() + " " + epoch, told));
             lines.addAll(entries);
@@ -133,13 +134,12 @@ final class ListApplier implements LogApplier {
         store(file);
     }
 
-    private void reach(AppliedEntry at) {
+    private void reach(AppliedEntry at, long digest) {
+        List<History.Run> longer =
+                history().with(at.index(), epoch, at.term(), () -> digest).runs();
+        runs.clear();
+        runs.addAll(longer);
         last = at;
-        if (runs.isEmpty()
-                || runs.getLast().term() != at.term()
-                || runs.getLast().epoch() != epoch) {
-            runs.add(new History.Run(at.index(), epoch, at.term()));
-        }
     }
 
     @Override
@@ -150,7 +150,7 @@ final class ListApplier implements LogApplier {
 
     private synchronized byte[] append(AppliedEntry at, byte[] entry) {
         entries.add(new String(entry, StandardCharsets.UTF_8));
-        reach(at);
+        reach(at, Arrays.hashCode(entry));
         store(file);
         published = List.copyOf(entries);
         return ByteBuffer.allocate(4).putInt(entries.size()).array();
@@ -158,7 +158,7 @@ final class ListApplier implements LogApplier {
 
     @Override
     public synchronized void skip(AppliedEntry at) {
-        reach(at);
+        reach(at, History.NO_DIGEST);
         store(file);
     }
 
@@ -181,11 +181,15 @@ final class ListApplier implements LogApplier {
     }
 
     @Override
-    public synchronized void install(Path directory) throws IOException {
+    public synchronized boolean install(Path directory) throws IOException {
         for (int number = 0; number < furtherFiles; number++) {
             assertThat(directory.resolve("table" + number)).hasContent(tableContent(number));
         }
+        if (history().hasMoreThan(new ListApplier(directory.resolve("list")).history())) {
+            return false;
+        }
         Files.copy(directory.resolve("list"), file, StandardCopyOption.REPLACE_EXISTING);
         load();
+        return true;
     }
 }

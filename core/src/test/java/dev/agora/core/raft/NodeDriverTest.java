@@ -18,6 +18,7 @@ import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.raft.directory.Identity;
 import dev.agora.core.raft.directory.LogMark;
 import dev.agora.core.raft.formation.Founding;
+import dev.agora.core.raft.log.LogApplier;
 import dev.agora.core.raft.log.Machines;
 import dev.agora.core.raft.log.RatisGroup;
 import dev.agora.core.raft.log.RatisLog;
@@ -184,7 +185,10 @@ class NodeDriverTest {
         try (DataDirectory directory = DataDirectory.open(home.resolve("n1"), Optional.empty(), new NodeId(1), RANDOM);
                 Lane lane = new Lane("raft-1")) {
             Identity identity = directory.change(empty -> empty.alone(new ClusterEpoch(RANDOM.clusterId(), 0)));
-            LogMark.open(directory.path(), identity.data()).raise(100, RANDOM.bootId(), Map.of());
+            LogMark.open(directory.path(), identity.data())
+                    .raise(100, RANDOM.bootId(), Map.of(), LogMark.Voters.UNKNOWN);
+            new ListApplier(Files.createDirectories(home.resolve("store")).resolve("list"))
+                    .skip(new LogApplier.AppliedEntry(1, 1));
             NodeDriver driver = driver(directory, lane);
             driver.stops();
 

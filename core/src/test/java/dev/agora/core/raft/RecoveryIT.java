@@ -10,6 +10,7 @@ import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.raft.formation.Founder;
 import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.raft.recovery.Standing;
+import dev.agora.core.runtime.DurableFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -252,18 +253,64 @@ class RecoveryIT {
             cluster.awaitEntries("one");
             cluster.stop(2);
             cluster.stop(3);
-            await().atMost(LONG).until(() -> cluster.leader().isEmpty());
-
-            Objects.requireNonNull(cluster.running().get(new NodeId(1)))
-                    .node()
-                    .recovery()
-                    .choose(new NodeId(1));
+            choose(cluster, 1);
 
             cluster.commit("two");
             cluster.start(3, "n3", SEEDS);
             cluster.awaitEntries("one", "two");
             awaitVoters(cluster, 2);
         }
+    }
+
+    @Test
+    void prefersAChosenReplicaThatMissedAnEarlierRecovery() throws Exception {
+        try (TestCluster cluster = three()) {
+            cluster.commit("one");
+            cluster.awaitEntries("one");
+            cluster.stop(1);
+            cluster.stop(2);
+            choose(cluster, 3);
+            cluster.start(2, "n2", SEEDS);
+            awaitVoters(cluster, 2);
+            cluster.commit("two");
+            cluster.stop(2);
+            await().atMost(LONG).until(() -> cluster.leader().isEmpty());
+            cluster.start(1, "n1", SEEDS);
+            await().atMost(LONG).until(() -> standings(cluster, 1).size() == 2);
+
+            choose(cluster, 1);
+
+            cluster.commit("three");
+            awaitVoters(cluster, 2);
+            cluster.awaitEntries("one", "three");
+        }
+    }
+
+    @Test
+    void copiesTheStateOfANewEpochWhenItsLogWasRemoved() throws IOException {
+        try (TestCluster cluster = new TestCluster(home, 1000)) {
+            cluster.start(1, "n1", SEEDS);
+            cluster.start(2, "n2", SEEDS);
+            cluster.commit("one");
+            cluster.awaitEntries("one");
+            awaitVoters(cluster, 2);
+            cluster.stop(2);
+            DurableFiles.deleteTree(home.resolve("n2/raft"));
+
+            cluster.start(2, "n2", SEEDS);
+
+            cluster.commit("two");
+            awaitVoters(cluster, 2);
+            cluster.awaitEntries("one", "two");
+            assertThat(node(cluster, 2).applier().epoch()).isPositive();
+        }
+    }
+
+    /** The choice is refused while any node still knows a leader. */
+    private static void choose(TestCluster cluster, int id) {
+        await().atMost(LONG)
+                .ignoreException(IOException.class)
+                .untilAsserted(() -> node(cluster, id).node().recovery().choose(new NodeId(id)));
     }
 
     private TestCluster three() throws IOException {

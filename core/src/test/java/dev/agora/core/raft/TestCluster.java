@@ -215,7 +215,7 @@ final class TestCluster implements AutoCloseable {
     }
 
     @Override
-    public void close() throws IOException {
+    public synchronized void close() throws IOException {
         for (NodeId node : List.copyOf(running.keySet())) {
             stop(node.value());
         }

@@ -79,7 +79,7 @@ public record Health(Signs signs, WallClock clock) implements Supplier<List<Heal
                 replication.store()::damage,
                 raft::logFailure,
                 raft::slowDisk,
-                raft::dataLoss,
+                raft.dataLoss()::words,
                 replication.membership()::pauses,
                 () -> blobs.trouble().or(replication.store().damagedMessages()::trouble),
                 raft::lag,

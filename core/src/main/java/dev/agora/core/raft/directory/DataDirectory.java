@@ -1,7 +1,6 @@
 package dev.agora.core.raft.directory;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.RandomSource;
@@ -14,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
@@ -70,14 +70,15 @@ public final class DataDirectory implements AutoCloseable {
             setAsideIfOrdered(path, random, loss);
             Identity identity;
             if (Files.exists(path.resolve(IDENTITY))) {
-                identity = renewIfLogIsGone(path, read(path), random, loss);
+                setAsideIfLogIsGone(path, random, loss);
+                identity = read(path);
                 if (node.isPresent() && !node.get().equals(identity.node())) {
                     throw new IOException("data directory " + path + " belongs to node " + identity.node()
                             + ", but cluster.node-id is " + node.get() + "; set it to " + identity.node()
                             + " or choose another data.path");
                 }
             } else {
-                refuseOrphanedLog(path);
+                refuseOrphanedData(path);
                 identity = Identity.empty(node.orElse(otherwise), random.dataId());
                 write(path, identity);
             }
@@ -110,29 +111,32 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    /** A directory that voted and lost its log is a new peer: what it promised is not known any more. */
-    private static Identity renewIfLogIsGone(Path path, Identity identity, RandomSource random, DataLoss loss)
-            throws IOException {
+    /** A replica without its log is in doubt, and asks the voters that its mark names. Without those it can only join anew. */
+    private static void setAsideIfLogIsGone(Path path, RandomSource random, DataLoss loss) throws IOException {
+        Identity identity = read(path);
         Optional<ClusterEpoch> replica = identity.replica();
-        if (replica.isEmpty() || Files.isDirectory(group(path, replica.get()))) {
-            return identity;
+        if (replica.isPresent() && !Files.isDirectory(group(path, replica.get())) && !knowsVoters(path, identity)) {
+            Instant lastUse = Files.getLastModifiedTime(path).toInstant();
+            SetAside.order(path, replica.get().cluster(), "its log is gone; find out what removed it", () -> lastUse);
+            setAsideIfOrdered(path, random, loss);
         }
-        ClusterId cluster = replica.get().cluster();
-        Identity renewed = identity.renewed(cluster, random.dataId());
-        log.warn("the log in {} is gone; the node rejoins cluster {} as a new peer without a vote", path, cluster);
-        write(path, renewed);
-        loss.logIsGone();
-        return renewed;
+    }
+
+    private static boolean knowsVoters(Path path, Identity identity) {
+        return LogMark.read(path, identity.data())
+                .filter(found -> !found.marked().voters().in(identity.epoch()).isEmpty())
+                .isPresent();
     }
 
     private static Path group(Path path, ClusterEpoch replica) {
         return path.resolve(RAFT).resolve(replica.uuid().toString());
     }
 
-    private static void refuseOrphanedLog(Path path) throws IOException {
-        if (Files.exists(path.resolve(RAFT))) {
-            throw new IOException("data directory " + path + " holds a log but no identity; restore the file "
-                    + path.resolve(IDENTITY) + " or move the directory away: the node then rejoins empty");
+    private static void refuseOrphanedData(Path path) throws IOException {
+        if (Files.exists(path.resolve(RAFT)) || Files.exists(path.resolve(STORE))) {
+            throw new IOException(
+                    "data directory " + path + " holds data but no identity; restore the file " + path.resolve(IDENTITY)
+                            + " from " + COPY + ", or move the directory away: the node then rejoins empty");
         }
     }
 

@@ -7,6 +7,9 @@ import java.util.Optional;
 public final class DataLoss {
     private Optional<String> words = Optional.empty();
 
+    /** Published to the delivering threads. */
+    private volatile boolean isImportDue;
+
     /** The node joins a cluster without any data. It is new, or its disk is, unless it {@code knowsItsCluster}. */
     public void noReplica(boolean knowsItsCluster) {
         note(
@@ -21,10 +24,6 @@ public final class DataLoss {
                 + "; if they were damaged, look at the device under data.path");
     }
 
-    void logIsGone() {
-        note("the log in data.path is gone, so this node copies the data of the others; find out what removed it");
-    }
-
     private synchronized void note(String cause) {
         words = words.or(() -> Optional.of(cause));
     }
@@ -32,6 +31,16 @@ public final class DataLoss {
     /** The replica is whole again. */
     public synchronized void mended() {
         words = Optional.empty();
+    }
+
+    /** Notes whether a replica that was set aside still waits for its import, so that the cluster may lack accounts. */
+    public void importIsDue(boolean isDue) {
+        isImportDue = isDue;
+    }
+
+    /** See {@link #importIsDue}. */
+    public boolean isImportDue() {
+        return isImportDue;
     }
 
     /** Cause and remedy; empty when nothing is lost. */

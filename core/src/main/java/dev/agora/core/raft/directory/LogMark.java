@@ -3,6 +3,7 @@ package dev.agora.core.raft.directory;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.agora.core.model.BootId;
 import dev.agora.core.model.DataId;
+import dev.agora.core.raft.formation.Founder;
 import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.wireformat.raft.LogMarkRecord;
 import dev.agora.core.wireformat.raft.PeerMarkRecord;
@@ -38,15 +39,32 @@ public final class LogMark {
     /** What was seen of another replica: the last process that used it, and the highest entry that it said to have applied. */
     public record Seen(BootId boot, long applied) {}
 
+    /** The voters that the replica knew, and in which epoch. */
+    public record Voters(long epoch, List<Founder> all) {
+        /** Of a mark that names none. */
+        public static final Voters UNKNOWN = new Voters(0, List.of());
+
+        /** Copies and sorts the list. */
+        public Voters {
+            all = all.stream().sorted().toList();
+        }
+
+        /** None when the mark is of another epoch. */
+        public List<Founder> in(long wanted) {
+            return epoch == wanted ? all : List.of();
+        }
+    }
+
     /**
      * A mark.
      *
      * @param index the last entry on disk
      * @param boots the latest processes that used the directory; a peer that was away remembers an earlier one
      * @param peers what was seen of the other replicas
+     * @param voters for a log that has lost their names
      */
-    public record Marked(long index, List<BootId> boots, Map<DataId, Seen> peers) {
-        private static final Marked NONE = new Marked(-1, List.of(), Map.of());
+    public record Marked(long index, List<BootId> boots, Map<DataId, Seen> peers, Voters voters) {
+        private static final Marked NONE = new Marked(-1, List.of(), Map.of(), Voters.UNKNOWN);
 
         /** Copies the collections. */
         public Marked {
@@ -101,7 +119,10 @@ public final class LogMark {
         return new Marked(
                 record.getIndex(),
                 record.getBootsList().stream().map(Records::boot).toList(),
-                peers);
+                peers,
+                new Voters(
+                        record.getEpoch(),
+                        record.getVotersList().stream().map(Records::read).toList()));
     }
 
     private static long birthNanos(Path file) throws IOException {
@@ -127,7 +148,7 @@ public final class LogMark {
 
     /** Notes a process that begins to use the directory; on disk when this returns. */
     public synchronized void begins(BootId boot) throws IOException {
-        write(new Marked(marked.index(), bootsWith(boot), marked.peers()));
+        write(new Marked(marked.index(), bootsWith(boot), marked.peers(), marked.voters()));
     }
 
     private List<BootId> bootsWith(BootId boot) {
@@ -140,13 +161,13 @@ public final class LogMark {
      * Raises the mark to {@code index}, and to what the other replicas of the group say now.
      * A failed write is logged once and tried again with the next heartbeat: the old mark stays true.
      */
-    public synchronized void raise(long index, BootId boot, Map<DataId, Seen> others) {
+    public synchronized void raise(long index, BootId boot, Map<DataId, Seen> others, Voters voters) {
         Map<DataId, Seen> peers = new HashMap<>(others);
         peers.replaceAll((peer, now) -> {
             Seen before = marked.peers().get(peer);
             return before == null || before.applied() <= now.applied() ? now : new Seen(now.boot(), before.applied());
         });
-        Marked next = new Marked(Math.max(index, marked.index()), bootsWith(boot), peers);
+        Marked next = new Marked(Math.max(index, marked.index()), bootsWith(boot), peers, voters);
         if (index < 0 || next.equals(marked)) {
             return;
         }
@@ -164,13 +185,15 @@ public final class LogMark {
     /** Lowers the mark, on disk when this returns, because Raft takes back the entries behind {@code index}. */
     public synchronized void lower(long index) throws IOException {
         if (index < marked.index()) {
-            write(new Marked(index, marked.boots(), marked.peers()));
+            write(new Marked(index, marked.boots(), marked.peers(), marked.voters()));
         }
     }
 
     private void write(Marked next) throws IOException {
         LogMarkRecord.Builder record =
                 LogMarkRecord.newBuilder().setData(Records.write(data)).setIndex(next.index());
+        record.setEpoch(next.voters().epoch());
+        next.voters().all().forEach(voter -> record.addVoters(Records.write(voter)));
         next.boots().forEach(boot -> record.addBoots(Records.write(boot)));
         next.peers()
                 .forEach((peer, seen) -> record.addPeers(PeerMarkRecord.newBuilder()

@@ -7,6 +7,7 @@ import dev.agora.core.runtime.WallClock;
 import dev.agora.core.wireformat.raft.SetAsideRecord;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -48,11 +49,10 @@ public final class SetAside {
         CheckedFile.write(data.resolve(ORDER), record.toByteArray());
     }
 
-    /** Moves a damaged store aside; the log and its snapshot, which are whole, build it again. Returns where it is now. */
-    public static Path damagedStore(Path data, WallClock clock) throws IOException {
-        Path folder =
-                Files.createDirectories(data.resolve("damaged-" + STAMP.format(Instant.ofEpochMilli(clock.millis()))));
-        Files.move(data.resolve(DataDirectory.STORE), folder.resolve(DataDirectory.STORE));
+    /** Moves a damaged part of a data directory into a new folder there, and returns that folder. */
+    public static Path damaged(Path data, Path part, Instant now) throws IOException {
+        Path folder = Files.createDirectories(data.resolve("damaged-" + STAMP.format(now)));
+        Files.move(part, folder.resolve(part.getFileName()));
         DurableFiles.sync(folder);
         DurableFiles.sync(data);
         return folder;
@@ -114,13 +114,13 @@ public final class SetAside {
         if (!Files.isDirectory(from)) {
             return;
         }
-        try (Stream<Path> files = Files.walk(from)) {
+        try (Stream<Path> files = Files.walk(from, FileVisitOption.FOLLOW_LINKS)) {
             files.filter(Files::isRegularFile).forEach(file -> {
                 Path target = to.resolve(from.relativize(file).toString());
                 try {
                     if (!Files.exists(target)) {
                         Files.createDirectories(target.getParent() == null ? to : target.getParent());
-                        Files.createLink(target, file);
+                        DurableFiles.linkOrCopy(file, target);
                     }
                 } catch (IOException failure) {
                     throw new UncheckedIOException(failure);

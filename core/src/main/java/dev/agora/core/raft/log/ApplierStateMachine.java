@@ -89,7 +89,9 @@ public final class ApplierStateMachine extends BaseStateMachine {
         if (snapshot.isPresent() && snapshot.get().getIndex() > stored.index()) {
             Path directory = storage.path(snapshot.get());
             storage.dropChecksums(directory);
-            applier.install(directory);
+            if (!applier.install(directory)) {
+                throw diverges("its snapshot lacks entry " + stored.index() + " of term " + stored.term());
+            }
             stored = applier.lastApplied();
             log.info(
                     "snapshot at index {} installed, applied index is {}",

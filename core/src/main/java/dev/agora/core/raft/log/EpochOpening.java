@@ -2,6 +2,8 @@ package dev.agora.core.raft.log;
 
 import dev.agora.core.raft.directory.ClusterEpoch;
 import dev.agora.core.raft.directory.DataDirectory;
+import dev.agora.core.raft.directory.LogMark;
+import dev.agora.core.raft.directory.SetAside;
 import dev.agora.core.raft.log.LogApplier.AppliedEntry;
 import dev.agora.core.runtime.DurableFiles;
 import java.io.IOException;
@@ -33,8 +35,15 @@ public final class EpochOpening {
         ClusterEpoch before = directory.identity().replica().orElseThrow();
         ClusterEpoch begun = new ClusterEpoch(before.cluster(), epoch);
         Path old = directory.group(before);
-        LogReplay.run(old, applier);
+        boolean isWhole = LogReplay.run(old, applier);
+        AppliedEntry last = applier.lastApplied();
+        if (last.index() == 0 && LogInspection.of(old).lastIndex() < 0 && hadEntries()) {
+            throw new IOException("log and store are both lost: move data.path away and run 'agora restore'");
+        }
         applier.beginEpoch(epoch, now);
+        // The change of the state counts as an entry, so that a store from before it is known to be behind the
+        // snapshot.
+        applier.skip(new AppliedEntry(last.term(), last.index() + 1));
         Path group = directory.group(begun);
         DurableFiles.deleteTree(group);
         AppliedEntry at = snapshot(group);
@@ -42,12 +51,22 @@ public final class EpochOpening {
         DurableFiles.sync(group);
         DurableFiles.syncParent(group);
         directory.change(identity -> identity.alone(begun));
+        if (!isWhole) {
+            Path kept = SetAside.damaged(directory.path(), old, now);
+            log.warn("the log cannot be read behind entry {}; its files are kept in {}", last.index(), kept);
+        }
         DurableFiles.deleteTree(old);
         log.warn(
                 "cluster {} goes on from this node's data alone, behind entry {}: epoch {}",
                 begun.cluster(),
                 at.index(),
                 epoch);
+    }
+
+    private boolean hadEntries() {
+        return LogMark.read(directory.path(), directory.identity().data())
+                .filter(found -> found.marked().index() > 0)
+                .isPresent();
     }
 
     private AppliedEntry snapshot(Path group) throws IOException {

@@ -64,8 +64,8 @@ public interface LogApplier {
         return Optional.empty();
     }
 
-    /** Replaces the state by a copy that {@link #checkpoint} made, on this or another node. */
-    void install(Path directory) throws IOException;
+    /** Replaces the state by a copy that {@link #checkpoint} made, on this or another node. Changes nothing and returns false when the copy lacks entries that are applied here. */
+    boolean install(Path directory) throws IOException;
 
     /** An entry's place in the log. */
     record AppliedEntry(long term, long index) {}

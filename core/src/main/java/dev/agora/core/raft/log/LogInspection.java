@@ -26,11 +26,12 @@ import org.apache.ratis.util.SizeInBytes;
 
 /** Reads the log of a group that no server has open, with its checksums. */
 public final class LogInspection {
+    private static final TermIndex NONE = TermIndex.valueOf(0, -1);
     private static final SizeInBytes MAX_ENTRY = SizeInBytes.valueOf(64L * 1024 * 1024);
 
     private final Path group;
     private final Consumer<LogEntryProto> reader;
-    private TermIndex last = TermIndex.valueOf(0, -1);
+    private TermIndex last = NONE;
     private List<Founder> voters = List.of();
 
     private LogInspection(Path group, Consumer<LogEntryProto> reader) {
@@ -53,19 +54,40 @@ public final class LogInspection {
 
     /** Inspects the directory of a group. @throws IOException when it cannot be listed */
     public static Finding of(Path group) throws IOException {
-        return read(group, entry -> {});
-    }
-
-    /** The same, and gives each entry to {@code reader}, ascending. */
-    static Finding read(Path group, Consumer<LogEntryProto> reader) throws IOException {
-        LogInspection inspection = new LogInspection(group, reader);
+        LogInspection inspection = new LogInspection(group, entry -> {});
         inspection.readConfiguration();
-        Optional<String> damage = inspection.readSegments();
-        TermIndex snapshot = CheckpointStorage.newest(group.resolve("sm"))
-                .map(CheckpointStorage::at)
-                .orElse(inspection.last);
+        TermIndex snapshot = snapshot(group);
+        Optional<String> damage = inspection.readSegments(snapshot);
         TermIndex last = snapshot.getIndex() > inspection.last.getIndex() ? snapshot : inspection.last;
         return new Finding(last, inspection.voters, damage);
+    }
+
+    private static TermIndex snapshot(Path group) throws IOException {
+        return CheckpointStorage.newest(group.resolve("sm"))
+                .map(CheckpointStorage::at)
+                .orElse(NONE);
+    }
+
+    /** Removes a log that ends before its snapshot, as a kill during an install leaves it. Ratis would append to its open segment, and fail at the gap. */
+    static void dropOvertaken(Path group, Finding finding) throws IOException {
+        List<Segment> segments = segments(group);
+        if (segments.isEmpty()
+                || finding.damage().isPresent()
+                || finding.lastIndex() > snapshot(group).getIndex()) {
+            return;
+        }
+        LogInspection tail = new LogInspection(group, entry -> {});
+        var _ = tail.read(segments.getLast());
+        if (Math.max(tail.last.getIndex(), segments.getLast().start() - 1) < finding.lastIndex()) {
+            for (Segment segment : segments) {
+                Files.delete(segment.file());
+            }
+        }
+    }
+
+    /** Gives the entries of one segment to {@code reader}, ascending; false when damage ends them early. */
+    static boolean read(Path group, Segment segment, Consumer<LogEntryProto> reader) {
+        return new LogInspection(group, reader).read(segment).isEmpty();
     }
 
     /** The configuration of entries that a snapshot has replaced, as Ratis keeps it beside the log. */
@@ -95,8 +117,12 @@ public final class LogInspection {
         }
     }
 
-    private Optional<String> readSegments() throws IOException {
-        for (Segment segment : segments(group)) {
+    private Optional<String> readSegments(TermIndex snapshot) throws IOException {
+        List<Segment> segments = segments(group);
+        if (!segments.isEmpty() && segments.getFirst().start() > snapshot.getIndex() + 1) {
+            return Optional.of("no snapshot holds the entries before log segment " + segments.getFirst());
+        }
+        for (Segment segment : segments) {
             Optional<String> damage = read(segment);
             if (damage.isPresent()) {
                 return damage;
@@ -113,7 +139,7 @@ public final class LogInspection {
                 .sum();
     }
 
-    private static List<Segment> segments(Path group) throws IOException {
+    static List<Segment> segments(Path group) throws IOException {
         Path current = group.resolve("current");
         if (!Files.isDirectory(current)) {
             return List.of();
@@ -156,7 +182,7 @@ public final class LogInspection {
     }
 
     /** A file of the log; one without end is still written to. */
-    private record Segment(Path file, long start, OptionalLong end) {
+    record Segment(Path file, long start, OptionalLong end) {
         private static final Pattern NAME = Pattern.compile("log_(?:(\\d+)-(\\d+)|inprogress_(\\d+))");
 
         static Optional<Segment> of(Path file) {

@@ -3,6 +3,8 @@ package dev.agora.core.raft.log;
 import dev.agora.core.raft.log.LogApplier.AppliedEntry;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 
@@ -10,15 +12,26 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 final class LogReplay {
     private LogReplay() {}
 
-    /** Brings {@code applier} to the last entry that can be read in the directory of a group. */
-    static void run(Path group, LogApplier applier) throws IOException {
+    /** Brings {@code applier} to the last entry that can be read in the directory of a group. False when it may hold more: behind damage, or in a snapshot of another history. */
+    static boolean run(Path group, LogApplier applier) throws IOException {
+        boolean isWhole = true;
         Optional<Path> snapshot = CheckpointStorage.newest(group.resolve("sm"));
         if (snapshot.isPresent()
                 && CheckpointStorage.at(snapshot.get()).getIndex()
                         > applier.lastApplied().index()) {
-            applier.install(snapshot.get());
+            isWhole = applier.install(snapshot.get());
         }
-        LogInspection.read(group, entry -> apply(entry, applier));
+
+        for (LogInspection.Segment segment : LogInspection.segments(group)) {
+            if (segment.end().orElse(Long.MAX_VALUE) > applier.lastApplied().index()) {
+                List<LogEntryProto> entries = new ArrayList<>();
+                isWhole &= segment.start() <= applier.lastApplied().index() + 1;
+                isWhole &= LogInspection.read(group, segment, entries::add);
+                entries.forEach(
+                        entry -> apply(entry, applier)); // Apart, or a full disk would pass for damage of the log.
+            }
+        }
+        return isWhole;
     }
 
     private static void apply(LogEntryProto entry, LogApplier applier) {

@@ -32,13 +32,24 @@ public record ReplicaCheck(LogInspection.Finding log, Optional<String> doubt) {
         }
         LogInspection.Finding finding = LogInspection.of(directory.group(replica.get()));
         Optional<LogMark.Found> mark = LogMark.read(directory.path(), identity.data());
-        Optional<String> doubt = doubt(finding, mark);
+        List<Founder> marked =
+                mark.map(found -> found.marked().voters().in(identity.epoch())).orElse(List.of());
+        // Ratis would go on with the founders, and a node that began alone would elect itself.
+        boolean lacksVoters = finding.voters().isEmpty() && !marked.isEmpty();
+        Optional<String> doubt = doubt(finding, mark)
+                .or(() -> lacksVoters ? Optional.of("its log has lost the names of the voters") : Optional.empty());
         if (doubt.isPresent()) {
             LOG.warn("the replica in {} may lack entries that it acknowledged: {}", directory.path(), doubt.get());
         } else {
             begin(directory, boot);
+            LogInspection.dropOvertaken(directory.group(replica.get()), finding);
         }
-        return Optional.of(new ReplicaCheck(withFounders(finding, identity), doubt));
+        boolean isMarkLater = !marked.isEmpty()
+                && (lacksVoters
+                        || finding.lastIndex() < mark.orElseThrow().marked().index());
+        List<Founder> voters = isMarkLater ? marked : votersOrFounders(finding, identity);
+        return Optional.of(
+                new ReplicaCheck(new LogInspection.Finding(finding.last(), voters, finding.damage()), doubt));
     }
 
     private static void begin(DataDirectory directory, BootId boot) {
@@ -64,10 +75,8 @@ public record ReplicaCheck(LogInspection.Finding log, Optional<String> doubt) {
     }
 
     /** A log that was never written to names no voters: those of the founding are meant. */
-    private static LogInspection.Finding withFounders(LogInspection.Finding finding, Identity identity) {
+    private static List<Founder> votersOrFounders(LogInspection.Finding finding, Identity identity) {
         List<Founder> founders = identity.founding().map(Founding::members).orElse(List.of());
-        return finding.voters().isEmpty()
-                ? new LogInspection.Finding(finding.last(), founders, finding.damage())
-                : finding;
+        return finding.voters().isEmpty() ? founders : finding.voters();
     }
 }

@@ -23,6 +23,7 @@ import java.util.Optional;
  * @param log the directory of its Raft group; empty when its store is all there is
  */
 public record UnusedReplica(Path folder, ClusterId cluster, Optional<Path> log) {
+
     private static final String IMPORTED = "imported";
 
     /** Looks at a directory. @throws IOException when it holds no cluster's data, or a node uses it; the message names it */
@@ -62,11 +63,9 @@ public record UnusedReplica(Path folder, ClusterId cluster, Optional<Path> log) 
         return found;
     }
 
-    /** Applies what the log holds and the store in {@code applier}, opened from this directory, does not. */
-    public void applyLog(LogApplier applier) throws IOException {
-        if (log.isPresent()) {
-            LogReplay.run(log.get(), applier);
-        }
+    /** Applies what the log holds and the store in {@code applier}, opened from this directory, does not. False when a part of the log cannot be read. */
+    public boolean applyLog(LogApplier applier) throws IOException {
+        return log.isEmpty() || LogReplay.run(log.get(), applier);
     }
 
     /** Notes that all of it was imported, with a word on what that was. */

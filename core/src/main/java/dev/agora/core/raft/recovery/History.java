@@ -1,13 +1,16 @@
 package dev.agora.core.raft.recovery;
 
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
-import java.util.NavigableMap;
+import java.util.Map;
 import java.util.OptionalLong;
-import java.util.TreeMap;
+import java.util.function.LongSupplier;
 
 /**
  * Which entries a replica has applied, told by the runs of entries that one leader wrote. Two replicas that share a run share everything before
- * it (Log Matching, Raft paper §5.3), so the latest shared run tells where two histories part.
+ * it (Log Matching, Raft paper §5.3), so the latest shared run tells where two histories part. Disks that were rolled back forget their votes and
+ * elect a second leader for the same term; its run has another digest or begins elsewhere (ADR 87).
  *
  * @param runs ascending by first index; the oldest may be missing
  * @param lastIndex index of the last entry applied, 0 for none
@@ -16,24 +19,76 @@ public record History(List<Run> runs, long lastIndex) {
     /** Runs that are kept and sent at most. */
     public static final int MAX_RUNS = 1000;
 
-    /** Entries of one term of one epoch, from {@code firstIndex} on. */
-    public record Run(long firstIndex, long epoch, long term) {}
+    /** Stands for the digest of an entry without commands, or of a run that has none. */
+    public static final long NO_DIGEST = 0;
+
+    /** Entries of one term of one epoch, from {@code firstIndex} on; {@code digest} is that of the first one with commands. */
+    public record Run(long firstIndex, long epoch, long term, long digest) {
+        private Office office() {
+            return new Office(epoch, term);
+        }
+
+        private boolean contradicts(Run twin) {
+            return firstIndex != twin.firstIndex
+                    || (digest != twin.digest && digest != NO_DIGEST && twin.digest != NO_DIGEST);
+        }
+    }
+
+    /** What has only one leader, unless disks were rolled back. */
+    private record Office(long epoch, long term) {}
 
     /** Copies the list and keeps the latest runs. */
     public History {
         runs = List.copyOf(runs.subList(Math.max(0, runs.size() - MAX_RUNS), runs.size()));
     }
 
+    /** The history with one more entry. {@code digest} is asked only while the entry's run has none. */
+    public History with(long index, long epoch, long term, LongSupplier digest) {
+        boolean goesOn = !runs.isEmpty() && runs.getLast().epoch == epoch && runs.getLast().term == term;
+        if (goesOn && runs.getLast().digest != NO_DIGEST) {
+            return new History(runs, index);
+        }
+        List<Run> longer = new ArrayList<>(runs);
+        long first = goesOn ? longer.removeLast().firstIndex : index;
+        longer.add(new Run(first, epoch, term, digest.getAsLong()));
+        return new History(longer, index);
+    }
+
     /** Index of the last entry that both replicas have applied alike; 0 when they share none. */
     public long common(History other) {
-        NavigableMap<Long, Run> theirs = new TreeMap<>();
-        other.runs.forEach(run -> theirs.put(run.firstIndex, run));
+        Map<Office, Run> theirs = other.byOffice();
+        long fork = fork(other).orElse(Long.MAX_VALUE);
         for (Run run : runs.reversed()) {
-            if (run.equals(theirs.get(run.firstIndex))) {
-                return Math.min(endOf(run), other.endOf(run));
+            Run twin = theirs.get(run.office());
+            if (twin != null && run.firstIndex < fork) {
+                return Math.min(endOf(run), other.endOf(twin));
             }
         }
         return 0;
+    }
+
+    /** Where the first run begins that has other entries in the two replicas, though Raft takes them for the same. */
+    public OptionalLong fork(History other) {
+        Map<Office, Run> theirs = other.byOffice();
+        for (Run run : runs) {
+            Run twin = theirs.getOrDefault(run.office(), run);
+            if (run.contradicts(twin)) {
+                return OptionalLong.of(Math.min(run.firstIndex, twin.firstIndex));
+            }
+        }
+        return OptionalLong.empty();
+    }
+
+    /** Whether this replica is known to have entries that the other lacks. It is not known when the other has forgotten all runs of this one. */
+    public boolean hasMoreThan(History other) {
+        long common = common(other);
+        return common < lastIndex && (common > 0 || other.runs.size() < MAX_RUNS);
+    }
+
+    private Map<Office, Run> byOffice() {
+        Map<Office, Run> offices = new HashMap<>();
+        runs.forEach(run -> offices.put(run.office(), run));
+        return offices;
     }
 
     /** The term of an applied entry; empty when it is not applied or its run is forgotten. */

@@ -33,8 +33,9 @@ public final class Resolver {
      *
      * @param standing what it says of its own replica
      * @param common index of the last entry that its replica and the asker's have applied alike
+     * @param isForked whether the two have applied different entries under one index and term, which Raft does not notice
      */
-    public record Heard(Standing standing, long common) {}
+    public record Heard(Standing standing, long common, boolean isForked) {}
 
     /**
      * Decides for the node of {@code self}, which holds a replica.
@@ -118,7 +119,7 @@ public final class Resolver {
                 return Optional.of(new SetAside(cluster, "the cluster has a leader, says node " + node(other)));
             }
             boolean isDecisive = other.epoch() == self.epoch() && other.stage() == Stage.LEADS;
-            if (isDecisive && self.stage() == Stage.CLOSED && heard.common() < applied) {
+            if (isDecisive && (heard.isForked() || (self.stage() == Stage.CLOSED && heard.common() < applied))) {
                 return Optional.of(new SetAside(
                         cluster,
                         "this replica has applied " + applied + " entries, and the leader, node " + node(other)
@@ -161,6 +162,13 @@ public final class Resolver {
                 .toList());
         replicas.add(self);
         Standing newest = Collections.max(replicas, Standing.BY_LOG);
+        // Raft would take the log of a forked replica for this one's, so they must not elect a leader together.
+        List<Standing> forked =
+                same.stream().filter(Heard::isForked).map(Heard::standing).toList();
+        if (isMajoritySound(newest.voters(), forked, newest.epoch())) {
+            return new Wait("has other entries than the majority, and waits for its leader or 'agora cluster recover'");
+        }
+        replicas.removeAll(forked);
         // While the group changes, an election needs a majority of the voters before and of those after (Raft §6).
         boolean isNextLost = newest.equals(self) && !next.isEmpty() && !isMajoritySound(next, replicas, self.epoch());
         List<Founder> voters = isNextLost ? next : newest.voters();

@@ -2,9 +2,11 @@ package dev.agora.core.store.apply;
 
 import dev.agora.core.model.Uid;
 import dev.agora.core.store.MailReads;
+import dev.agora.core.store.command.CoordinatorCodec;
 import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.RowCodec;
 import dev.agora.core.store.row.StoredAccount;
+import dev.agora.core.store.row.StoredCoordinator;
 import dev.agora.core.store.row.StoredMailbox;
 import dev.agora.core.store.row.Table;
 import java.time.Duration;
@@ -24,6 +26,10 @@ public final class EpochGap {
     public static void leave(WriteSet writes, Instant now) {
         MailReads reads = new MailReads(writes);
         long gap = LEAST + Math.max(0, Duration.between(reads.time(), now).toSeconds());
+        long firstId =
+                DeletedAccounts.firstCounters(writes, SkippedIds.read(writes)).email();
+        writes.put(Table.META, Keys.SKIPPED_IDS, Keys.number(firstId + gap)); // For accounts that are made later.
+        reads.coordinator().ifPresent(row -> outdate(writes, row, Math.max(row.revision() + gap, now.toEpochMilli())));
         for (StoredAccount account : reads.accounts()) {
             for (StoredMailbox listed : reads.mailboxes(account.id())) {
                 StoredMailbox mailbox = reads.mailbox(account.id(), listed.id()).orElseThrow();
@@ -38,5 +44,11 @@ public final class EpochGap {
                     last.mailbox() + gap, last.email() + gap, last.uidValidity(), last.mailboxes());
             writes.put(Table.ACCOUNTS, Keys.account(account.id()), RowCodec.encode(account.withCounters(counters)));
         }
+    }
+
+    /** A node that still holds the coordinator of a lost switch, or of another epoch, takes only a higher revision. */
+    private static void outdate(WriteSet writes, StoredCoordinator row, long revision) {
+        StoredCoordinator later = new StoredCoordinator(revision, row.epoch(), row.value(), row.phase(), row.last());
+        writes.put(Table.SETTINGS, Keys.text(StoredCoordinator.OBJECT), CoordinatorCodec.encode(later));
     }
 }

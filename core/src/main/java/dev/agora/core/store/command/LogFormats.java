@@ -57,9 +57,12 @@ public record LogFormats(int highest, Map<Class<? extends Command>, Integer> sin
     /** From this format on, an account that is over its quota takes imported mail, and a REPLACE that adds no octets (ADR 86). */
     public static final int QUOTA_ON_GROWTH = 14;
 
+    /** From this format on, the store notes a digest of each leader's first commands, by which replicas find that they differ (ADR 87). */
+    public static final int RUN_DIGESTS = 15;
+
     /** The formats of this version. */
     public static final LogFormats CURRENT = new LogFormats(
-            QUOTA_ON_GROWTH,
+            RUN_DIGESTS,
             Map.ofEntries(
                     Map.entry(Command.ChangeEmails.class, 3),
                     Map.entry(Command.ChangeMailbox.class, 3),

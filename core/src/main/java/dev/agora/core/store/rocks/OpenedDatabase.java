@@ -6,31 +6,30 @@ import dev.agora.core.store.MailReads;
 import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.Table;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.IntConsumer;
 
 /** A database of a format that this version reads, with its last applied entry and its history as of its opening. */
 record OpenedDatabase(RocksDatabase database, AppliedEntry applied, History history) {
     static final byte FORMAT_VERSION = 2;
 
-    /** Opens a database of this version; one that is damaged where its first rows lie is closed again. */
-    static OpenedDatabase open(Path path, SpaceWait space, LogFormats formats) {
+    /** Opens a database of this version; one that is damaged where its first rows lie is closed again. {@code refused} hears of a later log format. */
+    static OpenedDatabase open(Path path, SpaceWait space, LogFormats formats, IntConsumer refused) {
         RocksDatabase database = RocksDatabase.open(path, space);
         try {
-            requireFormats(database, path, formats);
-            AppliedEntry applied = readApplied(database);
-            return new OpenedDatabase(database, applied, readHistory(database, applied.index()));
+            requireFormats(database, path, formats, refused);
+            return database.tryRead(state ->
+                            new OpenedDatabase(database, HistoryRows.lastApplied(state), HistoryRows.read(state)))
+                    .orElseThrow();
         } catch (RuntimeException failed) {
             database.close();
             throw failed;
         }
     }
 
-    private static void requireFormats(RocksDatabase database, Path path, LogFormats formats) {
+    private static void requireFormats(RocksDatabase database, Path path, LogFormats formats, IntConsumer refused) {
         byte[] format = database.tryRead(state -> Optional.ofNullable(state.get(Table.META, Keys.FORMAT)))
                 .flatMap(Function.identity())
                 .orElse(new byte[0]);
@@ -43,27 +42,8 @@ record OpenedDatabase(RocksDatabase database, AppliedEntry applied, History hist
                 .flatMap(Function.identity())
                 .orElse(LogFormats.FIRST);
         if (logFormat > formats.highest()) {
+            refused.accept(logFormat);
             throw new StoreException(formats.refusal(logFormat) + " (the store is " + path + ")", null);
         }
-    }
-
-    private static AppliedEntry readApplied(RocksDatabase database) {
-        return database.tryRead(state -> Optional.ofNullable(state.get(Table.META, Keys.APPLIED)))
-                .flatMap(Function.identity())
-                .map(ByteBuffer::wrap)
-                .map(bytes -> new AppliedEntry(bytes.getLong(), bytes.getLong()))
-                .orElse(new AppliedEntry(0, 0));
-    }
-
-    private static History readHistory(RocksDatabase database, long lastIndex) {
-        List<History.Run> runs = new ArrayList<>();
-        var _ = database.tryRead(state -> {
-            state.scanPrefix(Table.RUNS, new byte[0], (key, row) -> {
-                ByteBuffer value = ByteBuffer.wrap(row);
-                return runs.add(new History.Run(Keys.number(key), value.getLong(), value.getLong()));
-            });
-            return runs;
-        });
-        return new History(runs, lastIndex);
     }
 }

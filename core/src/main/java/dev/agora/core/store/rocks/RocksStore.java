@@ -30,18 +30,16 @@ import dev.agora.core.store.row.LargeBlob;
 import dev.agora.core.store.row.StoreFormatException;
 import dev.agora.core.store.row.Table;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -125,7 +123,7 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
         StoreDirectory directory = StoreDirectory.open(root, OpenedDatabase.FORMAT_VERSION);
         try {
             SpaceWait space = new SpaceWait();
-            OpenedDatabase opened = OpenedDatabase.open(directory.database(), space, formats);
+            OpenedDatabase opened = OpenedDatabase.open(directory.database(), space, formats, _ -> {});
             RocksStore store = new RocksStore(directory, opened, space, formats, listener);
             log.info("store opened in {} at entry {}", root, store.applied.index());
             return store;
@@ -306,10 +304,10 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
     @Override
     public byte[] apply(AppliedEntry at, byte[] entry) {
         Entry decoded = CommandCodec.decode(entry);
-        requireKnown(decoded);
+        requireKnown(formats.neededFor(decoded));
         Effects effects = readState(state -> {
             Effects computed = EntryApplier.compute(state, decoded, at.index());
-            place(computed.writes(), at);
+            next = HistoryRows.write(computed.writes(), history, at, entry);
             database.write(computed.writes());
             return computed;
         });
@@ -334,9 +332,8 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
         return ResultCodec.encode(effects.results());
     }
 
-    /** Stops before an entry of a later format, and notes that format: a restart of this version then ends at once, with the reason. */
-    private void requireKnown(Entry entry) {
-        int needed = formats.neededFor(entry);
+    /** Stops before an entry or a snapshot of a later format, and notes that format: a restart of this version then ends at once, with the reason. */
+    private void requireKnown(int needed) {
         if (needed > formats.highest()) {
             database.put(Table.META, Keys.LOG_FORMAT, Keys.number(needed));
             throw new StoreFormatException(formats.refusal(needed));
@@ -352,30 +349,11 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
     public void skip(AppliedEntry at) {
         readState(state -> {
             WriteSet writes = new WriteSet(state);
-            place(writes, at);
+            next = HistoryRows.write(writes, history, at, new byte[0]);
             database.write(writes);
             return at;
         });
         reached(at);
-    }
-
-    /** Adds an entry's place in the log to what it writes. */
-    private void place(WriteSet writes, AppliedEntry at) {
-        writes.writes(Table.META).put(Keys.APPLIED, Optional.of(encode(at)));
-        History.Run run = new History.Run(at.index(), epochOf(writes), at.term());
-        List<History.Run> runs = history.runs();
-        boolean goesOn = !runs.isEmpty()
-                && runs.getLast().epoch() == run.epoch()
-                && runs.getLast().term() == run.term();
-        if (!goesOn) {
-            byte[] value = ByteBuffer.allocate(2 * Long.BYTES)
-                    .putLong(run.epoch())
-                    .putLong(run.term())
-                    .array();
-            writes.writes(Table.RUNS).put(Keys.number(run.firstIndex()), Optional.of(value));
-            runs = Stream.concat(runs.stream(), Stream.of(run)).toList();
-        }
-        next = new History(runs, at.index());
     }
 
     @Override
@@ -414,17 +392,18 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
     }
 
     @Override
-    public void install(Path source) throws IOException {
+    public boolean install(Path source) throws IOException {
         RocksDatabase before = database;
-        OpenedDatabase opened;
+        OpenedDatabase opened = openCopy(source);
+        if (history.hasMoreThan(opened.history())) {
+            opened.database().close();
+            directory.removeOthers();
+            return false;
+        }
         try {
-            CheckpointList.require(source);
-            directory.replaceBy(source);
-            opened = OpenedDatabase.open(directory.database(), space, formats);
-        } catch (StoreException failed) {
-            if (failed.isDamaged()) {
-                damagedCopy = failed.getMessage();
-            }
+            directory.useCopy();
+        } catch (IOException failed) {
+            opened.database().close();
             throw failed;
         }
         database = opened.database();
@@ -438,6 +417,19 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
         listener.replaced();
         read(reads -> reads.ofEachAccount(account -> Map.entry(account.id(), account.position())))
                 .forEach(at -> moved(at.getKey(), EnumSet.allOf(ChangeType.class), at.getValue()));
+        return true;
+    }
+
+    private OpenedDatabase openCopy(Path source) throws IOException {
+        try {
+            CheckpointList.require(source);
+            return OpenedDatabase.open(directory.copyOf(source), space, formats, this::requireKnown);
+        } catch (StoreException failed) {
+            if (failed.isDamaged()) {
+                damagedCopy = failed.getMessage();
+            }
+            throw failed;
+        }
     }
 
     /** Ends it when the last read has ended, and waits a few seconds for that; idempotent. */
@@ -476,16 +468,9 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
         appliedIndex.advance(at.index());
     }
 
-    private void moved(AccountId account, java.util.Set<ChangeType> types, Position position) {
+    private void moved(AccountId account, Set<ChangeType> types, Position position) {
         waiters.advance(account, position);
         listener.changed(account, types, position);
-    }
-
-    private static byte[] encode(AppliedEntry at) {
-        return ByteBuffer.allocate(2 * Long.BYTES)
-                .putLong(at.term())
-                .putLong(at.index())
-                .array();
     }
 
     private static void closeAfter(StoreDirectory directory, RuntimeException failed) {

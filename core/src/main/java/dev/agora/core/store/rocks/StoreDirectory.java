@@ -73,10 +73,9 @@ final class StoreDirectory implements AutoCloseable {
         return root.resolve(active);
     }
 
-    /** Copies {@code source} beside the database in use and makes it the one to open. */
-    void replaceBy(Path source) throws IOException {
-        String next = "db-" + (Integer.parseInt(active.substring("db-".length())) + 1);
-        Path target = root.resolve(next);
+    /** Copies {@code source} beside the database in use and returns where. */
+    Path copyOf(Path source) throws IOException {
+        Path target = root.resolve(next());
         DurableFiles.deleteTree(target);
         Files.createDirectories(target);
         try {
@@ -86,8 +85,17 @@ final class StoreDirectory implements AutoCloseable {
             DurableFiles.deleteTree(target); // It may hold the space that lacked.
             throw failed;
         }
-        write(ACTIVE, next);
-        active = next;
+        return target;
+    }
+
+    /** Makes the last copy the database to open. */
+    void useCopy() throws IOException {
+        write(ACTIVE, next());
+        active = next();
+    }
+
+    private String next() {
+        return "db-" + (Integer.parseInt(active.substring("db-".length())) + 1);
     }
 
     /** The format that is noted; 0 when none is, or the note cannot be read: then the database's own row tells. */
@@ -121,7 +129,11 @@ final class StoreDirectory implements AutoCloseable {
         try (Stream<Path> files = Files.list(source)) {
             for (Path file : files.filter(Files::isRegularFile).toList()) {
                 Path copy = target.resolve(file.getFileName().toString());
-                Files.copy(file, copy);
+                if (file.toString().endsWith(".sst") || file.toString().endsWith(".blob")) {
+                    DurableFiles.linkOrCopy(file, copy); // RocksDB never changes these.
+                } else {
+                    Files.copy(file, copy);
+                }
                 DurableFiles.sync(copy);
             }
         }

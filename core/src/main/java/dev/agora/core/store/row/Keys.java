@@ -25,7 +25,7 @@ import java.util.Optional;
  * META             "uploaded ", account as text                    octets 8 of its rows in UPLOADS
  * META             "uploads ", account 8, millis 8, sha-256 32     octets 8; its counted rows of UPLOADS, the oldest first
  * META             "uploads ", account 8                           millis 8; none of those rows is older
- * RUNS             first index 8                                   epoch 8, term 8
+ * RUNS             first index 8                                   epoch 8, term 8, digest 8 or none
  * FLOORS           epoch 8                                         floor of its positions 8
  * ACCOUNTS         account 8                                       AccountRow
  * ADDRESSES        address, lower case                             account 8
@@ -82,7 +82,7 @@ public final class Keys {
     /** How many accounts were ever made. The id of the last one is this number plus the ids that were skipped before it. */
     public static final byte[] LAST_ACCOUNT = text("last-account");
 
-    /** New ids of accounts, mailboxes and messages are higher than this number; absent until a restore has set it. */
+    /** New ids of accounts, mailboxes and messages are higher than this number; absent until a restore or a new epoch has set it. */
     public static final byte[] SKIPPED_IDS = text("skipped-ids");
 
     /** The highest id of a mailbox or message that a deleted account gave out; absent until an account is deleted. */

@@ -1,6 +1,7 @@
 package dev.agora.core.raft.directory;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.NodeId;
@@ -61,7 +62,8 @@ class DataDirectoryTest {
         }
         Files.createDirectories(home.resolve("store"));
         Files.writeString(home.resolve("store").resolve("rows"), "mail");
-        Files.createDirectories(home.resolve("blobs").resolve("ab"));
+        Files.createDirectories(home.resolve("other-disk").resolve("ab"));
+        Files.createSymbolicLink(home.resolve("blobs"), home.resolve("other-disk"));
         Files.writeString(home.resolve("blobs").resolve("ab").resolve("cd"), "body");
         SetAside.order(home, cluster, "a test", WallClock.system());
 
@@ -98,5 +100,12 @@ class DataDirectoryTest {
         try (DataDirectory again = open()) {
             assertThat(again.identity().cluster()).contains(cluster);
         }
+    }
+
+    @Test
+    void givesAUsedStoreNoNewIdentity() throws IOException {
+        Files.createDirectories(home.resolve(DataDirectory.STORE));
+
+        assertThatThrownBy(this::open).hasMessageContaining("holds data but no identity");
     }
 }

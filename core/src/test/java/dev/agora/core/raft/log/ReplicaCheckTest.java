@@ -37,7 +37,8 @@ class ReplicaCheckTest {
     }
 
     private static Optional<Found> mark(long index) {
-        return Optional.of(new Found(new Marked(index, List.of(BOOT), Map.of()), Optional.empty()));
+        return Optional.of(
+                new Found(new Marked(index, List.of(BOOT), Map.of(), LogMark.Voters.UNKNOWN), Optional.empty()));
     }
 
     @Test
@@ -59,7 +60,7 @@ class ReplicaCheckTest {
     @Test
     void recognisesACopiedDirectory() throws IOException {
         LogMark mark = LogMark.open(home, data);
-        mark.raise(5, BOOT, Map.of(OTHER, new Seen(BOOT, 4)));
+        mark.raise(5, BOOT, Map.of(OTHER, new Seen(BOOT, 4)), LogMark.Voters.UNKNOWN);
         Path copy = Files.createDirectories(home.resolve("copy"));
         Files.copy(home.resolve(LogMark.FILE), copy.resolve(LogMark.FILE), StandardCopyOption.COPY_ATTRIBUTES);
 
@@ -75,10 +76,10 @@ class ReplicaCheckTest {
     @Test
     void remembersTheHighestEntryThatAPeerHadApplied() {
         LogMark mark = LogMark.open(home, data);
-        mark.raise(5, BOOT, Map.of(OTHER, new Seen(BOOT, 9)));
+        mark.raise(5, BOOT, Map.of(OTHER, new Seen(BOOT, 9)), LogMark.Voters.UNKNOWN);
         BootId later = RANDOM.bootId();
 
-        mark.raise(6, BOOT, Map.of(OTHER, new Seen(later, 3)));
+        mark.raise(6, BOOT, Map.of(OTHER, new Seen(later, 3)), LogMark.Voters.UNKNOWN);
 
         assertThat(mark.seen(OTHER)).contains(new Seen(later, 9));
     }
@@ -86,7 +87,7 @@ class ReplicaCheckTest {
     @Test
     void contradictsWhatAPeerRemembersOfAnotherLife() throws IOException {
         LogMark mark = LogMark.open(home, data);
-        mark.raise(5, BOOT, Map.of());
+        mark.raise(5, BOOT, Map.of(), LogMark.Voters.UNKNOWN);
         BootId now = RANDOM.bootId();
         mark.begins(now);
 
@@ -98,11 +99,11 @@ class ReplicaCheckTest {
 
     @Test
     void acceptsWhatAPeerRemembersFromBeforeItWasAway() throws IOException {
-        LogMark.open(home, data).raise(5, BOOT, Map.of());
+        LogMark.open(home, data).raise(5, BOOT, Map.of(), LogMark.Voters.UNKNOWN);
         BootId meanwhile = RANDOM.bootId();
         LogMark mark = LogMark.open(home, data);
         mark.begins(meanwhile);
-        mark.raise(9, meanwhile, Map.of());
+        mark.raise(9, meanwhile, Map.of(), LogMark.Voters.UNKNOWN);
 
         LogMark restarted = LogMark.open(home, data);
 
@@ -112,7 +113,7 @@ class ReplicaCheckTest {
     @Test
     void lowersTheMarkBeforeRaftTakesEntriesBack() throws IOException {
         LogMark mark = LogMark.open(home, data);
-        mark.raise(9, BOOT, Map.of());
+        mark.raise(9, BOOT, Map.of(), LogMark.Voters.UNKNOWN);
 
         mark.lower(4);
 

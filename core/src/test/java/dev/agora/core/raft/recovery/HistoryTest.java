@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Test;
 
 /** Where two replicas part. */
 class HistoryTest {
-    private static final Run FIRST = new Run(1, 0, 1);
-    private static final Run SECOND = new Run(50, 0, 2);
+    private static final Run FIRST = new Run(1, 0, 1, 71);
+    private static final Run SECOND = new Run(50, 0, 2, 72);
 
     @Test
     void sharesAllOfTheShorterOneWhenItIsAPrefix() {
@@ -21,8 +21,8 @@ class HistoryTest {
 
     @Test
     void partsWhereOneLeaderWentOnAndAnotherBegan() {
-        History kept = new History(List.of(FIRST, SECOND, new Run(100, 0, 4)), 200);
-        History left = new History(List.of(FIRST, SECOND, new Run(140, 0, 3)), 150);
+        History kept = new History(List.of(FIRST, SECOND, new Run(100, 0, 4, 74)), 200);
+        History left = new History(List.of(FIRST, SECOND, new Run(140, 0, 3, 73)), 150);
 
         assertThat(left.common(kept)).isEqualTo(99);
         assertThat(kept.common(left)).isEqualTo(99);
@@ -30,8 +30,8 @@ class HistoryTest {
 
     @Test
     void tellsTermsOfDifferentEpochsApart() {
-        History old = new History(List.of(FIRST, new Run(60, 0, 2)), 90);
-        History renewed = new History(List.of(FIRST, new Run(60, 7, 2)), 90);
+        History old = new History(List.of(FIRST, new Run(60, 0, 2, 72)), 90);
+        History renewed = new History(List.of(FIRST, new Run(60, 7, 2, 72)), 90);
 
         assertThat(old.common(renewed)).isEqualTo(59);
         assertThat(old.common(new History(List.of(), 0))).isZero();
@@ -44,5 +44,37 @@ class HistoryTest {
         assertThat(history.termAt(49)).hasValue(1);
         assertThat(history.termAt(50)).hasValue(2);
         assertThat(history.termAt(61)).isEmpty();
+    }
+
+    @Test
+    void partsWhereTwoLeadersHadTheSameTerm() {
+        History elected = new History(List.of(FIRST), 49).with(50, 0, 2, () -> History.NO_DIGEST);
+        History one = elected.with(51, 0, 2, () -> 1).with(52, 0, 2, () -> 3).with(53, 0, 3, () -> 4);
+        History other = elected.with(51, 0, 2, () -> 2).with(52, 0, 2, () -> 3).with(53, 0, 3, () -> 4);
+
+        assertThat(one.fork(other)).hasValue(50);
+        assertThat(one.common(other)).isEqualTo(49);
+        assertThat(elected.fork(one)).isEmpty();
+        assertThat(elected.hasMoreThan(one)).isFalse();
+    }
+
+    @Test
+    void doesNotTakeForgottenRunsForLostEntries() {
+        History behind = new History(List.of(FIRST), 9);
+        History ahead = behind;
+        for (int index = 10; index < 10 + History.MAX_RUNS; index++) {
+            ahead = ahead.with(index, 0, index, () -> 1);
+        }
+
+        assertThat(behind.hasMoreThan(ahead)).isFalse();
+    }
+
+    @Test
+    void partsWhereOneTermBeganAtTwoPlaces() {
+        Run later = new Run(131, 0, 3, 9);
+        History one = new History(List.of(FIRST, new Run(100, 0, 2, History.NO_DIGEST), later), 140);
+        History other = new History(List.of(FIRST, new Run(90, 0, 2, History.NO_DIGEST), later), 140);
+
+        assertThat(one.common(other)).isEqualTo(other.common(one)).isEqualTo(89);
     }
 }

@@ -61,8 +61,8 @@ class ResolverTest {
 
     private static Resolution decide(Standing self, Standing... others) {
         List<Heard> heard = Stream.of(others)
-                .map(other -> new Heard(
-                        other, Math.min(self.last().index(), other.last().index())))
+                .map(other ->
+                        heard(other, Math.min(self.last().index(), other.last().index())))
                 .toList();
         return Resolver.decide(self, self.last().index(), List.of(), heard);
     }
@@ -105,12 +105,12 @@ class ResolverTest {
     @Test
     void sparesADamagedReplicaOnlyWhenAMajorityHasTheRest() {
         Standing damaged = standing(1, Stage.CLOSED, 100);
-        Heard leader = new Heard(standing(2, Stage.LEADS, 100), 100);
+        Heard leader = heard(standing(2, Stage.LEADS, 100), 100);
 
         assertThat(Resolver.isSpared(damaged, List.of(leader))).isFalse();
-        assertThat(Resolver.isSpared(damaged, List.of(leader, new Heard(standing(3, Stage.CLOSED, 100), 100))))
+        assertThat(Resolver.isSpared(damaged, List.of(leader, heard(standing(3, Stage.CLOSED, 100), 100))))
                 .isFalse();
-        assertThat(Resolver.isSpared(damaged, List.of(leader, new Heard(standing(3, Stage.FOLLOWS, 100), 100))))
+        assertThat(Resolver.isSpared(damaged, List.of(leader, heard(standing(3, Stage.FOLLOWS, 100), 100))))
                 .isTrue();
         Standing alone = standing(founder(1), CLUSTER, 0, Stage.LEADS, 100, List.of(founder(1)));
         assertThat(Resolver.isSpared(alone, List.of())).isFalse();
@@ -144,9 +144,9 @@ class ResolverTest {
     void goesOnWhenOneOfTheTwoVotersThatStayIsWiped() {
         Standing self = standing(1, Stage.LEADERLESS, 50);
         List<Founder> next = List.of(founder(1), founder(2));
-        Heard sound = new Heard(standing(2, Stage.LEADERLESS, 49), 49);
-        Heard wiped = new Heard(wiped(2), 0);
-        Heard leaving = new Heard(standing(3, Stage.LEADERLESS, 49), 49);
+        Heard sound = heard(standing(2, Stage.LEADERLESS, 49), 49);
+        Heard wiped = heard(wiped(2), 0);
+        Heard leaving = heard(standing(3, Stage.LEADERLESS, 49), 49);
 
         assertThat(Resolver.decide(self, 49, next, List.of(sound))).isEqualTo(new Use());
         assertThat(Resolver.decide(self, 49, next, List.of(wiped))).isInstanceOf(Wait.class);
@@ -191,9 +191,9 @@ class ResolverTest {
         Standing self = standing(1, Stage.CLOSED, 169);
         Standing leader = standing(2, Stage.LEADS, 180);
 
-        assertThat(Resolver.decide(self, 169, List.of(), List.of(new Heard(leader, 169))))
+        assertThat(Resolver.decide(self, 169, List.of(), List.of(heard(leader, 169))))
                 .isEqualTo(new Use());
-        assertThat(Resolver.decide(self, 169, List.of(), List.of(new Heard(leader, 100))))
+        assertThat(Resolver.decide(self, 169, List.of(), List.of(heard(leader, 100))))
                 .isInstanceOf(SetAside.class);
     }
 
@@ -245,5 +245,34 @@ class ResolverTest {
         assertThat(decide(without, other))
                 .isInstanceOfSatisfying(
                         SetAside.class, aside -> assertThat(aside.cluster()).isEqualTo(OTHER_CLUSTER));
+    }
+
+    @Test
+    void setsARunningReplicaAsideOnlyWhenItHasForkedFromTheLeader() {
+        Standing self = standing(1, Stage.FOLLOWS, 169);
+        Standing leader = standing(2, Stage.LEADS, 200);
+
+        assertThat(Resolver.decide(self, 169, List.of(), List.of(heard(leader, 100))))
+                .isEqualTo(new Use());
+        assertThat(Resolver.decide(self, 169, List.of(), List.of(new Heard(leader, 100, true))))
+                .isInstanceOf(SetAside.class);
+    }
+
+    @Test
+    void formsNoMajorityWithAForkedReplica() {
+        Standing self = standing(1, Stage.CLOSED, 169);
+        Heard forked = new Heard(standing(2, Stage.CLOSED, 200), 100, true);
+
+        Heard third = new Heard(standing(3, Stage.CLOSED, 200), 100, true);
+
+        assertThat(Resolver.decide(standing(1, Stage.CLOSED, 300), 300, List.of(), List.of(forked, third)))
+                .isInstanceOf(Wait.class);
+        assertThat(Resolver.decide(self, 169, List.of(), List.of(forked))).isInstanceOf(Wait.class);
+        assertThat(Resolver.decide(self, 169, List.of(), List.of(forked, heard(standing(3, Stage.CLOSED, 169), 169))))
+                .isEqualTo(new Use());
+    }
+
+    private static Heard heard(Standing standing, long common) {
+        return new Heard(standing, common, false);
     }
 }

@@ -9,6 +9,7 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.Position;
 import dev.agora.core.raft.log.LogApplier.AppliedEntry;
+import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.store.command.Body;
 import dev.agora.core.store.command.Command;
@@ -106,6 +107,36 @@ class RocksStoreTest {
         }
         assertThat(told).hasValue(1);
         assertThat(reached).hasValue(1);
+    }
+
+    @Test
+    void sharesOnlyFilesThatNeverChangeWithACopy() throws Exception {
+        Path snapshot = Files.createDirectories(directory.resolve("snapshot"));
+        for (String name : List.of("1.sst", "2.blob", "MANIFEST-3")) {
+            Files.writeString(snapshot.resolve(name), name);
+        }
+        try (StoreDirectory store = StoreDirectory.open(directory.resolve("store"), OpenedDatabase.FORMAT_VERSION)) {
+            assertThat(DurableFiles.entries(store.copyOf(snapshot)))
+                    .extracting(file -> Files.isSameFile(file, snapshot.resolve(file.getFileName())))
+                    .containsExactly(true, true, false);
+        }
+    }
+
+    @Test
+    void installsNoCopyThatLacksWhatItHasApplied() throws Exception {
+        try (RocksStore source = open("source");
+                RocksStore target = open("target")) {
+            apply(target, entries(3));
+            apply(source, entries(2));
+            source.skip(new AppliedEntry(2, 3));
+            source.skip(new AppliedEntry(2, 4));
+            source.checkpoint(directory.resolve("copy"));
+
+            assertThat(target.install(directory.resolve("copy"))).isFalse();
+        }
+        try (RocksStore again = open("target")) {
+            assertThat(again.lastApplied()).isEqualTo(new AppliedEntry(1, 3));
+        }
     }
 
     @Test
