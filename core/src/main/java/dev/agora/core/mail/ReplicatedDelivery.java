@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -45,13 +46,20 @@ public final class ReplicatedDelivery implements DeliveryService {
     private final OperationWriter writer;
     private final Bodies bodies;
     private final Supplier<Optional<String>> noSpace;
+    private final BooleanSupplier isImportDue;
 
-    /** Reads from {@code store}, writes by {@code writer}; {@code noSpace} says why the disks have no room for new mail, if so. */
-    public ReplicatedDelivery(Store store, OperationWriter writer, Bodies bodies, Supplier<Optional<String>> noSpace) {
+    /** Reads from {@code store}, writes by {@code writer}; {@code noSpace} says why the disks have no room for new mail, if so. No address is unknown while {@code isImportDue}. */
+    public ReplicatedDelivery(
+            Store store,
+            OperationWriter writer,
+            Bodies bodies,
+            Supplier<Optional<String>> noSpace,
+            BooleanSupplier isImportDue) {
         this.store = store;
         this.writer = writer;
         this.bodies = bodies;
         this.noSpace = noSpace;
+        this.isImportDue = isImportDue;
     }
 
     @Override
@@ -111,7 +119,7 @@ public final class ReplicatedDelivery implements DeliveryService {
             case Bodies.Kept.Failed(String text) -> all(recipients, new WriteResult.Unavailable<>(text));
             case Bodies.Kept.As(Body body, MessageBytes bytes) -> {
                 NewMessage taken = Bodies.message(body, bytes);
-                boolean isTraced = isTraced(bytes);
+                boolean isTraced = !message.isSubmitted() && isTraced(bytes);
                 List<WriteResult<Delivered>> results = new ArrayList<>();
                 for (int from = 0; from < recipients.size(); from += MAX_RECIPIENTS) {
                     int to = Math.min(from + MAX_RECIPIENTS, recipients.size());
@@ -186,12 +194,16 @@ public final class ReplicatedDelivery implements DeliveryService {
                     "the other nodes did not confirm in time whether the address exists: try again");
         }
         // Read before the account: a restore that ends in between has then brought the account.
-        Resolution otherwise = store.read(ReplicatedDelivery::unknown);
+        Resolution otherwise = store.read(this::unknown);
         return account(name).map(StoredAccount::id).map(found).orElse(otherwise);
     }
 
     /** The answer for an address that no account has. */
-    private static Resolution unknown(MailReads reads) {
+    private Resolution unknown(MailReads reads) {
+        if (isImportDue.getAsBoolean()) {
+            return new Resolution.Unavailable(
+                    "this node still imports its former data, which may have this address: try again");
+        }
         if (reads.isRestoring()) {
             return new Resolution.Unavailable(
                     "the restore of a backup has not ended, and this address may not be back yet: try again");

@@ -42,6 +42,7 @@ public final class Spool implements AutoCloseable {
     private long flushed;
     private byte[] head = new byte[0];
     private String trace = "";
+    private boolean isSubmitted;
     private @Nullable Path file;
     private @Nullable FileChannel channel;
     private @Nullable String failure;
@@ -105,6 +106,15 @@ public final class Spool implements AutoCloseable {
     /** The line that says how the message came; empty when none was noted. */
     public String trace() {
         return trace;
+    }
+
+    /** Notes that a user sends the message. Unlike an MTA, a user who sends it again wants it delivered again. */
+    public void submitted() {
+        isSubmitted = true;
+    }
+
+    boolean isSubmitted() {
+        return isSubmitted;
     }
 
     /** Number of bytes so far. */

@@ -33,7 +33,7 @@ public final class LocalTask {
         return row;
     }
 
-    /** That the last run failed; empty when it did not.  */
+    /** That the last run failed; empty when it did not. */
     Optional<String> warning() {
         return row.run()
                 .flatMap(StoredTask.Run::end)

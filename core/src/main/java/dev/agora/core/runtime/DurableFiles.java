@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -105,6 +106,17 @@ public final class DurableFiles {
             return file.tryLock() != null;
         } catch (OverlappingFileLockException inThisProcess) {
             return false;
+        }
+    }
+
+    /** Gives a file that never changes a second name; on another device that is a copy, which is whole and on disk once it has the name. */
+    public static void linkOrCopy(Path file, Path name) throws IOException {
+        try {
+            Files.createLink(name, file);
+        } catch (FileSystemException otherDevice) {
+            Path copy = Files.copy(file, fresh(name), StandardCopyOption.REPLACE_EXISTING);
+            sync(copy);
+            Files.move(copy, name);
         }
     }
 }

@@ -46,6 +46,7 @@ public final class OwnUsers implements Outgoing {
                     "smtp.smarthost is not set, so mail goes to users of this cluster only: " + unknown.keySet());
         }
         try (Spool spool = delivery.spool()) {
+            spool.submitted();
             write(letter, spool);
             return answer(letter, delivery.deliver(letter.sender(), recipients, spool));
         }

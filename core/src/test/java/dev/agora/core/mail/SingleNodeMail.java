@@ -14,6 +14,7 @@ import dev.agora.core.model.Position;
 import dev.agora.core.model.Sha256;
 import dev.agora.core.notify.Feed;
 import dev.agora.core.notify.PositionNotifier;
+import dev.agora.core.raft.directory.DataLoss;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.WallClock;
@@ -94,6 +95,8 @@ public final class SingleNodeMail implements AutoCloseable {
     /** Why the disks have no room, when they have none. */
     public volatile Optional<String> noSpace = Optional.empty();
 
+    public final DataLoss loss = new DataLoss();
+
     private final Blobs blobs;
     private final JobKeeper jobs;
 
@@ -137,7 +140,7 @@ public final class SingleNodeMail implements AutoCloseable {
         bodies = new Bodies(counted, blobs);
         mail = new ReplicatedMail(counted, writer, bodies, () -> noSpace);
         objects = new MailObjects(counted, writer, bodies, () -> noSpace);
-        delivery = new ReplicatedDelivery(counted, writer, bodies, () -> noSpace);
+        delivery = new ReplicatedDelivery(counted, writer, bodies, () -> noSpace, loss::isImportDue);
         Bodies uncounted = new Bodies(store, blobs);
         search = new MailSearch(
                 folder.resolve("index"),

@@ -8,6 +8,7 @@ import dev.agora.core.mail.DeliveryService.Resolution;
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.mail.Spool;
 import dev.agora.core.mail.WriteResult;
+import dev.agora.core.mime.Slice;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
@@ -233,6 +234,17 @@ class AnsweringDeliveryTest {
                     "To: anna@example.org\n\n" + node.inbox(anna).messages());
             assertThat(sent).hasSize(2);
         });
+    }
+
+    @Test
+    void takesNoLetterOfAUserForTheRetryOfAnMta() {
+        Slice received = Slice.of("Received: by mta\r\n\r\nagain".getBytes(StandardCharsets.US_ASCII));
+        Letter letter = new Letter("bob@example.org", List.of("anna@example.org"), List.of(received));
+
+        new OwnUsers(delivery).send(letter);
+        new OwnUsers(delivery).send(letter);
+
+        assertThat(node.inbox(anna).messages()).isEqualTo(2);
     }
 
     private void rememberAsAnswered(String json) {

@@ -108,7 +108,10 @@ final class StatusSummary {
         }
         return counts
                 + switch (spare) {
-                    case 0 -> (live > needed ? ", not all have room" : "") + ": when one more fails, no mail is taken.";
+                    case 0 ->
+                        live > needed
+                                ? ", and none with room on its disk may fail."
+                                : ": when one more fails, no mail is taken.";
                     case 1 -> ": one more may fail.";
                     default -> ": " + spare + " more may fail.";
                 };

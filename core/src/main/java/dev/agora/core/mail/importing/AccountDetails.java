@@ -43,9 +43,9 @@ final class AccountDetails {
     private final Progress progress;
 
     /** The details of {@code source}, which are read from {@code from}. */
-    AccountDetails(Store target, OperationWriter writer, Store from, StoredAccount source, Progress progress) {
-        this.target = target;
-        this.writer = writer;
+    AccountDetails(MessageImport.Target cluster, Store from, StoredAccount source, Progress progress) {
+        this.target = cluster.store();
+        this.writer = cluster.writer();
         this.mailboxes = new MailboxMaker(target, writer);
         this.from = from;
         this.source = source;

@@ -25,13 +25,13 @@ import dev.agora.core.store.row.MailboxTree;
 import dev.agora.core.store.row.StoredAccount;
 import dev.agora.core.store.row.StoredEmail;
 import dev.agora.core.store.row.StoredMailbox;
-import dev.agora.core.store.write.OperationWriter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -63,8 +63,6 @@ public final class DirectoryImport {
     /** Each message is compared with those that have its bytes, so their number is bounded. Beyond it only the fingerprint tells a repeat. */
     private static final int MOST_COMPARED = 100;
 
-    private final Store target;
-    private final OperationWriter writer;
     private final MessageImport.Target cluster;
     private final MailboxMaker mailboxes;
     private final Counts counts;
@@ -75,10 +73,8 @@ public final class DirectoryImport {
 
     /** Imports into a cluster; {@code progress} hears of each message. */
     public DirectoryImport(MessageImport.Target into, Progress progress) {
-        this.target = into.store();
-        this.writer = into.writer();
         this.cluster = into;
-        this.mailboxes = new MailboxMaker(target, writer);
+        this.mailboxes = new MailboxMaker(into.store(), into.writer());
         this.counts = new Counts(progress);
     }
 
@@ -107,7 +103,10 @@ public final class DirectoryImport {
     public String run(UnusedReplica source, Optional<History> own) throws IOException {
         try (RocksStore store =
                 RocksStore.open(source.folder().resolve(DataDirectory.STORE), (account, types, position) -> {})) {
-            source.applyLog(store);
+            if (!source.applyLog(store)) {
+                counts.leftOut(
+                        "the log behind entry " + store.history().lastIndex(), "it is damaged, or of another history");
+            }
             long common = own.map(history -> history.common(store.history())).orElse(0L);
             log.info(
                     "import of {}: entries {} to {}",
@@ -117,7 +116,7 @@ public final class DirectoryImport {
             if (own.isEmpty()) {
                 skipIds(store);
             }
-            isAgain = isAsked && own.isEmpty() && target.read(MailReads::hasDeletedAccounts);
+            isAgain = isAsked && own.isEmpty() && cluster.store().read(MailReads::hasDeletedAccounts);
             if (common < store.history().lastIndex()) {
                 importFrom(source, store, own, common);
             }
@@ -147,20 +146,26 @@ public final class DirectoryImport {
             throws IOException {
         Position since = parting(store, store.history(), common);
         Position sinceHere =
-                own.map(history -> parting(target, history, common)).orElse(Position.NONE);
+                own.map(history -> parting(cluster.store(), history, common)).orElse(Position.NONE);
+        // All accounts come before any mail, which may take hours: meanwhile their new mail would bounce.
+        Map<StoredAccount, AccountId> taken = new LinkedHashMap<>();
+        for (StoredAccount account : store.read(reads -> reads.accounts())) {
+            ImportMark mark = ImportMark.of(cluster, source.cluster(), account);
+            if (!isAsked && wasDeleted(account, mark)) {
+                log.info("account {} is passed over: it was deleted since an earlier import", account.address());
+            } else if (belongsHere(account, isOlder(account, store, since), sinceHere)) {
+                taken.put(account, importAccount(store, account, mark));
+            }
+        }
         try (Appends appends = new Appends(cluster, counts)) {
-            for (StoredAccount account : store.read(reads -> reads.accounts())) {
-                ImportMark mark = ImportMark.of(cluster, source.cluster(), account);
-                if ((isAsked || !wasDeleted(account, mark))
-                        && belongsHere(account, isOlder(account, store, since), sinceHere)) {
-                    importAccount(new Origin(source, store, appends), account, mark, since);
-                }
+            for (Map.Entry<StoredAccount, AccountId> account : taken.entrySet()) {
+                importMail(new Origin(source, store, appends), account.getKey(), account.getValue(), since);
             }
             appends.finish();
         }
         if (isWhole) {
             for (StoredAccount account : store.read(reads -> reads.accounts())) {
-                new AccountDetails(target, writer, store, account, counts)
+                new AccountDetails(cluster, store, account, counts)
                         .grant(ImportMark.of(cluster, source.cluster(), account).rights());
             }
         }
@@ -180,7 +185,7 @@ public final class DirectoryImport {
      * @param wasCommon whether both sides had the account
      */
     private boolean belongsHere(StoredAccount account, boolean wasCommon, Position sinceHere) {
-        Optional<StoredAccount> present = target.read(reads -> reads.account(account.address()));
+        Optional<StoredAccount> present = cluster.store().read(reads -> reads.account(account.address()));
         if (present.isEmpty()) {
             return !wasCommon;
         }
@@ -192,7 +197,7 @@ public final class DirectoryImport {
         if (wasCommon) {
             return false;
         }
-        boolean isOfFormerOwner = here.address().equals(account.address()) && isOlder(here, target, sinceHere);
+        boolean isOfFormerOwner = here.address().equals(account.address()) && isOlder(here, cluster.store(), sinceHere);
         if (isOfFormerOwner) {
             counts.leftOut(
                     "account " + account.address(),
@@ -206,8 +211,9 @@ public final class DirectoryImport {
     private boolean wasDeleted(StoredAccount account, ImportMark mark) {
         Optional<AccountId> made = mark.finished();
         return made.isPresent()
-                && !made.equals(
-                        target.read(reads -> reads.account(account.address())).map(StoredAccount::id));
+                && !made.equals(cluster.store()
+                        .read(reads -> reads.account(account.address()))
+                        .map(StoredAccount::id));
     }
 
     /** An account is as old as its INBOX. */
@@ -220,22 +226,16 @@ public final class DirectoryImport {
     /** The store that messages are read from, and the queue that appends them. */
     private record Origin(UnusedReplica replica, RocksStore store, Appends appends) {}
 
-    private void importAccount(Origin origin, StoredAccount account, ImportMark mark, Position since)
-            throws IOException {
-        RocksStore store = origin.store;
+    private AccountId importAccount(Store store, StoredAccount account, ImportMark mark) throws IOException {
 
         create(account, mark);
-        AccountId id = target.read(reads -> reads.account(account.address()))
+        AccountId id = cluster.store()
+                .read(reads -> reads.account(account.address()))
                 .map(StoredAccount::id)
                 .orElseThrow(() ->
                         new IOException("account " + account.address() + " is not here yet: run the import again"));
-        List<StoredMailbox> all = store.read(reads -> reads.mailboxes(account.id()));
-        Map<MailboxId, String> names = ImportedNames.of(
-                account.address(),
-                all,
-                name -> target.read(reads -> reads.mailbox(id, name)).isPresent(),
-                counts);
-        AccountDetails details = new AccountDetails(target, writer, store, account, counts);
+        Map<MailboxId, String> names = names(store, account, id, counts);
+        AccountDetails details = new AccountDetails(cluster, store, account, counts);
         // A second copy would undo what was changed since the first, such as the removal of an app password.
         boolean hasDetails = mark.finished().equals(Optional.of(id));
         if (!hasDetails && (isWhole || mark.isUnfinished())) {
@@ -244,7 +244,21 @@ public final class DirectoryImport {
         } else if (!hasDetails) {
             details.tellOfLackingAliases();
         }
-        MailboxTree tree = new MailboxTree(all);
+        return id;
+    }
+
+    private Map<MailboxId, String> names(Store store, StoredAccount account, AccountId id, Progress told) {
+        return ImportedNames.of(
+                account.address(),
+                store.read(reads -> reads.mailboxes(account.id())),
+                name -> cluster.store().read(reads -> reads.mailbox(id, name)).isPresent(),
+                told);
+    }
+
+    private void importMail(Origin origin, StoredAccount account, AccountId id, Position since) throws IOException {
+        Store store = origin.store;
+        Map<MailboxId, String> names = names(store, account, id, Progress.NONE);
+        MailboxTree tree = new MailboxTree(store.read(reads -> reads.mailboxes(account.id())));
         Map<MailboxId, MailboxId> targets = new HashMap<>();
         EmailId next = new EmailId(1);
         while (true) {
@@ -294,9 +308,9 @@ public final class DirectoryImport {
         return found;
     }
 
-    /** Creates an account unless the cluster has it.  */
+    /** Creates an account unless the cluster has it. */
     private void create(StoredAccount account, ImportMark mark) throws IOException {
-        if (target.read(reads -> reads.account(account.address())).isEmpty()) {
+        if (cluster.store().read(reads -> reads.account(account.address())).isEmpty()) {
             mark.begin();
         }
         OperationResult made = write(new Command.CreateAccount(account.address(), account.passwordHash()));
@@ -347,7 +361,7 @@ public final class DirectoryImport {
 
         /** Whether the account has this message as often as the directory has it, in whichever mailboxes. With fewer, nobody knows which copy is missing. */
         private boolean isPresent() {
-            List<StoredEmail> here = sameBytes(target, into);
+            List<StoredEmail> here = sameBytes(cluster.store(), into);
             if (here.isEmpty()) {
                 return false;
             }
@@ -460,6 +474,6 @@ public final class DirectoryImport {
     }
 
     private OperationResult write(Command command) throws IOException {
-        return Appends.require(writer.write(command));
+        return Appends.require(cluster.writer().write(command));
     }
 }

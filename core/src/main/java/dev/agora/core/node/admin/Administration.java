@@ -219,7 +219,7 @@ public final class Administration {
                         replication::noSpace,
                         parts.resyncOthers));
         if (config.cluster().replica() != ReplicaKind.NONE) {
-            imports.start();
+            imports.start(replication.raft().dataLoss());
         }
         return imports;
     }

@@ -10,6 +10,7 @@ import dev.agora.core.mail.importing.MessageImport;
 import dev.agora.core.mail.importing.Progress;
 import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.CommitOutcome;
+import dev.agora.core.raft.directory.DataLoss;
 import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.raft.log.ReplicatedLog;
 import dev.agora.core.raft.log.UnusedReplica;
@@ -24,6 +25,7 @@ import dev.agora.core.store.rocks.StoreException;
 import dev.agora.core.store.write.OperationWriter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -72,30 +74,40 @@ final class Imports implements AutoCloseable {
         this.target = new MessageImport.Target(store, writer, bodies, noSpace);
     }
 
-    /** Begins to look for replicas that were set aside. */
-    void start() {
-        var _ = lane.every(PERIOD, this::importSetAside);
+    /** Begins to look for replicas that were set aside, and tells {@code loss} whether one waits. */
+    void start(DataLoss loss) {
+        try {
+            loss.importIsDue(!UnusedReplica.setAside(data).isEmpty());
+        } catch (IOException unreadable) {
+            loss.importIsDue(true); // The first look logs why.
+        }
+        var _ = lane.every(PERIOD, () -> loss.importIsDue(!importSetAside()));
     }
 
-    /** One look; on the lane. */
-    void importSetAside() {
+    /** One look, on the lane; false when something is left for the next. */
+    boolean importSetAside() {
         try {
             List<UnusedReplica> waiting = UnusedReplica.setAside(data).stream()
                     .filter(replica -> !damaged.contains(replica.folder()))
                     .toList();
             if (waiting.isEmpty() || !writer.catchUp()) {
-                return;
+                return waiting.isEmpty();
             }
             for (UnusedReplica replica : waiting) {
                 importOrPassOver(replica);
             }
             told = "";
+            return true;
         } catch (IOException | StoreException | StoreClosedException failed) {
             String reason = String.valueOf(failed.getMessage());
             if (!reason.equals(told)) {
                 told = reason;
-                log.warn("what was set aside in {} is not imported yet, it is tried again: {}", data, reason);
+                log.warn(
+                        "what was set aside in {} is not imported yet, it is tried again, and mail for unknown addresses is deferred: {}",
+                        data,
+                        reason);
             }
+            return false;
         }
     }
 
@@ -192,6 +204,11 @@ final class Imports implements AutoCloseable {
     /** {@code import}: the directory that an operator names, on this machine. */
     JsonNode byHand(JsonNode arguments) throws AdminException {
         String folder = AdminHandler.required(arguments, "directory");
+        if (!Files.isWritable(Path.of(folder))) {
+            throw new AdminException(
+                    folder
+                            + " is not a directory that the node may write to; copy it below data.path, and give it to the node's user");
+        }
         try {
             DirectoryImport work = asked(Progress.NONE);
             String summary = run(work, UnusedReplica.of(Path.of(folder)));

@@ -57,7 +57,12 @@ public record MailServices(
                         email.content().blob(), email.content().header()))
                 .found();
         WordSearch search = replication.rows().search(config, closing, source, parts.relay);
-        DeliveryService delivery = new ReplicatedDelivery(store, parts.writer, parts.bodies, replication::noSpace);
+        DeliveryService delivery = new ReplicatedDelivery(
+                store,
+                parts.writer,
+                parts.bodies,
+                replication::noSpace,
+                replication.raft().dataLoss()::isImportDue);
         Optional<Outgoing> smarthost = config.smarthost()
                 .map(host -> new Smarthost(host, config.cluster().advertiseAddr()));
         DeliveryService answering = new AnsweringDelivery(

@@ -10,15 +10,21 @@ import dev.agora.core.mail.DeliveryService.Resolution;
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.mail.importing.Progress;
 import dev.agora.core.model.ClusterId;
+import dev.agora.core.model.NodeId;
 import dev.agora.core.node.CommandLine;
+import dev.agora.core.raft.directory.ClusterEpoch;
+import dev.agora.core.raft.directory.DataDirectory;
+import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.security.Authenticator.LoginOutcome;
 import dev.agora.core.security.ScramLogins;
 import dev.agora.core.security.StoredScram;
 import dev.agora.core.store.command.Command;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -109,5 +115,25 @@ class UnfinishedRestoreTest {
         assertThat(node.delivery.resolve(ANN)).isInstanceOf(Resolution.Found.class);
         assertThat(node.delivery.resolve(BOB)).isInstanceOf(Resolution.NoSuchUser.class);
         assertThat(imports.mayRestore(FORMER)).isFalse();
+    }
+
+    @Test
+    void defersUnknownAddressesUntilWhatWasSetAsideIsImported() throws IOException {
+        node.write(new Command.CreateAccount(ANN, "hash"));
+        Path aside = home.resolve("data/aside/former");
+        try (DataDirectory directory =
+                        DataDirectory.open(aside, Optional.empty(), new NodeId(1), RandomSource.secure());
+                SingleNodeMail former = new SingleNodeMail(aside)) {
+            directory.change(empty -> empty.alone(new ClusterEpoch(FORMER, 0)));
+            former.write(new Command.CreateAccount(BOB, "hash"));
+        }
+
+        imports.start(node.loss);
+
+        assertThat(node.delivery.resolve(BOB)).isNotInstanceOf(Resolution.NoSuchUser.class);
+        Awaitility.await()
+                .atMost(Duration.ofMinutes(1))
+                .until(() -> node.delivery.resolve("nobody@example.org") instanceof Resolution.NoSuchUser);
+        assertThat(node.delivery.resolve(BOB)).isInstanceOf(Resolution.Found.class);
     }
 }
