@@ -87,6 +87,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
     /** Up to where the index has all messages, as far as this process has seen; on its way there it lacks those that changed meanwhile. */
     private final Map<AccountId, Position> complete = new HashMap<>();
 
+    private final Quarantine quarantine;
     private final UnreadMail unread;
     private final Lane checks = new Lane("search-check");
 
@@ -103,7 +104,8 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
         this.folder = folder;
         this.store = store;
         this.source = source;
-        this.unread = new UnreadMail(store, source, lane, searched::remove);
+        this.quarantine = new Quarantine(folder);
+        this.unread = new UnreadMail(store, source, quarantine, lane, searched::remove);
         var _ = lane.after(start, this::follow);
         var _ = lane.every(BETWEEN_SAVES, this::save);
         var _ = checks.every(BETWEEN_CHECKS, this::verify);
@@ -237,8 +239,10 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
                 continue;
             }
             Optional<MessageBytes> bytes = source.read(email);
-            open.put(account, email.id(), email.content().received(), bytes.map(MessageText::of));
-            if (bytes.isEmpty()) {
+            if (bytes.isPresent()) {
+                quarantine.put(open, account, email, bytes.get());
+            } else {
+                open.put(account, email.id(), email.content().received(), Optional.empty());
                 log.warn("message {} of account {} is not searched until its bytes are here", email.id(), account);
             }
         }

@@ -1,5 +1,6 @@
 package dev.agora.core.search;
 
+import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.EmailId;
 import dev.agora.core.runtime.Lane;
@@ -28,15 +29,17 @@ final class UnreadMail implements AutoCloseable {
 
     private final Store store;
     private final MessageSource source;
+    private final Quarantine quarantine;
     private final Lane indexLane;
     private final Consumer<AccountId> indexed;
     private final Lane lane = new Lane("search-retries");
     private final AtomicBoolean mayTry = new AtomicBoolean(true);
 
     /** Writes the index on {@code indexLane}, and tells {@code indexed} there of the account of each message. */
-    UnreadMail(Store store, MessageSource source, Lane indexLane, Consumer<AccountId> indexed) {
+    UnreadMail(Store store, MessageSource source, Quarantine quarantine, Lane indexLane, Consumer<AccountId> indexed) {
         this.store = store;
         this.source = source;
+        this.quarantine = quarantine;
         this.indexLane = indexLane;
         this.indexed = indexed;
     }
@@ -52,10 +55,9 @@ final class UnreadMail implements AutoCloseable {
         try {
             for (AccountId account : index.accounts()) {
                 for (EmailId email : index.unread(account)) {
-                    Optional<MessageText> text =
-                            held(account, email).flatMap(source::read).map(MessageText::of);
-                    if (text.isPresent()) {
-                        CompletableFuture.runAsync(() -> put(index, account, email, text), indexLane::execute)
+                    Optional<MessageBytes> bytes = held(account, email).flatMap(source::read);
+                    if (bytes.isPresent()) {
+                        CompletableFuture.runAsync(() -> put(index, account, email, bytes.get()), indexLane::execute)
                                 .get();
                     }
                 }
@@ -74,13 +76,13 @@ final class UnreadMail implements AutoCloseable {
     }
 
     /** Asks the store again, because the message may have been deleted while its bytes were fetched. */
-    private void put(WordIndex index, AccountId account, EmailId id, Optional<MessageText> text) {
+    private void put(WordIndex index, AccountId account, EmailId id, MessageBytes bytes) {
         Optional<StoredEmail> email = held(account, id);
         if (email.isEmpty()) {
             return;
         }
         try {
-            index.put(account, id, email.get().content().received(), text);
+            quarantine.put(index, account, email.get(), bytes);
             indexed.accept(account);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);

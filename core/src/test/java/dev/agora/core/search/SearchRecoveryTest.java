@@ -7,6 +7,8 @@ import dev.agora.core.mail.MailService;
 import dev.agora.core.mail.MessageRow;
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.model.AccountId;
+import dev.agora.core.model.BlobId;
+import dev.agora.core.model.EmailId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.raft.directory.SetAside;
@@ -27,6 +29,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The index agrees with the store again after the node was in trouble. */
 final class SearchRecoveryTest {
@@ -86,6 +90,24 @@ final class SearchRecoveryTest {
                 await().atMost(LONG)
                         .until(() -> finds(search, account, "harbour")
                                 && !log.with("WARN", "made anew").isEmpty());
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void passesOverAMessageOnlyWhenTheNodeEndedTwiceWithIt(int ends) throws IOException {
+        try (SingleNodeMail node = new SingleNodeMail(data)) {
+            AccountId account = accountWith(node, "poison ".repeat(3000));
+            BlobId blob = node.store
+                    .read(reads -> reads.messages(account).email(new EmailId(1)))
+                    .orElseThrow()
+                    .content()
+                    .blob();
+            Files.write(Files.createDirectories(data.resolve("search")).resolve("attempts-" + blob), new byte[ends]);
+
+            try (MailSearch search = search(node, source(node))) {
+                assertThat(finds(search, account, "poison")).isEqualTo(ends == 1);
             }
         }
     }

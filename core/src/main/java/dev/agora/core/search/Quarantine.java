@@ -1,0 +1,72 @@
+package dev.agora.core.search;
+
+import dev.agora.core.mime.MessageBytes;
+import dev.agora.core.model.AccountId;
+import dev.agora.core.store.row.StoredEmail;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Indexes a message so that a bug in the reader of mail costs only that message's words. All replicas index all mail, and again after each start, so one
+ * message could otherwise keep the cluster down. A file counts the attempts that did not end. Confined to the index's lane. See ADR 88.
+ */
+final class Quarantine {
+    private static final Logger log = LoggerFactory.getLogger(Quarantine.class);
+    private static final MessageText NO_TEXT = new MessageText("", "", "", "", "", "", "");
+
+    /** The node may have been killed for another reason once. */
+    private static final int MOST_ATTEMPTS = 2;
+
+    /** For a smaller message the file would be much of the work. */
+    private static final int LEAST_OCTETS = 16 * 1024;
+
+    private final Path folder;
+
+    /** Keeps its files in the folder of the index. */
+    Quarantine(Path folder) {
+        this.folder = folder;
+    }
+
+    /** Puts a message in; without words if it cannot be read, or the node has ended twice while it was. */
+    void put(WordIndex index, AccountId account, StoredEmail email, MessageBytes bytes) throws IOException {
+
+        if (bytes.size() < LEAST_OCTETS) {
+            read(index, account, email, bytes);
+            return;
+        }
+        Path attempts = folder.resolve("attempts-" + email.content().blob());
+        if (attempts.toFile().length() >= MOST_ATTEMPTS) {
+            log.error(
+                    "message {} of account {} is not searched: this node ended twice while it read it. Please report that; to try again, stop the node and remove {}",
+                    email.id(),
+                    account,
+                    folder);
+            index.put(account, email.id(), email.content().received(), Optional.of(NO_TEXT));
+            return;
+        }
+        try {
+            Files.write(attempts, new byte[1], StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+            read(index, account, email, bytes);
+        } finally {
+            Files.deleteIfExists(attempts);
+        }
+    }
+
+    private static void read(WordIndex index, AccountId account, StoredEmail email, MessageBytes bytes)
+            throws IOException {
+        try {
+            index.put(account, email.id(), email.content().received(), Optional.of(MessageText.of(bytes)));
+        } catch (RuntimeException | StackOverflowError bug) {
+            if (!index.isOpen()) {
+                throw bug;
+            }
+            log.error("message {} of account {} is not searched; please report this", email.id(), account, bug);
+            index.put(account, email.id(), email.content().received(), Optional.of(NO_TEXT));
+        }
+    }
+}
