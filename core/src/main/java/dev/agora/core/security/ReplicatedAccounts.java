@@ -80,7 +80,7 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
             .expireAfterWrite(REFUSED)
             .build();
 
-    /** Where a login failed or could not be confirmed within the last hour, and none succeeded since. */
+    /** Where a login failed or could not be confirmed within the last hour, and none succeeded since; false where it only found the queue full. */
     private final Cache<AddressRange, Boolean> failed = Caffeine.newBuilder()
             .maximumSize(MAX_FAMILIAR)
             .expireAfterWrite(REFUSED)
@@ -228,6 +228,7 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
                         new HashingGate.Guest(client, standing(client, place)),
                         () -> verified.getIfPresent(login) != null || PasswordHash.fits(password, hash));
         if (fits.isEmpty()) {
+            failed.asMap().putIfAbsent(client, false); // Else a full queue would let it guess at what is remembered.
             return new LoginOutcome.Unavailable("too many logins are being verified: try again later");
         }
         if (usable.isEmpty() || !fits.get()) {
@@ -255,7 +256,7 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
         if (familiar.getIfPresent(place) != null) {
             return HashingGate.Standing.FAMILIAR;
         }
-        return failed.getIfPresent(client) == null ? HashingGate.Standing.NEW : HashingGate.Standing.FAILED;
+        return failed.asMap().getOrDefault(client, false) ? HashingGate.Standing.FAILED : HashingGate.Standing.NEW;
     }
 
     /** Waits, as long as a login may, until this node shows what the cluster had acknowledged. */

@@ -31,7 +31,7 @@ final class WebFiles {
     /** Answers with a file. @throws RequestError when there is none of that name */
     void send(HttpExchange exchange) throws RequestError {
         String path = exchange.request().path();
-        String name = path.equals("/") ? "index.html" : path.substring(1);
+        String name = path.length() <= 1 ? "index.html" : path.substring(1);
         WebFile file = read.get(name);
         if (file == null) {
             file = load(name);

@@ -2,19 +2,15 @@ package dev.agora.core.raft.peer;
 
 import dev.agora.core.rpc.NodeTrust;
 import dev.agora.spi.TlsMaterial;
-import java.net.InetSocketAddress;
-import java.net.SocketAddress;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
@@ -55,8 +51,7 @@ public final class PeerTls {
     private final Present server;
     private final Present client;
     private final Set<Channel> incoming = ConcurrentHashMap.newKeySet();
-    /** Handshakes under way, by the address of who began them. */
-    private final Map<SocketAddress, Integer> handshakes = new ConcurrentHashMap<>();
+    private final Handshakes handshakes = new Handshakes();
 
     private volatile X509ExtendedTrustManager trust;
     /** The authority of the key in use. Published to the event loops. */
@@ -140,13 +135,6 @@ public final class PeerTls {
         return new Watch(InternalProtocolNegotiators.serverTls(server));
     }
 
-    /** The address without the port, which is another one each time. */
-    private static SocketAddress hostOf(Channel channel) {
-        return channel.remoteAddress() instanceof InetSocketAddress peer
-                ? new InetSocketAddress(peer.getAddress(), 0)
-                : channel.remoteAddress();
-    }
-
     private static SslContext server(TlsMaterial tls) {
         return build(SslContextBuilder.forServer(NodeTrust.keyManager(tls)).clientAuth(ClientAuth.REQUIRE), tls);
     }
@@ -226,26 +214,14 @@ public final class PeerTls {
                 @Override
                 public void handlerAdded(ChannelHandlerContext context) {
                     Channel channel = context.channel();
-                    SocketAddress peer = hostOf(channel);
-                    boolean isIn = handshakes.merge(peer, 1, Integer::sum) <= MOST_HANDSHAKES;
-                    AtomicBoolean isUnderWay = new AtomicBoolean(true);
-                    Runnable over = () -> {
-                        if (isUnderWay.compareAndSet(true, false)) {
-                            handshakes.computeIfPresent(
-                                    peer, (_, count) -> count == 1 ? null : Integer.valueOf(count - 1));
-                        }
-                    };
-                    var _ = channel.closeFuture().addListener(_ -> over.run());
-                    if (!isIn) {
-                        var _ = channel.close();
-                        return;
-                    }
+                    handshakes.begin(channel);
+                    var _ = channel.closeFuture().addListener(_ -> handshakes.end(channel));
                     incoming.add(channel);
                     var _ = channel.closeFuture().addListener(_ -> incoming.remove(channel));
                     context.pipeline().replace(this, null, handshake).addFirst(new SilenceLimit());
                     SslHandler ssl = channel.pipeline().get(SslHandler.class);
                     if (ssl != null) {
-                        var _ = ssl.handshakeFuture().addListener(_ -> over.run());
+                        var _ = ssl.handshakeFuture().addListener(_ -> handshakes.end(channel));
                     }
                 }
             };

@@ -234,8 +234,13 @@ final class HttpConnection implements ConnectionHandler, HttpReader.Taker {
     }
 
     @Override
-    public void malformed(int status, String text) {
+    public void malformed(String text) {
         watch.broken(connection.peer());
+        unacceptable(400, text);
+    }
+
+    @Override
+    public void unacceptable(int status, String text) {
         if (exchange != null && exchange.isBegun()) {
             connection.close(); // A second answer would be taken for that of the next request.
             return;

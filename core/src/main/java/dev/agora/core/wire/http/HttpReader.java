@@ -66,13 +66,19 @@ final class HttpReader implements AutoCloseable {
         void end();
 
         /** This is no request; what follows cannot be read. */
-        void malformed(int status, String text);
+        void malformed(String text);
+
+        /** The same, but any page can make a browser send it, so the client is not to blame. */
+        void unacceptable(int status, String text);
     }
 
     /** Reads bytes and hands on what they make. */
     void read(ByteBuffer bytes, Taker taker) {
         decoder.writeInbound(Unpooled.wrappedBuffer(bytes));
         while (taker.isOpen()) {
+            if (decoder.inboundMessages().isEmpty() && parser.resumes()) {
+                decoder.writeInbound(Unpooled.EMPTY_BUFFER);
+            }
             HttpObject next = decoder.readInbound();
             if (next == null) {
                 return;
@@ -88,8 +94,11 @@ final class HttpReader implements AutoCloseable {
     private static void take(HttpObject next, Taker taker) {
         DecoderResult result = next.decoderResult();
         if (result.isFailure()) {
-            boolean isLong = result.cause() instanceof TooLongFrameException;
-            taker.malformed(isLong ? 431 : 400, isLong ? "the head of the request is too long" : "this is no request");
+            if (result.cause() instanceof TooLongFrameException) {
+                taker.unacceptable(431, "the head of the request is too long");
+            } else {
+                taker.malformed("this is no request");
+            }
             return;
         }
         if (next instanceof io.netty.handler.codec.http.HttpRequest head) {
@@ -112,12 +121,12 @@ final class HttpReader implements AutoCloseable {
                 .forEach(field -> fields.computeIfAbsent(field.getKey(), _ -> new ArrayList<>())
                         .add(field.getValue()));
         if (!isOldClient && fields.getOrDefault("Host", List.of()).size() != 1) {
-            taker.malformed(400, "a request has one Host field");
+            taker.malformed("a request has one Host field");
             return;
         }
         List<String> codings = fields.getOrDefault("Transfer-Encoding", List.of());
         if (!codings.isEmpty() && !(codings.size() == 1 && codings.getFirst().equalsIgnoreCase("chunked"))) {
-            taker.malformed(400, "a body is chunked, or has a Content-Length");
+            taker.malformed("a body is chunked, or has a Content-Length");
             return;
         }
         String uri = head.uri();
@@ -131,7 +140,7 @@ final class HttpReader implements AutoCloseable {
         try {
             target.parameters().forEach((name, values) -> query.put(name, values.getLast()));
         } catch (IllegalArgumentException malformed) {
-            taker.malformed(400, "the query is not percent-encoded: " + malformed.getMessage());
+            taker.unacceptable(400, "the query is not percent-encoded: " + malformed.getMessage());
             return;
         }
         taker.head(new HttpRequest(head.method().name(), target.rawPath(), query, fields), isOldClient);
@@ -153,8 +162,18 @@ final class HttpReader implements AutoCloseable {
         private int octets;
         private int longest;
 
+        /** Set behind each request until it was taken: as objects, pipelined requests take forty times their octets. */
+        private boolean isPaused;
+
         Decoder(HttpDecoderConfig config) {
             super(config);
+        }
+
+        /** Ends the pause; whether bytes have waited for that. */
+        boolean resumes() {
+            boolean haveWaited = isPaused && actualReadableBytes() > 0;
+            isPaused = false;
+            return haveWaited;
         }
 
         int unreadOctets() {
@@ -163,8 +182,12 @@ final class HttpReader implements AutoCloseable {
 
         @Override
         protected void decode(ChannelHandlerContext context, ByteBuf input, List<Object> decoded) throws Exception {
+            if (isPaused) {
+                return;
+            }
             int before = input.readableBytes();
             super.decode(context, input, decoded);
+            isPaused = !decoded.isEmpty() && decoded.getLast() instanceof LastHttpContent;
             int body = !decoded.isEmpty() && decoded.getLast() instanceof HttpContent piece
                     ? piece.content().readableBytes()
                     : 0;

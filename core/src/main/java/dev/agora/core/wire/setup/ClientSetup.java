@@ -26,6 +26,7 @@ public record ClientSetup(Optional<URI> host, int imapsPort, HttpService behind)
     private static final int SUBMISSIONS_PORT = 465;
 
     private static final int MOST_OCTETS = 4 * 1024;
+    private static final int LONGEST_ADDRESS = 320;
     private static final Pattern BLANK = Pattern.compile("\\{([A-Z]+)}");
     private static final Pattern ADDRESS = Pattern.compile("<EMailAddress>\\s*([^<\\s]{1,320})\\s*</EMailAddress>");
 
@@ -118,8 +119,10 @@ public record ClientSetup(Optional<URI> host, int imapsPort, HttpService behind)
         exchange.send(200, Map.of("Content-Type", "text/xml; charset=utf-8"), text.getBytes(StandardCharsets.UTF_8));
     }
 
+    /** Cut to the longest address: a stranger's text stands five times in the answer, and may grow sixfold. */
     private static String escaped(String text) {
-        return text.replace("&", "&amp;")
+        return text.substring(0, Math.min(text.length(), LONGEST_ADDRESS))
+                .replace("&", "&amp;")
                 .replace("<", "&lt;")
                 .replace(">", "&gt;")
                 .replace("\"", "&quot;");

@@ -194,14 +194,22 @@ final class HttpServerTest {
                 "POST / HTTP/1.1\r\nHost: a\r\nContent-Length: 3\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n",
                 "POST / HTTP/1.1\r\nHost: a\r\nContent-Length: 3\r\nContent-Length: 4\r\n\r\nabc",
                 "POST / HTTP/1.1\r\nHost: a\r\nTransfer-Encoding: identity\r\nTransfer-Encoding: chunked\r\n\r\n0\r\n\r\n",
-                "POST / HTTP/1.1\r\nHost: a\r\nContent-Length: -3\r\n\r\n",
-                "GET /?q=%zz HTTP/1.1\r\nHost: a\r\n\r\n"
+                "POST / HTTP/1.1\r\nHost: a\r\nContent-Length: -3\r\n\r\n"
             })
     void refusesWhatIsNoRequest(String request) throws IOException {
         assertThat(talk(request + "GET /second HTTP/1.1\r\nHost: a\r\n\r\n"))
                 .startsWith("HTTP/1.1 400 Bad Request")
                 .doesNotContain("second");
         assertThat(broken).hasValue(1);
+    }
+
+    /** Else the images in one mail could have its reader's address blocked. */
+    @Test
+    void blamesNobodyForWhatAPageCanMakeABrowserSend() throws IOException {
+        assertThat(talk("GET /?q=%zz HTTP/1.1\r\nHost: a\r\n\r\n")).startsWith("HTTP/1.1 400 ");
+        assertThat(talk("GET / HTTP/1.1\r\nHost: a\r\n" + "a:b\r\n".repeat(100) + "\r\n"))
+                .startsWith("HTTP/1.1 431 ");
+        assertThat(broken).hasValue(0);
     }
 
     @Test

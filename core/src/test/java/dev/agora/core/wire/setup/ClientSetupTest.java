@@ -90,4 +90,11 @@ class ClientSetupTest {
                         .statusCode())
                 .isEqualTo(404);
     }
+
+    @Test
+    void repeatsOnlyTheBeginningOfALongAddress() throws Exception {
+        Document found = answer(to("/mail/config-v1.1.xml?emailaddress=a@" + "x".repeat(5000)));
+
+        assertThat(text(found, "domain", 0)).hasSize(320);
+    }
 }
