@@ -296,9 +296,14 @@ public final class MailReads {
      * clocks were ahead, and their time might not come for years. Returns false when the visitor ended the scan.
      */
     public boolean scanDue(Table table, long millis, long now, StateReader.RowVisitor visitor) {
+        return scanDue(table, new byte[0], millis, now, visitor);
+    }
+
+    /** The same from a key on, which lies before {@code millis}. */
+    public boolean scanDue(Table table, byte[] from, long millis, long now, StateReader.RowVisitor visitor) {
         boolean[] goesOn = {true};
         StateReader.RowVisitor watched = (key, value) -> goesOn[0] = visitor.row(key, value);
-        state.scan(table, new byte[0], Keys.number(Math.max(0, millis)), watched);
+        state.scan(table, from, Keys.number(Math.max(0, millis)), watched);
         if (goesOn[0]) {
             state.scan(table, Keys.number(Math.max(millis, now + 1)), Keys.after(new byte[0]), watched);
         }

@@ -43,6 +43,10 @@ final class Purge {
 
     /** A row of {@link Table#DUE}: a message left a mailbox at this command time. */
     private record Due(long millis, AccountId account, MailboxId mailbox, Uid uid, EmailId email) {
+        byte[] key() {
+            return Keys.due(millis, account, mailbox, uid);
+        }
+
         static Due of(byte[] key, byte[] email) {
             ByteBuffer parts = ByteBuffer.wrap(key);
             return new Due(
@@ -77,10 +81,18 @@ final class Purge {
     /** Sorts the messages that are due by thread; of those that stay, only the old UID goes. Returns whether more may be due. */
     private boolean gather(long before, long now) {
         List<Due> rows = new ArrayList<>();
-        new MailReads(writes).scanDue(Table.DUE, before, now, (key, email) -> {
+        byte[] mark = writes.get(Table.META, Keys.PURGED_FROM);
+        byte[] from = mark != null && Keys.number(mark) < before ? mark : new byte[0];
+        MailReads reads = new MailReads(writes);
+        reads.scanDue(Table.DUE, from, before, now, (key, email) -> {
             rows.add(Due.of(key, email));
             return rows.size() < MOST_ROWS;
         });
+        if (rows.size() == MOST_ROWS && reads.logFormat() >= LogFormats.RUN_DIGESTS) {
+            writes.put(Table.META, Keys.PURGED_FROM, rows.getFirst().key());
+        } else if (mark != null) {
+            writes.delete(Table.META, Keys.PURGED_FROM);
+        }
         for (Due due : rows) {
             Optional<StoredEmail> gone = new MessageReads(writes, due.account)
                     .email(due.email)
@@ -139,6 +151,6 @@ final class Purge {
 
     private void forgetUid(Due due) {
         writes.delete(Table.UIDS, Keys.uid(due.account, due.mailbox, due.uid.value()));
-        writes.delete(Table.DUE, Keys.due(due.millis, due.account, due.mailbox, due.uid));
+        writes.delete(Table.DUE, due.key());
     }
 }

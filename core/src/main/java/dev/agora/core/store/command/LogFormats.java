@@ -57,7 +57,7 @@ public record LogFormats(int highest, Map<Class<? extends Command>, Integer> sin
     /** From this format on, an account that is over its quota takes imported mail, and a REPLACE that adds no octets (ADR 86). */
     public static final int QUOTA_ON_GROWTH = 14;
 
-    /** From this format on, the store notes a digest of each leader's first commands, by which replicas find that they differ (ADR 87). */
+    /** From this format on, the store notes a digest of each leader's first commands, by which replicas find that they differ (ADR 87). A long purge notes how far it is. */
     public static final int RUN_DIGESTS = 15;
 
     /** The formats of this version. */

@@ -82,6 +82,9 @@ public final class Keys {
     /** How many accounts were ever made. The id of the last one is this number plus the ids that were skipped before it. */
     public static final byte[] LAST_ACCOUNT = text("last-account");
 
+    /** Where the last step of a long purge began. The next one begins there, and so does not go past all that was deleted before. */
+    public static final byte[] PURGED_FROM = text("purged-from");
+
     /** New ids of accounts, mailboxes and messages are higher than this number; absent until a restore or a new epoch has set it. */
     public static final byte[] SKIPPED_IDS = text("skipped-ids");
 

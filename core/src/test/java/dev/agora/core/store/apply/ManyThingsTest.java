@@ -7,6 +7,8 @@ import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.ChangeType;
+import dev.agora.core.model.EmailChange;
+import dev.agora.core.model.EmailId;
 import dev.agora.core.model.FlagMode;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.OperationId;
@@ -94,6 +96,25 @@ class ManyThingsTest {
         for (Table table : List.of(Table.THREADS, Table.THREAD_KEYS, Table.BLOBS)) {
             assertThat(writes.writes(table).values()).containsExactly(Optional.empty());
         }
+    }
+
+    @Test
+    void notesHowFarALongPurgeIsAndForgetsThatAtItsEnd() {
+        node.useLatestFormat();
+        node.writeMany(1200, _ -> delivery(1, false));
+        node.writeMany(
+                1200,
+                number -> new Command.ChangeEmails(ANN, List.of(new EmailChange.Destroy(new EmailId(number + 1)))));
+
+        var _ = node.store.read(reads -> {
+            WriteSet writes = new WriteSet(reads.rows());
+            while (Purge.apply(writes, 0, reads.time().toEpochMilli() + 1) instanceof OperationResult.Running) {
+                assertThat(writes.get(Table.META, Keys.PURGED_FROM)).isNotNull();
+            }
+            assertThat(writes.get(Table.META, Keys.PURGED_FROM)).isNull();
+            assertThat(writes.isEmpty(Table.EMAILS, Keys.account(ANN))).isTrue();
+            return writes;
+        });
     }
 
     @Test
