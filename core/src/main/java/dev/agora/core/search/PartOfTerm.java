@@ -41,7 +41,7 @@ final class PartOfTerm extends MultiTermQuery {
 
     @Override
     protected TermsEnum getTermsEnum(Terms terms, AttributeSource attributes) throws IOException {
-        return new Matching(terms.iterator(), TermSignatures.of(terms).holding(new BytesRef(part.text)));
+        return new Matching(terms.iterator(), TermSignatures.holding(terms, new BytesRef(part.text)));
     }
 
     /** The terms with the text, in their order. */

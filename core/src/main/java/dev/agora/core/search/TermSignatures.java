@@ -3,6 +3,7 @@ package dev.agora.core.search;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -11,7 +12,7 @@ import org.apache.lucene.util.BytesRef;
 
 /**
  * Tells in which blocks of a segment's terms a text may be: each block has a bit for the hash of each trigram in it. Made at the first search of the segment, and kept as
- * long as the segment; two bytes a term. Immutable. Source: signature files (Faloutsos and Christodoulakis, 1984).
+ * long as the segment, within an eighth of the heap. Immutable. Source: signature files (Faloutsos and Christodoulakis, 1984).
  */
 final class TermSignatures {
     private static final int BLOCK_TERMS = 256;
@@ -20,8 +21,15 @@ final class TermSignatures {
     /** Spreads numbers over the high bits (Knuth's multiplicative hashing). */
     private static final int GOLDEN_RATIO = 0x9E3779B1;
 
-    private static final Cache<org.apache.lucene.index.Terms, TermSignatures> KNOWN =
-            Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
+    /** Of all signatures that are kept; each term takes less than three bytes. */
+    private static final long MOST_TERMS = Runtime.getRuntime().maxMemory() / 8 / 3;
+
+    private static final Cache<org.apache.lucene.index.Terms, TermSignatures> KNOWN = Caffeine.newBuilder()
+            .weakKeys()
+            .maximumWeight(MOST_TERMS / BLOCK_TERMS)
+            .weigher((Object _, TermSignatures kept) -> kept.blocks.size())
+            .executor(Runnable::run)
+            .build();
 
     private final List<Block> blocks = new ArrayList<>();
 
@@ -41,18 +49,27 @@ final class TermSignatures {
         }
     }
 
-    /** Those of one field of one segment. */
-    static TermSignatures of(org.apache.lucene.index.Terms terms) throws IOException {
-        TermSignatures known = KNOWN.getIfPresent(terms);
-        if (known == null) {
-            known = new TermSignatures(terms.iterator());
-            KNOWN.put(terms, known);
+    /** The terms of one field of one segment that may hold a text, ascending; all of them for a text of one or two octets, and where there are too many. */
+    static List<Range> holding(org.apache.lucene.index.Terms terms, BytesRef text) throws IOException {
+        if (terms.size() > MOST_TERMS / 2) {
+            return List.of(new Range(new BytesRef(), Integer.MAX_VALUE));
         }
-        return known;
+        try {
+            return KNOWN.get(terms, TermSignatures::read).holding(text);
+        } catch (UncheckedIOException failed) {
+            throw failed.getCause();
+        }
     }
 
-    /** The terms that may hold a text, ascending; all of them for a text of one or two octets. */
-    List<Range> holding(BytesRef text) {
+    private static TermSignatures read(org.apache.lucene.index.Terms terms) {
+        try {
+            return new TermSignatures(terms.iterator());
+        } catch (IOException failed) {
+            throw new UncheckedIOException(failed);
+        }
+    }
+
+    private List<Range> holding(BytesRef text) {
         BitSet marked = new BitSet();
         mark(text, marked);
         int[] wanted = marked.stream().toArray();

@@ -107,7 +107,7 @@ final class AccountDetails {
             if (present.parent().isEmpty()
                     && !present.role().isEmpty()
                     && !present.role().equals(roles.get(present.name()))) {
-                var _ = Appends.require(writer.write(new Command.DropMailbox(account, present.id(), false)));
+                var _ = Appends.write(writer, new Command.DropMailbox(account, present.id(), false));
             }
         }
     }
@@ -196,7 +196,7 @@ final class AccountDetails {
     }
 
     private void write(String what, Command command) throws IOException {
-        Optional<OperationResult.Refused> refusal = switch (Appends.require(writer.write(command))) {
+        Optional<OperationResult.Refused> refusal = switch (Appends.write(writer, command)) {
             case OperationResult.Refused refused -> Optional.of(refused);
             case OperationResult.ObjectsChanged changed ->
                 changed.outcomes().getFirst().refusal();

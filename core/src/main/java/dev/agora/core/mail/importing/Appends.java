@@ -8,6 +8,7 @@ import dev.agora.core.store.command.Applied;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.Command.Append.Arrival;
 import dev.agora.core.store.command.OperationResult;
+import dev.agora.core.store.write.OperationWriter;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -34,7 +35,7 @@ final class Appends implements AutoCloseable {
     /** Places whose messages wait for more. */
     private static final int MOST_WAITING = 16;
     /** Times that an operation is tried, each as long as a commit may take: an election passes meanwhile. */
-    private static final int TRIES = 10;
+    static final int TRIES = 10;
 
     private final MessageImport.Target target;
     private final Progress progress;
@@ -166,8 +167,7 @@ final class Appends implements AutoCloseable {
     }
 
     private OperationResult append(Place place, List<Arrival> arrivals) throws IOException {
-        OperationResult result =
-                require(target.writer().write(new Command.Append(place.account, place.mailboxes, arrivals), TRIES));
+        OperationResult result = write(target.writer(), new Command.Append(place.account, place.mailboxes, arrivals));
         if (result instanceof OperationResult.Refused refused && refused.reason() == Reason.OVER_QUOTA) {
             // Only older formats of the log refuse that.
             throw new IOException(
@@ -177,7 +177,8 @@ final class Appends implements AutoCloseable {
     }
 
     /** What a command came to. @throws IOException when it was not committed */
-    static OperationResult require(CommitOutcome<Applied> outcome) throws IOException {
+    static OperationResult write(OperationWriter writer, Command command) throws IOException {
+        CommitOutcome<Applied> outcome = writer.write(command, TRIES);
         if (outcome instanceof CommitOutcome.Committed<Applied>(Applied applied)) {
             return applied.result();
         }

@@ -474,6 +474,6 @@ public final class DirectoryImport {
     }
 
     private OperationResult write(Command command) throws IOException {
-        return Appends.require(cluster.writer().write(command));
+        return Appends.write(cluster.writer(), command);
     }
 }

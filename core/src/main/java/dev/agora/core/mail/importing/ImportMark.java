@@ -61,6 +61,6 @@ final class ImportMark {
     }
 
     private void write(byte[] value) throws IOException {
-        var _ = Appends.require(cluster.writer().write(new Command.PutSetting(setting, value)));
+        var _ = Appends.write(cluster.writer(), new Command.PutSetting(setting, value));
     }
 }

@@ -44,7 +44,7 @@ final class MailboxMaker {
     MailboxId shown(AccountId account, String name) throws IOException {
         StoredMailbox mailbox = require(account, name);
         if (!mailbox.isSubscribed() && mailbox.totals().messages() == 0) {
-            var _ = Appends.require(writer.write(new Command.Subscribe(account, MailboxName.canonical(name), true)));
+            var _ = Appends.write(writer, new Command.Subscribe(account, MailboxName.canonical(name), true));
         }
         return mailbox.id();
     }
@@ -56,7 +56,7 @@ final class MailboxMaker {
         if (present.isPresent()) {
             return present.get();
         }
-        CommitOutcome<Applied> outcome = writer.write(new Command.CreateMailbox(account, canonical));
+        CommitOutcome<Applied> outcome = writer.write(new Command.CreateMailbox(account, canonical), Appends.TRIES);
         if (outcome instanceof CommitOutcome.Committed<Applied>(Applied applied)
                 && applied.result() instanceof OperationResult.Refused(var reason, String text)
                 && reason != Reason.EXISTS) {

@@ -36,7 +36,7 @@ public final class IncomingSnapshots {
 
     static final String OFFER = "raft-snapshot-offer";
 
-    /** When no chunk has come for so long, what is left of a transfer is removed. */
+    /** When no chunk and no offer has come for so long, what is left of a transfer is removed. */
     static final Duration PATIENCE = Duration.ofHours(1);
 
     private static final String WHOLE = "whole-";
@@ -44,7 +44,7 @@ public final class IncomingSnapshots {
     private final Ticker ticker;
     private volatile @Nullable Promise promise; // Set by the call that answers an offer.
     private @Nullable Promise current;
-    private long usedNanos;
+    private volatile long usedNanos; // Set by that call too.
 
     /** An offer, the folder of its leader's whole files, and the files that this node has said to have. */
     private record Promise(SnapshotOffer offer, Path whole, List<String> names) {}
@@ -76,6 +76,7 @@ public final class IncomingSnapshots {
                 .filter(name -> Files.exists(whole.resolve(stamped(offer, name))))
                 .toList();
         promise = new Promise(offer, whole, names);
+        usedNanos = ticker.nanos(); // The leader may check a large snapshot for hours before its first chunk.
         return names;
     }
 

@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,8 +33,10 @@ final class BlobPrefetch {
     private final NodeRpc rpc;
     private final Duration timeout;
 
-    /** Rounds that went through all names and did not get all blobs. */
-    private final AtomicInteger shortRounds = new AtomicInteger();
+    /** The name up to which all pages are done, and the rounds that did not get all of the next page. Guarded by this. */
+    private byte[] after = new byte[0];
+
+    private int shortRounds;
 
     BlobPrefetch(BlobFiles files, BlobFetcher fetcher, NodeRpc rpc, Duration timeout) {
         this.files = files;
@@ -58,27 +59,34 @@ final class BlobPrefetch {
      * Fetches all that {@code member} names and this node lacks. What several rounds did not bring is left to the fetching after the join: a blob that no node has must not keep
      * all nodes out.
      *
-     * @throws IOException when one could not be had: try again
+     * @throws IOException when one could not be had: try again, with any member; that goes on at the same page
      */
-    void run(NodeId member) throws IOException, InterruptedException {
-        byte[] after = new byte[0];
+    synchronized void run(NodeId member) throws IOException, InterruptedException {
+        for (List<LargeBlob> page = ask(member); !page.isEmpty(); page = ask(member)) {
+            fetch(member, page);
+            after = page.getLast().blob().toByteArray();
+            if (shortRounds < MOST_SHORT_ROUNDS) { // Else blobs are lost, and further pages do not wait for theirs.
+                shortRounds = 0;
+            }
+        }
+        after = new byte[0];
+    }
+
+    private void fetch(NodeId member, List<LargeBlob> page) throws IOException {
         int fetched = 0;
         int lacking = 0;
-        for (List<LargeBlob> page = ask(member, after); !page.isEmpty(); page = ask(member, after)) {
-            for (LargeBlob blob : page) {
-                if (!files.pin(blob.blob(), blob.octets())) {
-                    boolean isFetched = fetcher.fetchFrom(member, blob);
-                    fetched += isFetched ? 1 : 0;
-                    lacking += isFetched ? 0 : 1;
-                }
+        for (LargeBlob blob : page) {
+            if (!files.pin(blob.blob(), blob.octets())) {
+                boolean isFetched = fetcher.fetchFrom(member, blob);
+                fetched += isFetched ? 1 : 0;
+                lacking += isFetched ? 0 : 1;
             }
-            after = page.getLast().blob().toByteArray();
         }
         if (fetched > 0) {
             log.info("{} large blobs fetched from node {} before joining", fetched, member);
         }
         if (lacking > 0) {
-            if (shortRounds.incrementAndGet() < MOST_SHORT_ROUNDS) {
+            if (++shortRounds < MOST_SHORT_ROUNDS) {
                 throw new IOException("node " + member + " did not give " + lacking + " large blobs");
             }
             log.warn(
@@ -88,7 +96,7 @@ final class BlobPrefetch {
         }
     }
 
-    private List<LargeBlob> ask(NodeId member, byte[] after) throws IOException, InterruptedException {
+    private List<LargeBlob> ask(NodeId member) throws IOException, InterruptedException {
         ByteBuffer answer;
         try {
             answer = ByteBuffer.wrap(rpc.call(member, METHOD, after, timeout)
