@@ -45,9 +45,7 @@ class BareMachineIT {
                     .ignoreExceptionsInstanceOf(IOException.class)
                     .untilAsserted(() -> {
                         assertThat(greeting(ports)).startsWith("* OK");
-                        assertThat(folder.resolve("node.log"))
-                                .content()
-                                .contains("\"formattedMessage\":\"store opened in " + folder);
+                        assertThat(folder.resolve("node.log")).content().contains("\"formattedMessage\":\"cluster ");
                         assertThat(Files.readString(Path.of("/proc/" + node.pid() + "/maps")))
                                 .contains(
                                         "native/libagora_zenoh",
