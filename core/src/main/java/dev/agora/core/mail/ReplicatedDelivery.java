@@ -38,6 +38,9 @@ public final class ReplicatedDelivery implements DeliveryService {
     /** Recipients that share one operation. */
     private static final int MAX_RECIPIENTS = 500;
 
+    /** The sender is stored for each recipient, on a line of at most 998 octets (RFC 5322 §2.1.1). */
+    private static final int LONGEST_ADDRESS = 980;
+
     /** Fields that an MTA and its filters put above the MTA's own Received field. */
     private static final Pattern ABOVE_RECEIVED = Pattern.compile(
             "Authentication-Results|Received-SPF|X-Original-To|(ARC|DKIM|DMARC)-.*", Pattern.CASE_INSENSITIVE);
@@ -65,7 +68,7 @@ public final class ReplicatedDelivery implements DeliveryService {
     @Override
     public Resolution resolve(String address) {
         int at = address.lastIndexOf('@');
-        if (at <= 0 || at == address.length() - 1 || hasControl(address)) {
+        if (at <= 0 || at == address.length() - 1 || isUnfit(address)) {
             return new Resolution.NoSuchUser();
         }
         Optional<String> isolation = writer.isolation();
@@ -106,10 +109,13 @@ public final class ReplicatedDelivery implements DeliveryService {
 
     @Override
     public List<WriteResult<Delivered>> deliver(String sender, List<Recipient> recipients, Spool message) {
-        if (hasControl(sender) || recipients.stream().anyMatch(recipient -> hasControl(recipient.address()))) {
+        if (isUnfit(sender) || recipients.stream().anyMatch(recipient -> isUnfit(recipient.address()))) {
             return all(
                     recipients,
-                    new WriteResult.Refused<>(Reason.INVALID, "an address must not have control characters"));
+                    new WriteResult.Refused<>(
+                            Reason.INVALID,
+                            "an address must not have control characters, nor more than " + LONGEST_ADDRESS
+                                    + " others"));
         }
         Optional<String> refusal = noSpace.get();
         if (refusal.isPresent()) {
@@ -219,7 +225,8 @@ public final class ReplicatedDelivery implements DeliveryService {
                 reads -> reads.account(name).or(() -> DomainSpelling.other(name).flatMap(reads::account)));
     }
 
-    private static boolean hasControl(String text) {
-        return text.chars().anyMatch(character -> character < ' ' || character == 0x7F);
+    private static boolean isUnfit(String text) {
+        return text.length() > LONGEST_ADDRESS
+                || text.chars().anyMatch(character -> character < ' ' || character == 0x7F);
     }
 }

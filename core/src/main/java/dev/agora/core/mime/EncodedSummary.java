@@ -23,6 +23,11 @@ public final class EncodedSummary {
         this.prefix = prefix;
     }
 
+    /** The size of the stored form. */
+    public int octets() {
+        return record.getSerializedSize();
+    }
+
     /** All of it. */
     public Summary decode() {
         return new Summary(envelope(), references(), preview(), hasAttachment(), structure());

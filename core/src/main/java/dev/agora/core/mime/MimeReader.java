@@ -16,6 +16,8 @@ final class MimeReader {
     static final int DEEPEST = 32;
     static final int MOST_PARTS = 1000;
     private static final int MOST_HEADER_OCTETS = 4 << 20;
+    /** What a parameter takes in memory beside its text. */
+    private static final int PARAMETER_OCTETS = 150;
     /** Of all enclosed messages together. An address of two octets takes a hundred in memory. */
     private static final int MOST_ADDRESSES = 20_000;
 
@@ -81,6 +83,11 @@ final class MimeReader {
                 .orElse(isRead ? otherwise : MediaType.OCTETS);
         boolean mayNest = depth < DEEPEST && parts < MOST_PARTS && headerOctets < MOST_HEADER_OCTETS;
         Labels labels = Labels.of(fields);
+        headerOctets += PARAMETER_OCTETS
+                * (type.parameters().parameters().size()
+                        + labels.disposition()
+                                .map(field -> field.parameters().size())
+                                .orElse(0));
         boolean isEncoded = TransferEncoding.changesOctets(labels.encoding());
         List<PartStructure> children = List.of();
         Optional<Embedded> embedded = Optional.empty();

@@ -1,6 +1,7 @@
 package dev.agora.core.search;
 
 import dev.agora.core.model.LinearText;
+import dev.agora.core.runtime.Turns;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -51,13 +52,17 @@ public final class Snippet {
 
     /** Where words and phrases stand in a text, ascending and apart from each other, up to {@code reach} characters behind the first. */
     private static List<int[]> marks(String text, List<Words> wanted, int reach) {
-        List<List<String>> phrases =
-                wanted.stream().flatMap(words -> words.phrases().stream()).toList();
+        List<List<String>> phrases = wanted.stream()
+                .flatMap(words -> words.phrases().stream())
+                .filter(phrase -> phrase.size() <= MOST_OCTETS / 2) // No snippet could show a longer one.
+                .toList();
+        Turns turns = Turns.inner();
         List<int[]> marks = new ArrayList<>();
         int longest = phrases.stream().mapToInt(List::size).max().orElse(0);
         Iterator<Terms.Term> terms = Terms.stream(text).iterator();
         List<Terms.Term> ahead = new ArrayList<>();
         while (true) {
+            turns.next();
             while (ahead.size() < longest && terms.hasNext()) {
                 ahead.add(terms.next());
             }

@@ -247,6 +247,14 @@ class AnsweringDeliveryTest {
         assertThat(node.inbox(anna).messages()).isEqualTo(2);
     }
 
+    @Test
+    void refusesASenderThatFitsNoLine() {
+        Letter letter = new Letter(
+                "b".repeat(1000) + "@example.org", List.of("anna@example.org"), List.of(Slice.of(new byte[] {'x'})));
+
+        assertThat(new OwnUsers(delivery).send(letter)).isInstanceOf(Sent.Refused.class);
+    }
+
     private void rememberAsAnswered(String json) {
         var row = new ObjectChange(ObjectChange.ONLY, Optional.of(json.getBytes(StandardCharsets.UTF_8)));
         var _ = node.objects.setObjects(anna, ObjectKind.VACATION_ANSWERED, List.of(row), Optional.empty());

@@ -153,10 +153,9 @@ public final class EmailQuery {
         private final ThreadFlags threads;
         private final Turns turns = new Turns();
 
-        /** The portion that is being visited, with what is read of it on demand. */
-        private List<EmailObject> visited = List.of();
+        /** What is read on demand of the portion that is being visited. */
+        private ReadAhead<EmailObject, Optional<EncodedSummary>> summaries;
 
-        private List<Optional<EncodedSummary>> summaries = List.of();
         private ReadAhead<EmailObject, MessageRead> bytes = mail.bytes(List.of());
 
         /** The index of the message that is being visited. */
@@ -169,6 +168,7 @@ public final class EmailQuery {
                 Map<EmailFilter, List<FoundEmails>> found,
                 Workspace workspace) {
             this.view = view;
+            this.summaries = new ReadAhead<>(List.of(), _ -> 0, view::summaries);
             this.state = state;
             this.late = view.state(ChangeType.EMAIL).isAfter(state)
                     ? Set.copyOf(view.changes(ChangeType.EMAIL, state).created())
@@ -281,8 +281,7 @@ public final class EmailQuery {
         }
 
         private boolean visit(List<EmailObject> emails, Visitor visitor) {
-            visited = emails;
-            summaries = List.of();
+            summaries = new ReadAhead<>(emails, _ -> 0, view::summaries);
             bytes = mail.bytes(emails);
             threads.expect(emails);
             for (place = 0; place < emails.size(); place++) {
@@ -297,9 +296,7 @@ public final class EmailQuery {
 
         /** Of the message that is being visited; those of its portion are read with it. */
         private Optional<EncodedSummary> summary() {
-            if (summaries.isEmpty()) {
-                summaries = view.summaries(visited);
-            }
+
             return summaries.get(place);
         }
 

@@ -125,7 +125,7 @@ final class AnswerRoomTest {
                 + "'}}, 'attachments': [PARTS]}";
 
         JsonNode refused = call("['Email/set', {'accountId': 'a1', 'create': {'text': "
-                        + draft.replace("PARTS", many(100_000, _ -> "{'partId': 't'}")) + ", 'blob': "
+                        + draft.replace("PARTS", many(10_000, _ -> "{'partId': 't'}")) + ", 'blob': "
                         + draft.replace("PARTS", many(100, _ -> "{'blobId': 'r1'}")) + "}}, '0']")
                 .at("/0/1/notCreated");
 
@@ -194,6 +194,30 @@ final class AnswerRoomTest {
                 .containsExactly(TOO_LARGE, TOO_LARGE, TOO_LARGE, "cannotCalculateChanges");
         assertThat(answers.at("/4/1/ids/0").asText()).isEqualTo("e16384");
         assertThat(answers.at("/5/1/hasMoreChanges").asBoolean()).isTrue();
+    }
+
+    @Test
+    void countsTheWorkOfReferencesThatFindNothing() throws Exception {
+        String references =
+                many(100, name -> "'#k" + name + "': {'resultOf': '0', 'name': 'Core/echo', 'path': '/a/*'}");
+
+        JsonNode answers = call(
+                "['Core/echo', {'a': [" + many(1000, _ -> "[]") + "]}, '0'], ['Core/echo', {" + references + "}, '1']");
+
+        assertThat(answers.at("/1/1/type").asText()).isEqualTo(TOO_LARGE);
+    }
+
+    @Test
+    void triesNoMoreObjectsWhenTheirErrorsFillTheRoom() throws Exception {
+        String drafts =
+                many(100, name -> "'" + name + "': {'mailboxIds': {'m1': true}, '" + "x".repeat(10_000) + "': 1}");
+
+        JsonNode refused = call("['Email/set', {'accountId': 'a1', 'create': {" + drafts + "}}, '0']")
+                .at("/0/1/notCreated");
+
+        assertThat(refused.findValuesAsText("type"))
+                .startsWith("invalidProperties")
+                .endsWith("rateLimit");
     }
 
     private void append(String message, int count, Set<String> flags) {

@@ -323,4 +323,15 @@ final class JmapServiceTest extends OnJmapNode {
         assertThat(node.call("Email/get", "{'ids':null}").at("/list/0/textBody/0/language"))
                 .hasSize(16);
     }
+
+    @Test
+    void refusesADraftThatRepeatsALongNameOfAField() throws IOException {
+        String many = "{'mailboxIds':{'m1':true},'header:" + "X".repeat(2000) + ":all':[" + "'',".repeat(2000) + "'']}";
+        String one = "{'mailboxIds':{'m1':true},'header:" + "X".repeat(60) + ":asText':'é'}";
+
+        JsonNode answer = node.call("Email/set", "{'create':{'many':" + many + ",'one':" + one + "}}");
+
+        assertThat(answer.at("/notCreated/many/description").asText()).contains("all header fields");
+        assertThat(answer.at("/created/one/id").asText()).isEqualTo("e1");
+    }
 }

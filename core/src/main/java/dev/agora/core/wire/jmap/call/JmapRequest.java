@@ -17,6 +17,9 @@ import java.util.Set;
  * @param createdIds ids of objects that earlier requests created, when the client sent them and so wants them back
  */
 public record JmapRequest(Set<Capability> using, List<Call> calls, Optional<Map<String, String>> createdIds) {
+    /** RFC 8620 §1.2. An error may repeat an id for each object. */
+    private static final int LONGEST_ID = 255;
+
     /** Calls that a request may have. */
     public static final int MOST_CALLS = 64;
 
@@ -77,7 +80,7 @@ public record JmapRequest(Set<Capability> using, List<Call> calls, Optional<Map<
         }
         Map<String, String> ids = new HashMap<>();
         for (Map.Entry<String, JsonNode> id : given.properties()) {
-            if (!id.getValue().isTextual()) {
+            if (!id.getValue().isTextual() || id.getValue().textValue().length() > LONGEST_ID) {
                 throw notRequest("'createdIds' must hold ids");
             }
             ids.put(id.getKey(), id.getValue().textValue());

@@ -10,6 +10,9 @@ import java.util.function.LongConsumer;
 final class References {
     private static final int MOST_VALUES = 100_000;
 
+    /** What the visit of an element counts. That bounds the work of references whose results are empty. */
+    private static final long STEP_OCTETS = 64;
+
     private References() {}
 
     /** The arguments with references resolved. Each result counts towards {@code hold} as if it were a copy, which it becomes when it is written. @throws MethodError when one does not resolve */
@@ -22,7 +25,7 @@ final class References {
             } else if (arguments.has(name.substring(1))) {
                 throw MethodError.invalid("both " + name.substring(1) + " and " + name + " are given");
             } else {
-                JsonNode result = resolve(argument.getValue(), responses);
+                JsonNode result = result(argument.getValue(), responses, hold);
                 hold.accept(Json.weight(result));
                 resolved.set(name.substring(1), result);
             }
@@ -30,14 +33,14 @@ final class References {
         return resolved;
     }
 
-    private static JsonNode resolve(JsonNode reference, ArrayNode responses) {
+    private static JsonNode result(JsonNode reference, ArrayNode responses, LongConsumer hold) {
         String call = reference.path("resultOf").asText();
         String name = reference.path("name").asText();
         String path = reference.path("path").asText();
         for (JsonNode response : responses) {
             if (response.get(2).asText().equals(call)
                     && response.get(0).asText().equals(name)) {
-                return follow(response.get(1), path);
+                return follow(response.get(1), path, hold);
             }
         }
         throw new MethodError(
@@ -45,7 +48,7 @@ final class References {
     }
 
     /** A JSON pointer, in which {@code *} stands for all elements of an array, and lists among the results become one list. */
-    private static JsonNode follow(JsonNode value, String path) {
+    private static JsonNode follow(JsonNode value, String path, LongConsumer hold) {
         if (path.isEmpty()) {
             return value;
         }
@@ -56,9 +59,10 @@ final class References {
         String step = end < 0 ? path.substring(1) : path.substring(1, end);
         String rest = end < 0 ? "" : path.substring(end);
         if (value.isArray() && step.equals("*")) {
+            hold.accept(value.size() * (STEP_OCTETS + rest.length()));
             ArrayNode all = Json.array();
             for (JsonNode element : value) {
-                JsonNode found = follow(element, rest);
+                JsonNode found = follow(element, rest, hold);
                 if (found.isArray()) {
                     all.addAll((ArrayNode) found);
                 } else {
@@ -76,6 +80,6 @@ final class References {
         if (next == null) {
             throw new MethodError("invalidResultReference", "the path leads to nothing at '" + step + "'");
         }
-        return follow(next, rest);
+        return follow(next, rest, hold);
     }
 }

@@ -188,7 +188,10 @@ public final class SetCall {
 
     /** Runs a change of one object; its error goes to the property {@code failures} of the response. */
     public void attempt(String failures, String id, Runnable change) {
-        context.takeTurn();
+        if (!context.tryHold(0)) {
+            failed(failures, id, new MethodError("rateLimit", "the answer is too large already: send this again"));
+            return;
+        }
         try {
             change.run();
         } catch (MethodError error) {
@@ -217,6 +220,7 @@ public final class SetCall {
     }
 
     private void put(String name, String id, @Nullable ObjectNode value) {
+        var _ = context.tryHold(value == null ? 0 : Json.weight(value)); // If it is too much, the next one is refused.
         response.computeIfAbsent(name, _ -> Json.object()).set(id, value);
     }
 

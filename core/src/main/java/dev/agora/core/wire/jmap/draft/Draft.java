@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
 public final class Draft {
     private static final Set<String> BODY =
             Set.of("bodyStructure", "textBody", "htmlBody", "attachments", "bodyValues");
+    private static final int MOST_FIELD_LETTERS = 1 << 20;
     private static final HeaderProperty DATE = new HeaderProperty("sentAt", "Date", HeaderForm.DATE, false);
     private static final Map<String, HeaderProperty> CONVENIENT = Map.ofEntries(
             header("messageId", "Message-ID", HeaderForm.MESSAGE_IDS),
@@ -58,6 +59,9 @@ public final class Draft {
      * @throws MethodError when a property is wrong, a blob does not exist, or the parts have more than {@code mostOctets}
      */
     public static Draft of(ObjectNode email, Function<String, Optional<Slice>> blobs, long mostOctets) {
+        if (fieldLetters(email) > MOST_FIELD_LETTERS) {
+            throw new MethodError("tooLarge", "all header fields have at most " + MOST_FIELD_LETTERS + " characters");
+        }
         StringBuilder fields = new StringBuilder();
         Set<String> names = new HashSet<>();
         for (Map.Entry<String, JsonNode> property : email.properties()) {
@@ -94,6 +98,20 @@ public final class Draft {
             }
         }
         return new Draft(fields.toString(), names, body);
+    }
+
+    /** About how long the fields of a message and its parts are before they are encoded. A name may be written once for each of its values. */
+    private static long fieldLetters(JsonNode json) {
+        long letters = json.isArray()
+                ? json.valueStream().mapToLong(Draft::fieldLetters).sum()
+                : json.asText().length();
+        for (Map.Entry<String, JsonNode> property : json.properties()) {
+            if (!property.getKey().equals("bodyValues")) {
+                letters += (1L + property.getValue().size()) * property.getKey().length()
+                        + fieldLetters(property.getValue());
+            }
+        }
+        return letters;
     }
 
     /** Writes the message, with a date and an id where the client gave none; {@code domain} is the right side of that. */

@@ -26,9 +26,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Gatherers;
 
 /** {@code Email/get} (RFC 8621 §4.2). */
 final class EmailGet {
+    /** Summaries that are read before they are counted; each may have 16 KiB. */
+    private static final int PORTION = 100;
+
     /** Messages with their summaries, to be written once the view is left. */
     private record Answer(String state, List<EmailObject> emails, List<Optional<EncodedSummary>> summaries) {}
 
@@ -36,7 +40,7 @@ final class EmailGet {
         AccountId account = arguments.account(context);
         Optional<Set<String>> ids = GetMethod.ids(arguments, "ids", context);
         Wanted wanted = Wanted.ofGet(arguments);
-        Answer answer = context.read(account, view -> read(view, ids));
+        Answer answer = context.read(account, view -> read(view, ids, context));
         ObjectNode response = GetMethod.response(account, answer.state);
         ArrayNode list = response.putArray("list");
         Set<String> missing = new LinkedHashSet<>(ids.orElse(Set.of()));
@@ -56,10 +60,20 @@ final class EmailGet {
         return response;
     }
 
-    private static Answer read(AccountView view, Optional<Set<String>> ids) {
+    private static Answer read(AccountView view, Optional<Set<String>> ids, CallContext context) {
         List<EmailId> wanted = ids.isPresent() ? emails(ids.get()) : all(view);
         List<EmailObject> emails = view.emails(wanted);
-        return new Answer(ChangesMethod.State.of(view, ChangeType.EMAIL), emails, view.summaries(emails));
+        List<Optional<EncodedSummary>> summaries = new ArrayList<>();
+        for (List<EmailObject> some :
+                emails.stream().gather(Gatherers.windowFixed(PORTION)).toList()) {
+            List<Optional<EncodedSummary>> read = view.summaries(some);
+            context.hold(read.stream()
+                    .flatMap(Optional::stream)
+                    .mapToLong(EncodedSummary::octets)
+                    .sum());
+            summaries.addAll(read);
+        }
+        return new Answer(ChangesMethod.State.of(view, ChangeType.EMAIL), emails, summaries);
     }
 
     /** The messages that ids name. */

@@ -35,15 +35,16 @@ final class SnippetGet {
         Set<String> missing = new LinkedHashSet<>(ids);
         var read = context.mail().bytes(emails);
         for (EmailObject email : emails) {
-            context.takeTurn();
+
             missing.remove(Ids.of(email.id()));
             Optional<MimePart> message = words.isEmpty()
                     ? Optional.empty()
                     : BlobAccess.bytes(read.get(list.size())).map((MessageBytes bytes) -> MimePart.of(bytes));
-            list.addObject()
+            ObjectNode snippet = list.addObject()
                     .put("emailId", Ids.of(email.id()))
                     .put("subject", message.flatMap(own -> subject(own, words)).orElse(null))
                     .put("preview", message.flatMap(own -> preview(own, words)).orElse(null));
+            context.hold(Json.weight(snippet));
         }
         response.set("notFound", missing.isEmpty() ? null : Json.array(missing, id -> id));
         return response;

@@ -24,6 +24,9 @@ final class HeaderText {
 
     private static final String BETWEEN = ", ";
 
+    /** The encoder refuses a line of which more is used already. */
+    private static final int MOST_USED = 50;
+
     private HeaderText() {}
 
     /** A field with its line end. @throws MethodError when the value is none of that form */
@@ -37,7 +40,7 @@ final class HeaderText {
         }
         String body = switch (form) {
             case RAW -> throw new IllegalStateException("written above");
-            case TEXT -> words(text(value), name.length() + 2);
+            case TEXT -> words(text(value), Math.min(name.length() + 2, MOST_USED));
             case ADDRESSES -> addresses(value);
             case GROUPED_ADDRESSES -> list(value, BETWEEN, HeaderText::group);
             case MESSAGE_IDS -> list(value, " ", HeaderText::bracketed);

@@ -6,6 +6,7 @@ import dev.agora.core.mail.query.Collation;
 import dev.agora.core.model.Ids;
 import dev.agora.core.model.LinearText;
 import dev.agora.core.model.MailboxId;
+import dev.agora.core.runtime.Turns;
 import dev.agora.core.wire.jmap.call.Arguments;
 import dev.agora.core.wire.jmap.call.FilterTree;
 import dev.agora.core.wire.jmap.call.SortRule;
@@ -33,7 +34,9 @@ final class MailboxSelection {
     private final Comparator<MailboxObject> order;
     private final boolean sortsAsTree;
     private final boolean filtersAsTree;
-    /** The texts of the filter, each folded once and not for each mailbox. */
+    private final Turns turns = Turns.inner();
+
+    /** Names and the texts of the filter, each folded once and not for each pair. */
     private final Map<String, String> foldedTexts = new HashMap<>();
 
     MailboxSelection(Arguments arguments) {
@@ -111,6 +114,7 @@ final class MailboxSelection {
     }
 
     private boolean fits(String property, JsonNode value, MailboxObject mailbox) {
+        turns.next();
         return switch (property) {
             case "parentId" ->
                 value.isNull()
@@ -120,7 +124,8 @@ final class MailboxSelection {
                                 .filter(value.asText()::equals)
                                 .isPresent();
             case "name" ->
-                LinearText.folded(MailboxMethods.nameOf(mailbox))
+                foldedTexts
+                        .computeIfAbsent(MailboxMethods.nameOf(mailbox), LinearText::folded)
                         .contains(foldedTexts.computeIfAbsent(value.asText(), LinearText::folded));
             case "role" -> mailbox.role().equals(value.isNull() ? "" : value.asText());
             case "hasAnyRole" -> value.asBoolean() != mailbox.role().isEmpty();
@@ -129,11 +134,14 @@ final class MailboxSelection {
     }
 
     private static Comparator<MailboxObject> order(List<SortRule> rules) {
+        Map<String, String> keys = new HashMap<>();
         Comparator<MailboxObject> order = (_, _) -> 0;
         for (SortRule rule : rules) {
             Comparator<MailboxObject> next = switch (rule.property()) {
                 case "sortOrder" -> Comparator.comparingInt(MailboxObject::sortOrder);
-                case "name" -> Comparator.comparing(mailbox -> Collation.key(MailboxMethods.nameOf(mailbox)));
+                case "name" ->
+                    Comparator.comparing(
+                            mailbox -> keys.computeIfAbsent(MailboxMethods.nameOf(mailbox), Collation::key));
                 default -> throw rule.unsupported();
             };
             order = order.thenComparing(rule.isAscending() ? next : next.reversed());
