@@ -114,8 +114,7 @@ public final class ReplicatedDelivery implements DeliveryService {
                     recipients,
                     new WriteResult.Refused<>(
                             Reason.INVALID,
-                            "an address must not have control characters, nor more than " + LONGEST_ADDRESS
-                                    + " others"));
+                            "an address has no control characters, and at most " + LONGEST_ADDRESS + " letters"));
         }
         Optional<String> refusal = noSpace.get();
         if (refusal.isPresent()) {

@@ -83,11 +83,8 @@ final class MimeReader {
                 .orElse(isRead ? otherwise : MediaType.OCTETS);
         boolean mayNest = depth < DEEPEST && parts < MOST_PARTS && headerOctets < MOST_HEADER_OCTETS;
         Labels labels = Labels.of(fields);
-        headerOctets += PARAMETER_OCTETS
-                * (type.parameters().parameters().size()
-                        + labels.disposition()
-                                .map(field -> field.parameters().size())
-                                .orElse(0));
+        headerOctets += parameterOctets(type.parameters())
+                + labels.disposition().map(MimeReader::parameterOctets).orElse(0);
         boolean isEncoded = TransferEncoding.changesOctets(labels.encoding());
         List<PartStructure> children = List.of();
         Optional<Embedded> embedded = Optional.empty();
@@ -111,6 +108,10 @@ final class MimeReader {
                 labels,
                 children,
                 embedded);
+    }
+
+    private static int parameterOctets(FieldValue field) {
+        return PARAMETER_OCTETS * field.parameters().size();
     }
 
     private Embedded embedded(int depth, boolean isEncoded) {

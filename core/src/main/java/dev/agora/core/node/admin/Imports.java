@@ -103,7 +103,7 @@ final class Imports implements AutoCloseable {
             if (!reason.equals(told)) {
                 told = reason;
                 log.warn(
-                        "what was set aside in {} is not imported yet, it is tried again, and mail for unknown addresses is deferred: {}",
+                        "what was set aside in {} is not imported yet, so unknown addresses are deferred; it is tried again: {}",
                         data,
                         reason);
             }

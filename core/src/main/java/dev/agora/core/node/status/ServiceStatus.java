@@ -20,7 +20,6 @@ import java.util.List;
  * @param servesWhenIsolated whether mail is read while the cluster is out of reach
  */
 public record ServiceStatus(WallClock clock, boolean servesWhenIsolated) {
-
     void write(ObjectNode status, Readiness readiness, List<NodeId> voters, MembershipView view) {
         Instant now = clock.instant().truncatedTo(ChronoUnit.MILLIS);
         status.put("time", now.toString());

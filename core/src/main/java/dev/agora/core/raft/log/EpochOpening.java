@@ -41,8 +41,7 @@ public final class EpochOpening {
             throw new IOException("log and store are both lost: move data.path away and run 'agora restore'");
         }
         applier.beginEpoch(epoch, now);
-        // The change of the state counts as an entry, so that a store from before it is known to be behind the
-        // snapshot.
+        // This counts as an entry, so a store from before it is known to be behind the snapshot.
         applier.skip(new AppliedEntry(last.term(), last.index() + 1));
         Path group = directory.group(begun);
         DurableFiles.deleteTree(group);

@@ -27,8 +27,8 @@ final class LogReplay {
                 List<LogEntryProto> entries = new ArrayList<>();
                 isWhole &= segment.start() <= applier.lastApplied().index() + 1;
                 isWhole &= LogInspection.read(group, segment, entries::add);
-                entries.forEach(
-                        entry -> apply(entry, applier)); // Apart, or a full disk would pass for damage of the log.
+                // Not while it is read, or a full disk would pass for damage of the log.
+                entries.forEach(entry -> apply(entry, applier));
             }
         }
         return isWhole;

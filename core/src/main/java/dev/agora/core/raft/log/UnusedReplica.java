@@ -23,7 +23,6 @@ import java.util.Optional;
  * @param log the directory of its Raft group; empty when its store is all there is
  */
 public record UnusedReplica(Path folder, ClusterId cluster, Optional<Path> log) {
-
     private static final String IMPORTED = "imported";
 
     /** Looks at a directory. @throws IOException when it holds no cluster's data, or a node uses it; the message names it */

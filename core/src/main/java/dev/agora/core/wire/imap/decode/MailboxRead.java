@@ -127,10 +127,8 @@ final class MailboxRead {
         if (patterns.isEmpty() || patterns.size() > 256) {
             throw new BadSyntax("LIST takes 1 to 256 patterns, not " + patterns.size());
         }
-        if (patterns.stream()
-                        .mapToInt(pattern -> reference.length() + pattern.length())
-                        .sum()
-                > MOST_IN_PATTERNS) {
+        int letters = patterns.stream().mapToInt(String::length).sum() + patterns.size() * reference.length();
+        if (letters > MOST_IN_PATTERNS) {
             throw new BadSyntax("LIST takes patterns of " + MOST_IN_PATTERNS + " letters together");
         }
         ListReturn returns = new ListReturn(selection.subscribed(), List.of(), List.of());

@@ -170,19 +170,21 @@ final class EmailWriter {
                         .map(LinearText::lower));
             // Not read as a message-id: HTML names a part with the blanks that its id has.
             case "cid" -> text(labels.id().map(id -> id.replaceAll("(?s)^[^<]*+<++|>.*", "")));
-            case "language" ->
-                labels.language()
-                        .<JsonNode>map(value -> Json.array(
-                                Stream.of(FieldValue.parse(value).value().split("[\\s,]+", MOST_LANGUAGES + 1))
-                                        .limit(MOST_LANGUAGES)
-                                        .filter(tag -> !tag.isEmpty())
-                                        .toList(),
-                                one -> one))
-                        .orElse(NullNode.instance);
+            case "language" -> labels.language().map(EmailWriter::languages).orElse(NullNode.instance);
             case "location" -> text(labels.location());
             case "headers" -> headers(content.read(part).headerBlock().fields());
             default -> throw new IllegalStateException("no property of a part: " + property);
         };
+    }
+
+    private static JsonNode languages(String field) {
+        String[] tags = FieldValue.parse(field).value().split("[\\s,]+", MOST_LANGUAGES + 1);
+        return Json.array(
+                Stream.of(tags)
+                        .limit(MOST_LANGUAGES)
+                        .filter(tag -> !tag.isEmpty())
+                        .toList(),
+                tag -> tag);
     }
 
     private static JsonNode name(PartStructure part) {
