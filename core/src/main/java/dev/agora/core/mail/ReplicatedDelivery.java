@@ -39,7 +39,7 @@ public final class ReplicatedDelivery implements DeliveryService {
     private static final int MAX_RECIPIENTS = 500;
 
     /** The sender is stored for each recipient, on a line of at most 998 octets (RFC 5322 §2.1.1). */
-    private static final int LONGEST_ADDRESS = 980;
+    private static final int LONGEST_SENDER = 980;
 
     /** Fields that an MTA and its filters put above the MTA's own Received field. */
     private static final Pattern ABOVE_RECEIVED = Pattern.compile(
@@ -68,7 +68,7 @@ public final class ReplicatedDelivery implements DeliveryService {
     @Override
     public Resolution resolve(String address) {
         int at = address.lastIndexOf('@');
-        if (at <= 0 || at == address.length() - 1 || isUnfit(address)) {
+        if (at <= 0 || at == address.length() - 1 || hasControl(address)) {
             return new Resolution.NoSuchUser();
         }
         Optional<String> isolation = writer.isolation();
@@ -109,12 +109,15 @@ public final class ReplicatedDelivery implements DeliveryService {
 
     @Override
     public List<WriteResult<Delivered>> deliver(String sender, List<Recipient> recipients, Spool message) {
-        if (isUnfit(sender) || recipients.stream().anyMatch(recipient -> isUnfit(recipient.address()))) {
+        if (sender.length() > LONGEST_SENDER) {
             return all(
                     recipients,
-                    new WriteResult.Refused<>(
-                            Reason.INVALID,
-                            "an address has no control characters, and at most " + LONGEST_ADDRESS + " letters"));
+                    new WriteResult.Refused<>(Reason.INVALID, "a sender has at most " + LONGEST_SENDER + " letters"));
+        }
+        if (hasControl(sender) || recipients.stream().anyMatch(recipient -> hasControl(recipient.address()))) {
+            return all(
+                    recipients,
+                    new WriteResult.Refused<>(Reason.INVALID, "an address must not have control characters"));
         }
         Optional<String> refusal = noSpace.get();
         if (refusal.isPresent()) {
@@ -224,8 +227,7 @@ public final class ReplicatedDelivery implements DeliveryService {
                 reads -> reads.account(name).or(() -> DomainSpelling.other(name).flatMap(reads::account)));
     }
 
-    private static boolean isUnfit(String text) {
-        return text.length() > LONGEST_ADDRESS
-                || text.chars().anyMatch(character -> character < ' ' || character == 0x7F);
+    private static boolean hasControl(String text) {
+        return text.chars().anyMatch(character -> character < ' ' || character == 0x7F);
     }
 }
