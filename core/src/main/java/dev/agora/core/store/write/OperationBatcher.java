@@ -82,7 +82,11 @@ final class OperationBatcher {
             OperationRecord record = CommandCodec.record(operation);
             outcomes.add(new CompletableFuture<>());
             arrived.add(new Waiting(
-                    operation.id(), record, record.getSerializedSize() + OVERHEAD_BYTES, outcomes.getLast()));
+                    operation.id(),
+                    record,
+                    record.getSerializedSize() + OVERHEAD_BYTES,
+                    Effort.of(operation.command()),
+                    outcomes.getLast()));
         }
         lane.runHereOrExecute(() -> {
             arrived.forEach(this::enqueue);
@@ -171,26 +175,44 @@ final class OperationBatcher {
         plan();
     }
 
+    /** Light operations pass those for whose {@link Effort} the batch has no room, so that mail does not wait for all bulk changes. */
     private List<Waiting> nextBatch() {
         List<Waiting> batch = new ArrayList<>();
+        List<Waiting> passed = new ArrayList<>();
         long bytes = 0;
+        int effort = 0;
         for (Waiting next = queue.peek(); next != null; next = queue.peek()) {
             boolean fits = batch.isEmpty() || bytes + next.bytes <= MAX_BATCH_BYTES;
-            if (!fits || batch.size() == Position.OPERATIONS_PER_ENTRY) {
+            if (!fits || batch.size() == Position.OPERATIONS_PER_ENTRY || (next.isBarrier() && !passed.isEmpty())) {
                 break;
             }
-            bytes += next.bytes;
-            batch.add(queue.remove());
+            if (effort + next.effort > Effort.MOST) {
+                passed.add(queue.remove());
+            } else {
+                bytes += next.bytes;
+                effort += next.effort;
+                batch.add(queue.remove());
+            }
         }
+        passed.reversed().forEach(queue::addFirst);
         queuedBytes -= bytes;
         return batch;
     }
 
     /** A queued operation and the future of its outcome. */
     private record Waiting(
-            OperationId id, OperationRecord operation, int bytes, CompletableFuture<CommitOutcome<Applied>> outcome) {
+            OperationId id,
+            OperationRecord operation,
+            int bytes,
+            int effort,
+            CompletableFuture<CommitOutcome<Applied>> outcome) {
         boolean isDelivery() {
             return operation.hasDeliver();
+        }
+
+        /** Whether it passes no other one: {@link OperationWriter#settle} counts on that. */
+        boolean isBarrier() {
+            return operation.hasFormatVersion();
         }
 
         /** Whether it is neither a delivery nor a step of a long change. */

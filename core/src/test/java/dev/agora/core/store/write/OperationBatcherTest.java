@@ -3,8 +3,11 @@ package dev.agora.core.store.write;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.agora.core.model.AccountId;
 import dev.agora.core.model.CommitOutcome;
+import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.OperationId;
+import dev.agora.core.model.UidSet;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Sources;
@@ -15,6 +18,7 @@ import dev.agora.core.store.command.Applied;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.CommandCodec;
 import dev.agora.core.store.command.Entry;
+import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.command.Operation;
 import dev.agora.core.store.rocks.RocksStore;
 import dev.agora.core.wireformat.store.OperationRecord;
@@ -29,6 +33,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,6 +43,11 @@ import org.junit.jupiter.api.io.TempDir;
 class OperationBatcherTest {
     private static final Instant NOW = Instant.parse("2026-01-01T00:00:00Z");
     private static final Instant AHEAD = NOW.plus(Duration.ofHours(1));
+
+    private static final Command SMALL = new Command.PutSetting("colour", new byte[1]);
+    private static final Command STEP = new Command.Continue(new AccountId(1), new OperationId(1, 1));
+    private static final Command COPY = new Command.ChangeMessages(
+            new AccountId(1), new MailboxId(1), UidSet.range(1, 9_000), new Command.Change.CopyTo(new MailboxId(1)));
 
     @TempDir
     Path folder;
@@ -103,11 +113,11 @@ class OperationBatcherTest {
     void sendsAnOperationOnceThatIsTriedAgainWhileItIsUnderWay() throws Exception {
         SlowDestination slow = new SlowDestination();
         batcher = new OperationBatcher(slow, lane, Ticker.system());
-        var first = batcher.submit(operation(1, 1));
+        var first = batcher.submit(operation(1));
         await().atMost(Duration.ofSeconds(30)).until(() -> slow.batches.size() == 1);
 
-        var again = batcher.submit(operation(1, 1));
-        var other = batcher.submit(operation(2, 1));
+        var again = batcher.submit(operation(1));
+        var other = batcher.submit(operation(2));
         lane.execute(() -> slow.done.complete(null));
 
         CompletableFuture.allOf(first, again, other).get(30, TimeUnit.SECONDS);
@@ -118,16 +128,34 @@ class OperationBatcherTest {
 
     @Test
     void boundsTheBytesOfABatchButNotThoseOfOneOperation() throws Exception {
+        Command third = new Command.PutSetting("colour", new byte[OperationBatcher.MAX_BATCH_BYTES / 3]);
+        Command huge = new Command.PutSetting("colour", new byte[2 * OperationBatcher.MAX_BATCH_BYTES]);
+
+        assertThat(batchesOf(third, third, third, huge)).containsExactly(2, 1, 1);
+    }
+
+    /** 48 copies at once ended all three replicas. */
+    @Test
+    void givesBulkChangesAnEntryEachAndLetsOthersPass() throws Exception {
+        assertThat(batchesOf(COPY, COPY, STEP, SMALL, SMALL)).containsExactly(3, 1, 1);
+    }
+
+    @Test
+    void keepsTheBarrierBehindAllBulkChanges() throws Exception {
+        assertThat(batchesOf(COPY, STEP, new Command.FormatVersion(LogFormats.FIRST)))
+                .containsExactly(1, 2);
+    }
+
+    private List<Integer> batchesOf(Command... commands) throws Exception {
         SlowDestination slow = new SlowDestination();
         slow.done.complete(null);
-        int third = OperationBatcher.MAX_BATCH_BYTES / 3;
-
-        new OperationBatcher(slow, lane, Ticker.system())
-                .submit(List.of(operation(1, third), operation(2, third), operation(3, third), operation(4, 6 * third)))
-                .getLast()
-                .get(30, TimeUnit.SECONDS);
-
-        assertThat(slow.batches).containsExactly(2, 1, 1);
+        List<Operation> operations = IntStream.range(0, commands.length)
+                .mapToObj(id -> new Operation(new OperationId(0, id), NOW, commands[id]))
+                .toList();
+        for (var outcome : new OperationBatcher(slow, lane, Ticker.system()).submit(operations)) {
+            outcome.get(30, TimeUnit.SECONDS);
+        }
+        return slow.batches;
     }
 
     /** Notes how many operations each batch has, and answers once it is told to. */
@@ -147,11 +175,11 @@ class OperationBatcherTest {
         }
     }
 
-    private static Operation operation(int id, int bytes) {
-        return new Operation(new OperationId(0, id), AHEAD, new Command.PutSetting("colour", new byte[bytes]));
+    private static Operation operation(int id) {
+        return new Operation(new OperationId(0, id), AHEAD, SMALL);
     }
 
     private CommitOutcome<Applied> submit(int id) throws Exception {
-        return batcher.submit(operation(id, 1)).get(30, TimeUnit.SECONDS);
+        return batcher.submit(operation(id)).get(30, TimeUnit.SECONDS);
     }
 }

@@ -1,0 +1,25 @@
+package dev.agora.core.store.write;
+
+import dev.agora.core.store.command.Command;
+
+/** Estimates how many messages an operation changes when it is applied. Its size does not tell: twenty bytes can copy 500 messages. Pure. See ADR 70. */
+final class Effort {
+    /** A step of a job changes no more. */
+    private static final int OF_A_STEP = 500;
+
+    /** What one entry may have. All its changes are in memory together, on each replica, and again after a restart. */
+    static final int MOST = OF_A_STEP + 200;
+
+    private Effort() {}
+
+    /** From 0, for an operation that its size bounds, to 500. */
+    static int of(Command command) {
+        return switch (command) {
+            case Command.Continue _ -> OF_A_STEP;
+            case Command.ChangeMessages change -> Math.min(change.uids().size(), OF_A_STEP);
+            case Command.ChangeEmails change -> Math.min(change.changes().size(), OF_A_STEP);
+            case Command.IfInState conditional -> of(conditional.command());
+            default -> 0;
+        };
+    }
+}
