@@ -17,6 +17,8 @@ public final class FoundEmails implements LongPredicate {
     /** Any message. */
     public static final FoundEmails ALL = new FoundEmails(new Roaring64Bitmap(), true, List.of());
 
+    private static final int ID_OCTETS = 20;
+
     private final Roaring64Bitmap emails;
     private final boolean isOthers;
     private final List<EmailId> latest;
@@ -55,6 +57,11 @@ public final class FoundEmails implements LongPredicate {
     /** Their ids, the latest received first; empty when they are very many. */
     public Optional<List<EmailId>> latest() {
         return !isOthers && latest.size() == emails.getLongCardinality() ? Optional.of(latest) : Optional.empty();
+    }
+
+    /** About how much memory they take. */
+    public long heapOctets() {
+        return emails.getLongSizeInBytes() + (long) ID_OCTETS * latest.size();
     }
 
     byte[] emails() {

@@ -45,8 +45,8 @@ public final class MessageReads {
     /** Rows that a scan passes before it seeks the next wanted one. */
     private static final int MOST_PASSED = 32;
 
-    /** Changed messages that are read together; a visitor may stop at the first one. */
-    private static final int CHANGED_PORTION = 200;
+    /** Messages that are decoded together. One with all its keywords takes 40 KB. */
+    private static final int WHOLE_ROWS = 200;
 
     private final StateReader state;
     private final AccountId account;
@@ -141,7 +141,9 @@ public final class MessageReads {
     /** UIDs of those of some messages that are in a mailbox. */
     public UidSet uids(MailboxId mailbox, List<EmailId> some) {
         UidSet.Builder uids = new UidSet.Builder();
-        emails(some).stream()
+        some.stream()
+                .gather(Gatherers.windowFixed(WHOLE_ROWS))
+                .flatMap(ids -> emails(ids).stream())
                 .flatMap(email -> email.in(mailbox).stream())
                 .forEach(place -> uids.add(place.uid().value()));
         return uids.build();
@@ -328,11 +330,7 @@ public final class MessageReads {
             return uids;
         }
         // The list leaves out messages with \Deleted.
-        return uids.and(recent.stream()
-                .sorted()
-                .gather(Gatherers.windowFixed(PORTION))
-                .map(some -> uids(mailbox, some))
-                .reduce(uids(mailbox, Bit.DELETED, 1), UidSet::or));
+        return uids.and(uids(mailbox, recent.stream().sorted().toList()).or(uids(mailbox, Bit.DELETED, 1)));
     }
 
     private boolean changedBetween(Position since, Position end, Predicate<StoredEmail> visitor) {
@@ -340,7 +338,7 @@ public final class MessageReads {
             return true;
         }
         Portions<EmailId> changed =
-                new Portions<>(CHANGED_PORTION, ids -> emails(ids).stream().allMatch(visitor));
+                new Portions<>(WHOLE_ROWS, ids -> emails(ids).stream().allMatch(visitor));
         state.scan(
                 Table.CHANGES,
                 Keys.change(account, ChangeType.EMAIL, next(since), 0),

@@ -151,6 +151,35 @@ final class SessionRoomTest {
         }
     }
 
+    @Test
+    void endsASessionWhoseChangedKeywordsHaveNoRoom() throws IOException {
+        String keywords = IntStream.range(0, 100)
+                .mapToObj(number -> "k".repeat(240) + number)
+                .collect(Collectors.joining(" "));
+        node.fill(new AccountId(1), 20, number -> "\r\n" + number);
+        try (Socket socket = connect()) {
+            send(socket, "a LOGIN anna secret\r\nb SELECT INBOX\r\nc IDLE\r\n");
+            Loopback.readUntil(socket.getInputStream(), "+ idling");
+
+            talk("b SELECT INBOX\r\nc STORE 1:* FLAGS.SILENT (" + keywords + ")\r\n");
+
+            assertThat(Loopback.readUntil(socket.getInputStream(), "* BYE [LIMIT]"))
+                    .doesNotContain("FETCH");
+        }
+        Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> kept.taken() == 0);
+    }
+
+    @Test
+    void searchesOnWhenTheHitsOfItsKeysHaveNoRoom() throws IOException {
+        node.fill(new AccountId(1), 1_000, number -> "\r\n" + "x".repeat(number == 7 ? 30 : 29));
+        String keys = IntStream.rangeClosed(1, 30)
+                .mapToObj(length -> " BODY " + "x".repeat(length))
+                .collect(Collectors.joining());
+
+        assertThat(talk("b SELECT INBOX\r\nc SEARCH" + keys + "\r\n")).contains("* SEARCH 8\r\nc OK");
+        assertThat(kept.taken()).isZero();
+    }
+
     private String talk(String commands) throws IOException {
         try (Socket socket = connect()) {
             send(socket, "a LOGIN anna secret\r\n" + commands + "z LOGOUT\r\n");

@@ -3,6 +3,7 @@ package dev.agora.core.wire.imap.execute;
 import dev.agora.core.mail.MessageRead;
 import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.model.UidSet;
+import dev.agora.core.runtime.Workspace;
 import dev.agora.core.wire.imap.command.SearchKey;
 import dev.agora.core.wire.imap.content.MessageContent;
 import dev.agora.core.wire.imap.content.SearchContext;
@@ -45,7 +46,12 @@ final class MessageSearch {
         if (key.has(SearchKey.ModSeq.class)) {
             client.useCondstore();
         }
-        TextHints hints = new TextHints(client.services.search(), client.account());
+        try (Workspace hits = new Workspace(client.transport.roomToKeep(client.account()))) {
+            return matching(tag, key, new TextHints(client.services.search(), client.account(), hits));
+        }
+    }
+
+    private Optional<UidSet> matching(String tag, SearchKey key, TextHints hints) {
         SearchScope scope = SearchScope.of(key, mailbox, hints).byDate(key, mailbox);
         if (scope.isExact()) {
             return Optional.of(scope.uids());

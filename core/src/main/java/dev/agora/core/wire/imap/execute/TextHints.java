@@ -2,6 +2,7 @@ package dev.agora.core.wire.imap.execute;
 
 import dev.agora.core.model.AccountId;
 import dev.agora.core.runtime.Turns;
+import dev.agora.core.runtime.Workspace;
 import dev.agora.core.search.TextHits;
 import dev.agora.core.search.WordSearch;
 import dev.agora.core.search.Words;
@@ -21,20 +22,23 @@ final class TextHints {
 
     private final WordSearch search;
     private final AccountId account;
+    private final Workspace workspace;
     private final Turns turns = new Turns();
     private final Map<Words, TextHits> known = new HashMap<>();
 
-    TextHints(WordSearch search, AccountId account) {
+    TextHints(WordSearch search, AccountId account, Workspace workspace) {
+        this.workspace = workspace;
         this.search = search;
         this.account = account;
     }
 
-    /** Those that have a text in the headers, the parts, or anywhere. */
+    /** Those that have a text in the headers, the parts, or anywhere. Nothing is known when the answer has no room in memory. */
     TextHits of(Words text) {
         return known.computeIfAbsent(text, asked -> {
             turns.next();
             boolean isCheap = asked.field() == Words.Field.HEADERS;
-            return search.holding(account, asked, isCheap ? HEADER_WAIT : MESSAGE_WAIT);
+            TextHits hits = search.holding(account, asked, isCheap ? HEADER_WAIT : MESSAGE_WAIT);
+            return workspace.tryTake(hits.may().heapOctets() + hits.open().heapOctets()) ? hits : TextHits.UNKNOWN;
         });
     }
 }

@@ -6,6 +6,7 @@ import dev.agora.core.mail.MessageRow;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.runtime.Allowance;
+import dev.agora.core.runtime.Workspace;
 import dev.agora.core.session.MailboxUpdate;
 import dev.agora.core.session.MailboxView;
 import dev.agora.core.wire.imap.command.FetchItem;
@@ -92,11 +93,25 @@ final class Updates {
             if (manner.withFlags) {
                 learn(changes.get().keywords());
             }
-            tell(view.update(changes.get(), manner.mayExpunge), manner);
+            // The rows stay in memory until the client has read them.
+            try (Workspace rows = new Workspace(room)) {
+                if (!rows.tryTake(octetsOfFlags(changes.get().changed()))) {
+                    client.bye("[LIMIT] Too many sessions wait for too many keywords");
+                    return;
+                }
+                tell(view.update(changes.get(), manner.mayExpunge), manner);
+            }
             tellArrived();
             isComplete = changes.get().isComplete() || client.connection.isClosing();
         }
         holdBack();
+    }
+
+    private static long octetsOfFlags(List<MessageRow> rows) {
+        return rows.stream()
+                .flatMap(row -> row.flags().stream())
+                .mapToLong(flag -> KEYWORD_OCTETS + flag.length())
+                .sum();
     }
 
     /** Whether the client was shown a MODSEQ from which it must not resynchronise, because it may lack an earlier change. */
