@@ -64,6 +64,9 @@ public final class ClusterClock implements WallClock, AutoCloseable {
     /** Published to all threads; null until the clocks of a majority of the voters are known. */
     private volatile @Nullable Reading agreed;
 
+    /** The last value of {@link #agreed} that was not null; published likewise. */
+    private volatile @Nullable Reading lastAgreed;
+
     /** Published to all threads. */
     private volatile List<ClockFault> faults = List.of();
 
@@ -95,10 +98,11 @@ public final class ClusterClock implements WallClock, AutoCloseable {
         var _ = lane.every(LOOK_PERIOD, this::lookUnlessCalm);
     }
 
-    /** The cluster's time; the machine's until the clocks of a majority of the voters are known. */
+    /** The cluster's time; the machine's until the clocks of a majority of the voters were known once. */
     @Override
     public Instant instant() {
-        return confirmed().orElseGet(machine::instant);
+        Reading last = lastAgreed;
+        return last == null ? machine.instant() : last.at(ticker.nanos());
     }
 
     @Override
@@ -198,6 +202,9 @@ public final class ClusterClock implements WallClock, AutoCloseable {
         agreed = ClockComparison.reachedByMajority(clocks, voters.get())
                 .map(time -> new Reading(time, now))
                 .orElse(null);
+        if (agreed != null) {
+            lastAgreed = agreed;
+        }
         clocks.keySet().removeIf(node -> !node.equals(self()) && !others.contains(node));
         boolean isWaiting = asked.stream().anyMatch(node -> !readings.containsKey(node));
         if (!isWaiting && (clocks.size() > 1 || others.isEmpty())) {

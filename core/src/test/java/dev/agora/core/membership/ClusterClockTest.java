@@ -99,6 +99,19 @@ class ClusterClockTest {
         awaitTrouble(1, "");
     }
 
+    @Test
+    void keepsTheAgreedTimeWhenItsOwnClockJumps() {
+        start(3, Duration.ZERO, Duration.ZERO);
+        Node first = nodes.getFirst();
+        Awaitility.await().atMost(LIMIT).until(() -> first.clock.confirmed().isPresent());
+        nodes.removeLast().clock.close();
+
+        first.ahead = HOUR;
+        Awaitility.await().atMost(LIMIT).until(() -> first.clock.confirmed().isEmpty());
+
+        assertThat(first.clock.instant()).isBefore(now().plus(ClusterClock.TOLERANCE));
+    }
+
     /** The right time. */
     private Instant now() {
         return START.plusNanos(ticker.nanos() - startNanos);

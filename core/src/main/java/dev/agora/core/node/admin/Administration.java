@@ -92,7 +92,7 @@ public final class Administration {
         SignIn signIn = new SignIn(
                 parts.security.authenticator(),
                 parts.security.tokens(),
-                new EndedSessions(parts.replication.served(), parts.writer, sources.clock()),
+                new EndedSessions(parts.replication.served(), parts.writer, parts.replication.clock()),
                 parts.accounts::role,
                 this::cluster);
         AdminServer.Commands commands = commands(trail, signIn, sources);
