@@ -103,7 +103,7 @@ final class HttpConnection implements ConnectionHandler, HttpReader.Taker {
         open.read(input, this);
         kept.giveBack();
         int excess = open.keptOctets() - FREE_KEPT;
-        if (excess > 0 && !kept.take(excess)) {
+        if (reader != null && excess > 0 && !kept.take(excess)) {
             connection.close();
         }
     }

@@ -21,6 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /** One request while its calls are carried out. Confined to the thread that carries them out. */
 public final class CallContext {
+    private static final long SMALL_OCTETS = 16 * 1024;
+
     private final MailObjects mail;
     private final User user;
     private final BiPredicate<AccountId, String> isCurrent;
@@ -103,6 +105,11 @@ public final class CallContext {
         takeTurn();
         held += octets;
         return room.take(octets);
+    }
+
+    /** Whether a call may change another object. A small one always may: it might move a mail that was just sent out of the drafts. */
+    boolean mayGoOn() {
+        return tryHold(0) || held < SMALL_OCTETS;
     }
 
     /** Gives back octets that were held. */

@@ -188,7 +188,7 @@ public final class SetCall {
 
     /** Runs a change of one object; its error goes to the property {@code failures} of the response. */
     public void attempt(String failures, String id, Runnable change) {
-        if (!context.tryHold(0)) {
+        if (!context.mayGoOn()) {
             failed(failures, id, new MethodError("rateLimit", "the answer is too large already: send this again"));
             return;
         }

@@ -9,22 +9,39 @@ import dev.agora.core.mime.Utf7;
 import dev.agora.core.wire.jmap.call.Json;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /** The text of a part (RFC 8621 §4.1.4, EmailBodyValue). Pure. */
 final class BodyValue {
     private static final int MOST_OCTETS = 10_000_000;
 
+    /** A part up to this size is decoded whole, whatever the client asks for. */
+    private static final int LEAST_OCTETS = 256 * 1024;
+
+    /** A line break in UTF-32 takes so many octets, and becomes one. */
+    private static final int MOST_SHRINKING = 8;
+
+    private static final int LONGEST_CHARACTER = 4;
+
     private BodyValue() {}
 
     /** About how much memory {@link #of} needs at once: the octets, and their text twice. */
-    static long workingOctets(PartStructure part) {
-        return 4L * Math.min(part.decodedOctets(), MOST_OCTETS);
+    static long workingOctets(PartStructure part, long most) {
+        return 4L * Math.min(part.decodedOctets(), needed(most));
+    }
+
+    private static int needed(long most) {
+        return most > 0
+                ? Math.clamp(MOST_SHRINKING * Math.min(most, MOST_OCTETS), LEAST_OCTETS, MOST_OCTETS)
+                : MOST_OCTETS;
     }
 
     /** The text of a part, of which at most {@code most} octets in UTF-8 are given; 0 for no limit of the client. */
     static ObjectNode of(MimePart part, long most) {
-        Optional<Slice> decoded = part.decoded(MOST_OCTETS);
-        Slice octets = decoded.orElseGet(() -> part.body().first(MOST_OCTETS));
+        int needed = needed(most);
+        boolean isWhole = part.structure().decodedOctets() <= needed;
+        Optional<Slice> decoded = part.decoded(needed);
+        Slice octets = decoded.orElseGet(() -> part.body().first(needed));
         String charset = part.type().parameter("charset");
         // RFC 8621 §9.1: UTF-7 can hide markup from the filter that checked the message.
         boolean isWithheld = Utf7.isNamed(charset) && !part.type().subtype().equalsIgnoreCase("PLAIN");
@@ -33,10 +50,14 @@ final class BodyValue {
         String cut = cut(text, limit, part.type().subtype().equalsIgnoreCase("HTML"));
         return Json.object()
                 .put("value", cut)
-                .put("isEncodingProblem", decoded.isEmpty() || isWithheld || !DecodedText.isClean(octets, charset))
-                .put(
-                        "isTruncated",
-                        cut.length() < text.length() || part.structure().decodedOctets() > MOST_OCTETS);
+                .put("isEncodingProblem", decoded.isEmpty() || isWithheld || !isClean(octets, charset, isWhole))
+                .put("isTruncated", cut.length() < text.length() || !isWhole);
+    }
+
+    /** The beginning of a part may end within a character. */
+    private static boolean isClean(Slice octets, String charset, boolean isWhole) {
+        return IntStream.range(0, isWhole ? 1 : LONGEST_CHARACTER)
+                .anyMatch(dropped -> DecodedText.isClean(octets.first(Math.max(0, octets.size() - dropped)), charset));
     }
 
     /** Cuts between characters, and not within a tag. */

@@ -216,7 +216,7 @@ final class EmailWriter {
         ObjectNode values = Json.object();
         for (MessageParts.Part part : parts) {
             if (part.structure().type().isType("TEXT")) {
-                long decoding = BodyValue.workingOctets(part.structure());
+                long decoding = BodyValue.workingOctets(part.structure(), which.most());
                 context.hold(decoding);
                 ObjectNode value = BodyValue.of(content.read(part), which.most());
                 context.release(decoding);
