@@ -16,7 +16,11 @@ final class Terms {
 
     /** Reads each term when it is asked for. */
     static Stream<Term> stream(String text) {
-        TermStream terms = new TermStream().over(text);
+        return stream(new TermStream().over(text));
+    }
+
+    /** The same with a stream of the caller's, who has many texts: a new one takes 32 KB. */
+    static Stream<Term> stream(TermStream terms) {
         return Stream.generate(() -> terms)
                 .takeWhile(TermStream::incrementToken)
                 .map(at -> new Term(at.term().utf8ToString(), at.start(), at.limit()));

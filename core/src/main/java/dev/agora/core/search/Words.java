@@ -39,26 +39,27 @@ public record Words(Field field, String text) {
         return phrases().size() > MOST;
     }
 
-    /** The words and phrases apart, each as the terms that must follow one another; none for a text without letters and digits. */
+    /** The words and phrases apart, each as the terms that must follow one another; none for a text without letters and digits. It ends once they are too many. */
     List<List<String>> phrases() {
         List<List<String>> phrases = new ArrayList<>();
         StringBuilder phrase = new StringBuilder();
+        TermStream reader = new TermStream();
         char quote = 0;
-        for (int at = 0; at < text.length(); at++) {
+        for (int at = 0; at < text.length() && phrases.size() <= MOST; at++) {
             char next = text.charAt(at);
             boolean isEscaped = quote != 0 && next == '\\' && at + 1 < text.length();
             if (isEscaped) {
                 phrase.append(text.charAt(++at));
             } else if (quote == 0 ? opensQuote(at) : next == quote) {
-                add(phrase, phrases);
+                add(phrase, reader, phrases);
                 quote = quote == 0 ? next : 0;
             } else if (quote == 0 && Character.isWhitespace(next)) {
-                add(phrase, phrases);
+                add(phrase, reader, phrases);
             } else {
                 phrase.append(next);
             }
         }
-        add(phrase, phrases);
+        add(phrase, reader, phrases);
         return phrases;
     }
 
@@ -70,9 +71,10 @@ public record Words(Field field, String text) {
                 && text.indexOf(quote, at + 1) > 0;
     }
 
-    private static void add(StringBuilder phrase, List<List<String>> phrases) {
-        List<String> terms =
-                Terms.of(phrase.toString()).stream().map(Terms.Term::text).toList();
+    private static void add(StringBuilder phrase, TermStream reader, List<List<String>> phrases) {
+        List<String> terms = Terms.stream(reader.over(phrase.toString()))
+                .map(Terms.Term::text)
+                .toList();
         phrase.setLength(0);
         if (!terms.isEmpty()) {
             phrases.add(terms);

@@ -32,7 +32,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /** Computes all that is derived from the rows of an account's messages anew, and compares it with what the store holds. */
-final class StoreAudit {
+public final class StoreAudit {
     private final StateReader state;
     private final StoredAccount account;
     private final AccountId id;
@@ -48,7 +48,8 @@ final class StoreAudit {
         this.mailboxes = reads.mailboxes(id);
     }
 
-    static void check(RocksStore store) {
+    /** Checks all accounts. */
+    public static void check(RocksStore store) {
         store.readState(state -> {
             List<StoredAccount> accounts = new MailReads(state).accounts();
             accounts.forEach(account -> new StoreAudit(state, account).check());

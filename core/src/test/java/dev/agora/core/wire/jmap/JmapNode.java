@@ -11,7 +11,9 @@ import dev.agora.core.crypto.KeyRing;
 import dev.agora.core.crypto.SecretSealer;
 import dev.agora.core.crypto.TestKeys;
 import dev.agora.core.crypto.WebPushKey;
+import dev.agora.core.mail.MailService;
 import dev.agora.core.mail.SingleNodeMail;
+import dev.agora.core.mail.Spool;
 import dev.agora.core.mail.query.EmailQuery;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.HostPort;
@@ -47,6 +49,7 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
@@ -168,6 +171,16 @@ final class JmapNode implements AutoCloseable {
         }
     }
 
+    /** Puts a message into anna's inbox. */
+    void append(String message) {
+        try (Spool spool = node.spool(message.getBytes(StandardCharsets.UTF_8))) {
+            node.mail.append(
+                    account,
+                    node.inbox(account).id(),
+                    List.of(new MailService.NewMail(spool, Set.of(), Instant.EPOCH)));
+        }
+    }
+
     int port() {
         return server.boundPort().orElseThrow();
     }
@@ -196,15 +209,8 @@ final class JmapNode implements AutoCloseable {
                 HttpResponse.BodyHandlers.ofByteArray());
     }
 
-    /** The arguments of the response to one call. A single quote in {@code arguments} stands for a double one. */
-    JsonNode call(String method, String arguments) throws IOException {
-        String calls = "[['" + method + "'," + arguments + ",'0']]";
-        return call(Json.read(calls.replace('\'', '"').getBytes(StandardCharsets.UTF_8)))
-                .at("/0/1");
-    }
-
-    /** The responses to method calls, each of which is about anna's account unless it names another one. */
-    JsonNode call(JsonNode calls) throws IOException {
+    /** The answer to a request with these calls. */
+    HttpResponse<byte[]> post(JsonNode calls) throws IOException {
         for (JsonNode call : calls) {
             ObjectNode arguments = (ObjectNode) call.get(1);
             if (!arguments.has("accountId")) {
@@ -220,7 +226,19 @@ final class JmapNode implements AutoCloseable {
                 .add("urn:ietf:params:jmap:blob")
                 .add("urn:ietf:params:jmap:quota");
         request.set("methodCalls", calls);
-        HttpResponse<byte[]> response = post(request.toString());
+        return post(request.toString());
+    }
+
+    /** The arguments of the response to one call. A single quote in {@code arguments} stands for a double one. */
+    JsonNode call(String method, String arguments) throws IOException {
+        String calls = "[['" + method + "'," + arguments + ",'0']]";
+        return call(Json.read(calls.replace('\'', '"').getBytes(StandardCharsets.UTF_8)))
+                .at("/0/1");
+    }
+
+    /** The responses to method calls, each of which is about anna's account unless it names another one. */
+    JsonNode call(JsonNode calls) throws IOException {
+        HttpResponse<byte[]> response = post(calls);
         assertThat(response.statusCode())
                 .as(new String(response.body(), StandardCharsets.UTF_8))
                 .isEqualTo(200);

@@ -9,6 +9,7 @@ import java.net.URISyntaxException;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +49,7 @@ final class JmapTranscriptTest {
     }
 
     /** One conversation, with what it has learnt. */
-    private static final class Talk {
+    static final class Talk {
         private final JmapNode node;
         private final Map<String, String> known = new HashMap<>();
 
@@ -56,16 +57,21 @@ final class JmapTranscriptTest {
             this.node = node;
         }
 
-        void run(String transcript) throws IOException {
+        /** Returns the calls that it made. */
+        List<JsonNode> run(String transcript) throws IOException {
+            List<JsonNode> made = new ArrayList<>();
             JsonNode responses = MAPPER.createArrayNode();
             String text = transcript.replaceAll("(?m)^#.*$", "");
             for (String turn : text.split("(?m)^(?=[CS]: )")) {
                 if (turn.startsWith("C: ")) {
-                    responses = node.call(MAPPER.readTree(fill(turn.substring(3))));
+                    JsonNode calls = MAPPER.readTree(fill(turn.substring(3)));
+                    responses = node.call(calls);
+                    calls.forEach(made::add);
                 } else if (turn.startsWith("S: ")) {
                     compare(MAPPER.readTree(turn.substring(3)), responses, turn + "\n got " + responses + "\n at ");
                 }
             }
+            return made;
         }
 
         private String fill(String text) {

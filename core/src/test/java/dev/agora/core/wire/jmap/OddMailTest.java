@@ -3,7 +3,6 @@ package dev.agora.core.wire.jmap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.agora.core.mail.MailService;
 import dev.agora.core.mail.Spool;
 import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.mime.Summary;
@@ -19,7 +18,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,11 +69,7 @@ final class OddMailTest extends OnJmapNode {
 
     @Test
     void failsAQueryByHeaderThatCannotReadAMessage() throws IOException {
-        Spool large = node.node.spool(utf8("X-Tag: a\r\n\r\n" + " ".repeat(Spool.MOST_IN_MEMORY)));
-        node.node.mail.append(
-                node.account,
-                node.node.inbox(node.account).id(),
-                List.of(new MailService.NewMail(large, Set.of(), Instant.EPOCH)));
+        node.append("X-Tag: a\r\n\r\n" + " ".repeat(Spool.MOST_IN_MEMORY));
         JsonNode query =
                 Json.read(utf8("[['Email/query', {'filter': {'header': ['X-Tag']}}, '0']]".replace('\'', '"')));
         assertThat(node.call(query).at("/0/1/ids")).hasSize(1);
@@ -87,6 +81,18 @@ final class OddMailTest extends OnJmapNode {
         }
 
         assertThat(node.call(query).at("/0/1/type").asText()).isEqualTo("serverUnavailable");
+    }
+
+    @Test
+    void findsNoEncodingProblemWhereItStopsDecoding() throws IOException {
+        String message = "Content-Type: text/plain; charset=utf-8\r\n\r\n" + "\u20ac".repeat(100_000);
+        node.append(message);
+
+        JsonNode value = node.call("Email/get", "{'ids': ['e1'], 'fetchAllBodyValues': true, 'maxBodyValueBytes': 7}")
+                .findParent("isTruncated");
+
+        assertThat(value.toString())
+                .isEqualTo("{\"value\":\"\u20ac\u20ac\",\"isEncodingProblem\":false,\"isTruncated\":true}");
     }
 
     private void store(String added, String message, String summarized) {

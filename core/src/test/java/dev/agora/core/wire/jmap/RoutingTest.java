@@ -175,6 +175,17 @@ final class RoutingTest {
                 .isCloseTo(before.minus(CUT_OFF_FOR), within(1, ChronoUnit.MINUTES));
     }
 
+    /** Found by {@link JmapMutantsIT}. */
+    @Test
+    void relaysAnAnswerThatIsDeeperThanARequestMayBe() throws IOException {
+        leader.append("Content-Type: multipart/mixed; boundary=b\r\n\r\n--b\r\n".repeat(40));
+        String get =
+                "],[\"Email/get\",{\"accountId\":\"a1\",\"ids\":[\"e1\"],\"properties\":[\"bodyStructure\"]},\"1\"]]}";
+        String place = place(create("One").replace("]]}", get)).replace(":" + leader.port(), ":" + follower.port());
+
+        assertThat(fetch(to(place)).body()).contains("\"created\":{\"x\":", "subParts");
+    }
+
     private HttpResponse<String> create(String mailbox, String header, String value) throws IOException {
         return follower.send(
                 follower.request("/jmap/api")

@@ -31,20 +31,21 @@ public final class Json {
     /** RFC 3339 §5.6: a year has four digits. */
     private static final int LAST_YEAR = 9999;
 
-    private static final ObjectMapper MAPPER = mapper(Long.MAX_VALUE);
-    private static final ObjectMapper REQUESTS = mapper(MOST_TOKENS);
+    /** An answer may be deeper than a request, and have any text of the request as a name. */
+    private static final ObjectMapper MAPPER =
+            mapper(StreamReadConstraints.builder().maxNameLength(LONGEST_TEXT));
+
+    private static final ObjectMapper REQUESTS =
+            mapper(StreamReadConstraints.builder().maxNestingDepth(DEEPEST).maxTokenCount(MOST_TOKENS));
 
     private Json() {}
 
-    private static ObjectMapper mapper(long mostTokens) {
+    private static ObjectMapper mapper(StreamReadConstraints.Builder limits) {
         return new ObjectMapper(JsonFactory.builder()
                         .disable(JsonFactory.Feature.INTERN_FIELD_NAMES)
                         .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
-                        .streamReadConstraints(StreamReadConstraints.builder()
-                                .maxNestingDepth(DEEPEST)
-                                .maxStringLength(LONGEST_TEXT)
-                                .maxTokenCount(mostTokens)
-                                .build())
+                        .streamReadConstraints(
+                                limits.maxStringLength(LONGEST_TEXT).build())
                         .build())
                 .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
     }
@@ -66,12 +67,12 @@ public final class Json {
         return array;
     }
 
-    /** Reads a value. @throws IOException when the bytes are no I-JSON */
+    /** Reads what a node wrote. @throws IOException when the bytes are no I-JSON */
     public static JsonNode read(byte[] bytes) throws IOException {
         return read(MAPPER, bytes);
     }
 
-    /** Reads what a client sent, which has a bounded number of values too. @throws IOException when it has more, or is no I-JSON */
+    /** Reads what a client sent, whose depth and number of values are bounded. @throws IOException when it is beyond that, or is no I-JSON */
     public static JsonNode request(byte[] bytes) throws IOException {
         return read(REQUESTS, bytes);
     }
