@@ -5,19 +5,17 @@
   <variable name="format" value="${agora.log.format:-text}"/>
   <conversionRule conversionWord="priority" class="dev.agora.core.bootstrap.JournalPriority"/>
   <conversionRule conversionWord="text" class="dev.agora.core.bootstrap.LogText"/>
-  <appender name="text" class="ch.qos.logback.core.ConsoleAppender">
-    <target>System.err</target>
+  <appender name="text" class="dev.agora.core.bootstrap.StandardError">
     <filter class="dev.agora.core.bootstrap.EarlyEntryFilter"/>
-    <encoder><pattern>%priority%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level [%thread] %logger{0}: %text</pattern></encoder>
+    <encoder class="ch.qos.logback.classic.encoder.PatternLayoutEncoder"><pattern>%priority%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level [%thread] %logger{0}: %text</pattern></encoder>
   </appender>
-  <appender name="json" class="ch.qos.logback.core.ConsoleAppender">
-    <target>System.err</target>
+  <appender name="json" class="dev.agora.core.bootstrap.StandardError">
     <filter class="dev.agora.core.bootstrap.EarlyEntryFilter"/>
     <encoder class="ch.qos.logback.classic.encoder.JsonEncoder"><withFormattedMessage>true</withFormattedMessage></encoder>
   </appender>
   <logger name="dev.agora" level="${level}"/>
   <logger name="org.apache.ratis" level="ERROR"/>
-  <!-- What it tells of a damaged log, LogRepair says in one line. -->
+  <!-- What it tells of a damaged log, ReplicaCheck says in one line. -->
   <logger name="org.apache.ratis.server.raftlog.segmented" level="OFF"/>
   <!-- It recommends an option of the JVM that nobody has to set. -->
   <logger name="org.apache.lucene.internal.vectorization" level="ERROR"/>

@@ -6,10 +6,8 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.joran.JoranConfigurator;
-import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.classic.util.LogbackMDCAdapter;
-import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.joran.spi.JoranException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -47,8 +45,8 @@ class LogTextTest {
         configurator.setContext(context);
         configurator.doConfigure(LogTextTest.class.getResource("/logback.xml"));
         Logger root = context.getLogger(Logger.ROOT_LOGGER_NAME);
-        var appender = (OutputStreamAppender<ILoggingEvent>) root.getAppender("text");
+        var appender = (StandardError) root.getAppender("text");
         LoggingEvent event = new LoggingEvent("", root, Level.WARN, "got {}", failure, new Object[] {value});
-        return new String(appender.getEncoder().encode(event), StandardCharsets.UTF_8);
+        return new String(appender.encoder().encode(event), StandardCharsets.UTF_8);
     }
 }
