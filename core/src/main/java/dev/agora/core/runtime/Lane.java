@@ -118,7 +118,11 @@ public final class Lane implements AutoCloseable {
         if (parked.get() && parked.compareAndSet(true, false)) {
             LockSupport.unpark(thread);
         } else if (!started.get() && started.compareAndSet(false, true)) {
-            thread.start();
+            try {
+                thread.start();
+            } catch (OutOfMemoryError refused) {
+                UncaughtFailures.report(name, refused);
+            }
         }
     }
 

@@ -12,8 +12,10 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.LockSupport;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,6 +25,9 @@ public final class LocalSocket implements AutoCloseable {
     public static final int MAX_PATH_BYTES = 107;
 
     private static final Logger log = LoggerFactory.getLogger(LocalSocket.class);
+
+    /** Without a free descriptor, the next try would fail at once. */
+    private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
 
     private final Path place;
     private final ServerSocketChannel listener;
@@ -115,6 +120,7 @@ public final class LocalSocket implements AutoCloseable {
             } catch (IOException failed) {
                 if (listener.isOpen()) {
                     log.warn("{} cannot accept a connection: {}", place, failed.toString());
+                    LockSupport.parkNanos(PAUSE_AFTER_FAILURE.toNanos());
                 }
             }
         }

@@ -1,6 +1,7 @@
 package dev.agora.core.wire.net;
 
 import dev.agora.core.runtime.UnavailableException;
+import dev.agora.core.runtime.UncaughtFailures;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
@@ -55,6 +56,7 @@ final class SerialTasks {
         } catch (UnavailableException away) {
             turnAway("This node cannot reach the mail at the moment: try again", String.valueOf(away.getMessage()));
         } catch (OutOfMemoryError full) { // Of buffers outside the heap: a full heap ends the node.
+            UncaughtFailures.endWithoutThreads(full);
             log.warn("{}: the connection is closed, there is no memory for what it sends: {}", name, full.getMessage());
             owner.cut();
         } catch (RuntimeException | Error fault) { // Else no later task would run, not even the one that cleans up.
