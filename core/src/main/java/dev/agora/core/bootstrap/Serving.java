@@ -11,10 +11,17 @@ import dev.agora.core.node.coordinator.CoordinatorCheck;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.locks.LockSupport;
+import org.slf4j.LoggerFactory;
 
 /** Runs a node in this process until it stops or the process is told to end. */
 final class Serving {
     private static final Duration STOP_LIMIT = Duration.ofSeconds(20);
+
+    /** A node that starts again may meet the errors of the disk that made it stop. It tries for a minute. */
+    private static final int RESTART_TRIES = 30;
+
+    private static final Duration RESTART_PAUSE = Duration.ofSeconds(2);
 
     private final Environment environment;
     private final NodeStarter starter;
@@ -45,24 +52,34 @@ final class Serving {
     }
 
     private int serve(AgoraConfig config) {
-        while (serveOnce(config)) {
-            // A replica was set aside; the next start joins with an empty one.
+        RunningNode node = start(config, 1);
+        while (serveOnce(node)) {
+            node = start(config, RESTART_TRIES);
         }
         return ExitCode.OK;
     }
 
-    /** Runs a node until it stops; returns whether it is to start again. */
-    private boolean serveOnce(AgoraConfig config) {
-        RunningNode node;
-        try {
-            node = starter.start(config);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new CommandFailure("interrupted while starting");
-        } catch (Exception failed) {
-            throw new CommandFailure(
-                    "the node does not start: " + Objects.requireNonNullElse(failed.getMessage(), failed.toString()));
+    private RunningNode start(AgoraConfig config, int tries) {
+        for (int tried = 1; ; tried++) {
+            try {
+                return starter.start(config);
+            } catch (InterruptedException interrupted) {
+                Thread.currentThread().interrupt();
+                throw new CommandFailure("interrupted while starting");
+            } catch (Exception failed) {
+                String words = "the node does not start: "
+                        + Objects.requireNonNullElse(failed.getMessage(), failed.toString());
+                if (tried == tries) {
+                    throw new CommandFailure(words);
+                }
+                LoggerFactory.getLogger(Serving.class).warn("{}; it is tried again", words);
+                LockSupport.parkNanos(RESTART_PAUSE.toNanos());
+            }
         }
+    }
+
+    /** Runs a node until it stops; returns whether it is to start again. */
+    private boolean serveOnce(RunningNode node) {
         Thread hook = new Thread(() -> stop(node), "shutdown");
         Runtime.getRuntime().addShutdownHook(hook);
         boolean isProcessEnding;

@@ -258,10 +258,7 @@ public final class Spool implements AutoCloseable {
             }
         } catch (IOException failed) {
             failure = "the message cannot be kept: " + failed;
-            log.warn(
-                    "a message on its way in cannot be kept in {}: {}; check free space and permissions",
-                    file,
-                    failed.toString());
+            log.warn("a message on its way in cannot be kept: {}; check free space and permissions", failed.toString());
         }
     }
 

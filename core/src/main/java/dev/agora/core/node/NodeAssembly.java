@@ -151,7 +151,7 @@ public final class NodeAssembly {
                 new RaftSurroundings(cluster.rpcListen(), directory, check, first, membership, store, sources);
         RaftNode raft = closing.add("raft", RaftNode.start(config.raft(), around));
         tls.listen(first, raft::renew);
-        raft.setAside().thenAccept(node::startsAgain);
+        raft.restart().thenAccept(node::startsAgain);
         raft.watch(membership::suspectHint, membership::processDied);
         DiskGuard.Parts guarded = new DiskGuard.Parts(disk.gauge(), disk.ballast(), membership, raft, store);
         DiskGuard guard = closing.add("disk guard", DiskGuard.start(guarded, config.minFreeBytes(), ticker));

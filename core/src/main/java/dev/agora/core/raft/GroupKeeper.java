@@ -32,6 +32,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -302,12 +303,16 @@ final class GroupKeeper {
     private Optional<String> lacksEntries(RaftServer.Division division, GroupPlan plan) {
         long enough = ratis.status().appliedIndex() - CAUGHT_UP_ENTRIES;
         Set<NodeId> able = live(plan);
+        // Gossip calls a node alive whose replica is closed.
+        List<RaftPeerId> answering = group.answeringVoters(division, settings.electionTimeout());
         group.flushedByVoters(division).forEach((voter, flushed) -> {
-            if (flushed < enough) {
+            if (flushed < enough || !answering.contains(voter)) {
                 PeerNames.node(voter).ifPresent(able::remove);
             }
         });
-        return plan.canCommit(able) ? Optional.empty() : Optional.of("a voter that stays is still catching up");
+        return plan.canCommit(able)
+                ? Optional.empty()
+                : Optional.of("a voter that stays is still catching up, or its replica does not answer");
     }
 
     /** Has the directories of a node noted as removed, also one that is not in the group yet; returns whether they are. */

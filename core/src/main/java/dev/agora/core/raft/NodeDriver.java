@@ -69,7 +69,7 @@ final class NodeDriver implements Joining.Hears {
     private final FormationDriver formation;
     private final Ticker ticker;
     private final WallClock clock;
-    private final CompletableFuture<String> setAside = new CompletableFuture<>();
+    private final CompletableFuture<String> restart = new CompletableFuture<>();
     private final OtherReplicas replicas;
     private volatile boolean leaving; // Set by the thread that carries out the command, read by the lane.
     private volatile boolean stopping; // Set by the thread that closes the node, read by the lane.
@@ -146,9 +146,9 @@ final class NodeDriver implements Joining.Hears {
         return warning;
     }
 
-    /** Completed with the reason when the replica was ordered aside, or a front end's cluster was replaced: then the node must start again. */
-    CompletableFuture<String> setAside() {
-        return setAside;
+    /** See {@link RaftNode#restart()}. */
+    CompletableFuture<String> restart() {
+        return restart;
     }
 
     /** What a node without data does before it joins; it is given a member to ask. */
@@ -181,10 +181,11 @@ final class NodeDriver implements Joining.Hears {
                 membership.describe(metadata -> metadata.withCluster(shown.get()));
             }
             arrival.frontEnd(serving.refusal());
-            serving.replacement().ifPresent(setAside::complete);
+            serving.replacement().ifPresent(restart::complete);
             return;
         }
-        if (setAside.isDone()) {
+        replica.needsRestart().ifPresent(restart::complete);
+        if (restart.isDone()) {
             return;
         }
         describe();
@@ -209,7 +210,7 @@ final class NodeDriver implements Joining.Hears {
     /** An answer spares the node that starts a heartbeat of waiting. A fork must not wait either. */
     private void heard() {
         boolean isUrgent = !replica.isRunning() || standings.recent().stream().anyMatch(Resolver.Heard::isForked);
-        if (isUrgent && !stopping && !setAside.isDone()) {
+        if (isUrgent && !stopping && !restart.isDone()) {
             decide(membership.view(), false);
         }
     }
@@ -230,7 +231,7 @@ final class NodeDriver implements Joining.Hears {
             case Resolution.BeginEpoch(long epoch, String reason) -> beginEpoch(epoch, reason);
             case Resolution.TwoClusters(Standing other) -> tellOfTwoClusters(other);
         }
-        if (setAside.isDone()) {
+        if (restart.isDone()) {
             return; // The node closes: a replica that is opened now would be left half open.
         }
         boolean isUsed = resolution instanceof Resolution.Use || resolution instanceof Resolution.TwoClusters;
@@ -294,7 +295,7 @@ final class NodeDriver implements Joining.Hears {
         }
         arrival.outside();
         waits("starts again with an empty replica: " + reason);
-        setAside.complete(reason);
+        restart.complete(reason);
     }
 
     private void beginEpoch(long epoch, String reason) {

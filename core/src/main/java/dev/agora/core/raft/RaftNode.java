@@ -173,9 +173,9 @@ public final class RaftNode implements AutoCloseable {
         var _ = lane.every(settings.electionTimeout(), () -> group.resignWithoutMajority(silence));
     }
 
-    /** Completed, with the reason, when the replica was ordered aside or a front end's cluster was replaced: the node must close and start again, empty. */
-    public CompletionStage<String> setAside() {
-        return driver.setAside();
+    /** Completed, with the reason, when the node must close and start again: its replica was ordered aside, its store has stopped, or a front end's cluster was replaced. */
+    public CompletionStage<String> restart() {
+        return driver.restart();
     }
 
     /** What a node without data does before it joins a cluster; it is given a member to ask. Until this is called the node does not join. */

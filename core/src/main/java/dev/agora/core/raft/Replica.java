@@ -7,9 +7,9 @@ import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.DataId;
 import dev.agora.core.raft.directory.ClusterEpoch;
 import dev.agora.core.raft.directory.DataDirectory;
+import dev.agora.core.raft.directory.DiskProbe;
 import dev.agora.core.raft.directory.Identity;
 import dev.agora.core.raft.directory.LogMark;
-import dev.agora.core.raft.directory.OpeningRoom;
 import dev.agora.core.raft.formation.Founder;
 import dev.agora.core.raft.formation.Founding;
 import dev.agora.core.raft.log.EpochOpening;
@@ -19,6 +19,7 @@ import dev.agora.core.raft.log.LogInspection;
 import dev.agora.core.raft.log.RaftMeta;
 import dev.agora.core.raft.log.RatisGroup;
 import dev.agora.core.raft.log.RatisLog;
+import dev.agora.core.raft.log.RatisThreads;
 import dev.agora.core.raft.log.ReplicaCheck;
 import dev.agora.core.raft.peer.PeerNames;
 import dev.agora.core.raft.recovery.Standing;
@@ -68,6 +69,9 @@ final class Replica {
     private int unfit;
     private int reopened;
     private Optional<String> lack = Optional.empty();
+
+    /** What the log lacked when it was to be opened again. The check of the next start decides about it. */
+    private Optional<String> loss = Optional.empty();
 
     Replica(DataDirectory directory, boolean mayVote, LogApplier applier, Parts parts) {
         this.directory = directory;
@@ -203,7 +207,7 @@ final class Replica {
         if (!identity.replicating()) {
             mark.begins(boot); // Before the first entry, so that a directory without a mark is never taken for sound.
         }
-        group.open(replica, identity.founding().map(Founding::members).orElse(List.of()));
+        group.open(replica, founders());
         directory.change(Identity::started);
         running = true;
         lastOnDisk = null;
@@ -238,14 +242,15 @@ final class Replica {
         doubt = Optional.empty();
     }
 
-    /** Opens the replica again when it has closed itself or does not know its role; tells whether the beat ends with that. */
+    /** Opens the replica again when it has closed itself, does not know its role or has given up an election; tells whether the beat ends with that. */
     boolean reopens() throws IOException {
         RaftServer.Division division = ratis.division();
         boolean closed = division == null || division.getInfo().getLifeCycleState() == LifeCycle.State.CLOSED;
         lastVoters = voters(division);
-        lack = closed ? OpeningRoom.lack(directory.path()) : Optional.empty();
+        lack = closed ? DiskProbe.lack(directory.path()).or(() -> DiskProbe.error(directory.path())) : Optional.empty();
         if (lack.isPresent()) {
-            unfit = REOPEN_BEATS; // Open at once when there is room.
+            unfit = REOPEN_BEATS; // Open at once when the disk lets it.
+            reopened = 0;
             group.close(directory.identity().replica().orElseThrow());
             return true;
         }
@@ -263,11 +268,27 @@ final class Replica {
         log.info(
                 "the replica of cluster {} is opened again: {}",
                 replica.cluster(),
-                closed ? "it had closed itself" : "the node was given another role");
+                closed ? "it had closed itself" : "it cannot go on in its role");
         group.close(replica);
-        group.open(replica, List.of());
+        loss = ReplicaCheck.again(directory.group(replica), mark.now().index());
+        if (loss.isPresent()) {
+            return true;
+        }
+        // The founders count only until the log has named voters.
+        group.open(replica, mark.now().voters().in(replica.epoch()).isEmpty() ? founders() : List.of());
         lastOnDisk = null;
         return true;
+    }
+
+    private List<Founder> founders() {
+        return directory.identity().founding().map(Founding::members).orElse(List.of());
+    }
+
+    /** Why the node has to start again: an error has stopped its store or harmed its log, and the disk works now. Until then clients can still read. */
+    Optional<String> needsRestart() {
+        return loss.or(applier::writeFailure)
+                .filter(_ -> applier.damage().isEmpty()
+                        && DiskProbe.error(directory.path()).isEmpty());
     }
 
     /** What keeps the closed replica from being opened again; empty when nothing does. */
@@ -282,6 +303,7 @@ final class Replica {
         return switch (division.getInfo().getCurrentRole()) {
             case LISTENER -> !members.voters().contains(self);
             case FOLLOWER -> !members.listeners().contains(self);
+            case CANDIDATE -> !RatisThreads.isElectionDead(division);
             case null, default -> true;
         };
     }

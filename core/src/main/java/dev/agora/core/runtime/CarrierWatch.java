@@ -23,6 +23,8 @@ public final class CarrierWatch {
     /** Twice the queues that the scheduler of a small machine has for other threads. */
     private static final int SENDERS = 16;
 
+    private static final AtomicBoolean IS_STARTED = new AtomicBoolean();
+
     private final VirtualThreadSchedulerMXBean scheduler =
             ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
     private final int usual = scheduler.getParallelism();
@@ -32,8 +34,11 @@ public final class CarrierWatch {
     /** For tests, which call {@link #look} themselves. */
     CarrierWatch() {}
 
-    /** Watches for as long as the process lives. */
+    /** Watches for as long as the process lives. Idempotent. */
     public static void start() {
+        if (IS_STARTED.getAndSet(true)) {
+            return;
+        }
         Lane lane = new Lane("carrier-watch");
         var _ = lane.after(START, () -> lane.every(PERIOD, new CarrierWatch()::look));
     }

@@ -1,6 +1,7 @@
 package dev.agora.core.runtime;
 
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -22,6 +23,8 @@ public final class DurableFiles {
             Set.of(StandardOpenOption.CREATE, StandardOpenOption.WRITE, StandardOpenOption.TRUNCATE_EXISTING);
     private static final FileAttribute<?> PRIVATE =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
+
+    private static final int PIECE_BYTES = 64 * 1024;
 
     private DurableFiles() {}
 
@@ -64,6 +67,19 @@ public final class DurableFiles {
                 channel.force(true);
             }
         });
+    }
+
+    /** Cuts a file to a length, writes its content over itself, and makes it last. After a failed sync, Linux shows bytes that are not on the disk, and no later sync writes them. */
+    public static void rewrite(Path file, long bytes) throws IOException {
+        byte[] piece = new byte[PIECE_BYTES];
+        try (RandomAccessFile open = new RandomAccessFile(file.toFile(), "rw")) {
+            open.setLength(bytes);
+            for (int count = open.read(piece); count > 0; count = open.read(piece)) {
+                open.seek(open.getFilePointer() - count);
+                open.write(piece, 0, count);
+            }
+            open.getFD().sync();
+        }
     }
 
     /** What a directory holds, sorted by name. */

@@ -16,19 +16,21 @@ import dev.agora.core.store.StoreClosedException;
 import dev.agora.core.store.row.StoredAccount;
 import dev.agora.core.store.row.StoredChange;
 import dev.agora.core.store.row.StoredEmail;
+import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -39,6 +41,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
+import org.apache.lucene.index.CorruptIndexException;
+import org.apache.lucene.index.IndexFormatTooNewException;
+import org.apache.lucene.index.IndexFormatTooOldException;
+import org.apache.lucene.index.IndexNotFoundException;
 import org.apache.lucene.store.AlreadyClosedException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -78,7 +84,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
     /** Accounts that changed since the lane looked last; the applying thread adds to them. */
     private final Set<AccountId> changed = ConcurrentHashMap.newKeySet();
     /** Accounts whose mail may not be in. */
-    private final Deque<AccountId> waiting = new ArrayDeque<>();
+    private final SequencedSet<AccountId> waiting = new LinkedHashSet<>();
     /** Whether those that have not changed since the start were among them too. */
     private boolean isBegun;
 
@@ -265,12 +271,12 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
                 boolean isBusy = store.appliedIndex() != applied;
                 rest = isBusy ? restAfter(Duration.ofNanos(ticker.nanos() - begun)) : Duration.ZERO;
             }
-        } catch (IOException failed) {
+        } catch (StoreClosedException stopping) {
+            log.debug("the search index stays behind: {}", stopping.getMessage());
+        } catch (IOException | UncheckedIOException | AlreadyClosedException failed) {
             log.warn("the search index stays behind: {}", failed.toString());
             isBegun = false;
             rest = REST_AFTER_FAILURE;
-        } catch (StoreClosedException stopping) {
-            log.debug("the search index stays behind: {}", stopping.getMessage());
         } finally {
             var _ = lane.after(rest, this::follow);
         }
@@ -318,7 +324,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
             changed.forEach(waiting::add);
             changed.removeAll(waiting);
         }
-        return waiting.poll();
+        return waiting.isEmpty() ? null : waiting.removeFirst();
     }
 
     /**
@@ -353,7 +359,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
             return;
         }
         Iterator<List<EmailId>> portions =
-                open.emails(account).gather(Gatherers.windowFixed(LOOKED_AT)).iterator();
+                open.emails(account).gather(Gatherers.windowFixed(PORTION)).iterator();
         while (portions.hasNext()) {
             List<EmailId> indexed = portions.next();
             Set<EmailId> gone = new HashSet<>(indexed);
@@ -401,6 +407,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
         searched.clear();
         complete.clear();
         if (open != null) {
+            isBegun = false; // What was not saved is lost.
             open.close();
             if (open.isDamaged()) {
                 DurableFiles.deleteTree(folder);
@@ -426,7 +433,13 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
     private WordIndex openOrRebuild() throws IOException {
         try {
             return WordIndex.open(folder);
-        } catch (IOException | IllegalArgumentException unusable) {
+        } catch (CorruptIndexException
+                | IndexFormatTooOldException
+                | IndexFormatTooNewException
+                | IndexNotFoundException
+                | NoSuchFileException
+                | EOFException
+                | IllegalArgumentException unusable) {
             log.warn("the search index in {} cannot be used ({}): it is made anew", folder, unusable.toString());
             DurableFiles.deleteTree(folder);
             return WordIndex.open(folder);

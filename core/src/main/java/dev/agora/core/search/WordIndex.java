@@ -20,6 +20,7 @@ import org.apache.lucene.document.Document;
 import org.apache.lucene.document.StoredField;
 import org.apache.lucene.index.ConcurrentMergeScheduler;
 import org.apache.lucene.index.CorruptIndexException;
+import org.apache.lucene.index.IndexFormatTooOldException;
 import org.apache.lucene.index.IndexWriter;
 import org.apache.lucene.index.IndexWriterConfig;
 import org.apache.lucene.index.LeafReaderContext;
@@ -141,7 +142,7 @@ final class WordIndex implements AutoCloseable {
         if (format == null && writer.getDocStats().maxDoc == 0) {
             writer.setLiveCommitData(Map.of(FORMAT_KEY, FORMAT).entrySet());
         } else if (!FORMAT.equals(format)) {
-            throw new IOException("it was written by another version of Agora");
+            throw new IndexFormatTooOldException("format " + format, "it was written by another version of Agora");
         }
     }
 
@@ -166,7 +167,7 @@ final class WordIndex implements AutoCloseable {
             } finally {
                 searchers.release(searcher);
             }
-        } catch (CorruptIndexException damaged) {
+        } catch (CorruptIndexException | InternalError damaged) { // The latter is a bad sector of a mapped file.
             log.warn("the search index is damaged and is made anew; look at this disk: {}", damaged.getMessage());
             isFoundDamaged = true;
         } catch (IOException | AlreadyClosedException closed) {

@@ -1,6 +1,7 @@
 package dev.agora.core.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.config.RaftConfig;
@@ -18,12 +19,16 @@ import dev.agora.core.raft.log.LogApplier;
 import dev.agora.core.raft.log.Machines;
 import dev.agora.core.raft.log.RatisGroup;
 import dev.agora.core.raft.log.RatisLog;
+import dev.agora.core.raft.log.RatisThreads;
 import dev.agora.core.raft.peer.PeerNames;
+import dev.agora.core.raft.recovery.Standing;
 import dev.agora.core.raft.replication.RatisProperties;
+import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.spi.tck.TestContext;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -33,6 +38,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.RaftConfigKeys;
 import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.rpc.SupportedRpcType;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLogBase;
@@ -49,6 +56,7 @@ class FailedLogTest {
 
     private final CompletableFuture<Void> applyBegun = new CompletableFuture<>();
     private final CompletableFuture<Void> applyEnds = new CompletableFuture<>();
+    private Optional<String> writeFailure = Optional.empty();
     private DataDirectory directory;
     private Machines machines;
     private RatisLog ratis;
@@ -86,6 +94,9 @@ class FailedLogTest {
     private LogApplier findingNoSpace(LogApplier others) {
         return (LogApplier) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {LogApplier.class}, (_, method, arguments) -> {
+                    if (method.getName().equals("writeFailure")) {
+                        return writeFailure;
+                    }
                     if (!method.getName().equals("apply")) {
                         return method.invoke(others, arguments);
                     }
@@ -190,5 +201,68 @@ class FailedLogTest {
         await().atMost(LONG)
                 .until(() -> division.getInfo().getCurrentTerm() > term
                         && division.getInfo().isLeaderReady());
+    }
+
+    @Test
+    void startsAgainForAStoppedStoreOnceTheDiskWorks() throws IOException {
+        assertThat(replica.needsRestart()).isEmpty();
+        Path obstacle = Files.createDirectory(directory.path().resolve("raft/probe"));
+        writeFailure = Optional.of("Input/output error");
+        assertThat(replica.needsRestart()).isEmpty();
+
+        Files.delete(obstacle);
+
+        assertThat(replica.needsRestart()).isEqualTo(writeFailure);
+    }
+
+    @Test
+    void leadsAgainAfterAnElectionCouldNotWriteItsTerm() throws IOException {
+        Path obstacle = Files.createDirectory(file("current/raft-meta.tmp"));
+        var _ = ratis.server()
+                .transferLeadershipAsync(new TransferLeadershipRequest(
+                        ClientId.randomId(),
+                        division.getId(),
+                        division.getMemberId().getGroupId(),
+                        1,
+                        null,
+                        LONG.toMillis()));
+        await().atMost(LONG).until(() -> division.getInfo().isCandidate() && RatisThreads.isElectionDead(division));
+
+        Files.deleteIfExists(obstacle);
+
+        awaitLeading();
+    }
+
+    @Test
+    void opensAfterAnOpeningHasFailedHalfWay() throws IOException {
+        failLogAndAwaitClosed();
+        DurableFiles.deleteTree(file("sm"));
+        Files.createFile(file("sm"));
+        assertThat(replica.reopens()).isTrue();
+        assertThatThrownBy(replica::reopens).hasMessageContaining("did not start");
+
+        Files.delete(file("sm"));
+
+        awaitLeading();
+    }
+
+    @Test
+    void opensNoLogThatItCannotReadToItsEnd() throws IOException {
+        failLogAndAwaitClosed();
+        Files.createDirectories(file("current/log_inprogress_1/any"));
+
+        await().atMost(LONG)
+                .until(() -> replica.reopens() && replica.needsRestart().isPresent());
+
+        assertThat(ratis.division()).isNull();
+    }
+
+    private Path file(String name) {
+        return directory.group(directory.identity().replica().orElseThrow()).resolve(name);
+    }
+
+    private void awaitLeading() {
+        await().atMost(LONG)
+                .until(() -> !replica.reopens() && replica.standing().stage() == Standing.Stage.LEADS);
     }
 }

@@ -1,6 +1,7 @@
 package dev.agora.core.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.model.CommitOutcome;
@@ -238,5 +239,24 @@ class HinderedReplicaIT {
         await().atMost(LONG)
                 .untilAsserted(() -> assertThat(leader.status().role()).isNotEqualTo(LogStatus.Role.LEADER));
         cluster.commit("two");
+    }
+
+    @Test
+    void keepsAVoterWhileTheOtherReplicaAnswersNothing() {
+        NodeId sound = new NodeId(follower.value() % 3 + 1);
+        CodeInjectionForTesting.put(APPEND, (peer, _, _) -> {
+            if (PeerNames.node((RaftPeerId) peer).equals(Optional.of(follower))) {
+                mended.join();
+            }
+            return true;
+        });
+        await().atMost(LONG)
+                .during(ELECTION_TIMEOUT.plusSeconds(1))
+                .until(() -> cluster.leader().isPresent());
+
+        assertThatThrownBy(() -> leader.remove(sound, Duration.ofSeconds(1))).hasMessageContaining("was not removed");
+
+        cluster.commit("two");
+        assertThat(leader.status().voters()).hasSize(3);
     }
 }

@@ -137,7 +137,7 @@ final class TestCluster implements AutoCloseable {
         started.keepRemovalsIn(removals);
         Running one = new Running(started, directory, applier);
         running.put(node, one);
-        started.setAside().thenRun(() -> Thread.ofVirtual().start(() -> startAgain(id, directoryName, seeds, one)));
+        started.restart().thenRun(() -> Thread.ofVirtual().start(() -> startAgain(id, directoryName, seeds, one)));
         return one;
     }
 

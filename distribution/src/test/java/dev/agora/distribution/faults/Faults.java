@@ -38,6 +38,8 @@ final class Faults {
             new DiskFull(false),
             new DiskFull(true),
             new DiskFailed(),
+            new IoErrors(false),
+            new IoErrors(true),
             new DiskStalled(false),
             new DiskStalled(true),
             new BitFlipped(BitFlipped.Place.LOG),

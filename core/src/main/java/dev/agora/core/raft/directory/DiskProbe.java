@@ -1,17 +1,26 @@
 package dev.agora.core.raft.directory;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.DELETE_ON_CLOSE;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import dev.agora.core.disk.DiskGauge;
 import dev.agora.core.disk.DiskSpace;
 import dev.agora.core.disk.Reserve;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.stream.Stream;
 
-/** Whether the disk has the space that opening a replica takes. */
-public final class OpeningRoom {
-    private OpeningRoom() {}
+/** Finds out whether a disk lets a replica open. Blocks; for one thread at a time. */
+public final class DiskProbe {
+    private DiskProbe() {}
 
-    /** What lacks, as a part of a sentence; empty when there is enough, or when nobody can tell. */
+    /** What space lacks, as a part of a sentence; empty when there is enough, or when nobody can tell. */
     public static Optional<String> lack(Path directory) {
         try {
             long free = DiskGauge.of(directory).read().freeBytes();
@@ -21,6 +30,27 @@ public final class OpeningRoom {
                             + " free; make room, it needs " + DiskSpace.words(Reserve.LEAST_BYTES));
         } catch (IOException unknown) {
             return Optional.empty(); // Opening finds out, and says why it fails.
+        }
+    }
+
+    /** Writes, syncs and reads a file where the log and the store lie. Returns the error and its remedy; empty when all of that works. */
+    public static Optional<String> error(Path directory) {
+        return Stream.of(DataDirectory.RAFT, DataDirectory.STORE)
+                .map(directory::resolve)
+                .filter(folder -> !Files.notExists(folder))
+                .flatMap(folder -> errorIn(folder).stream())
+                .findFirst();
+    }
+
+    private static Optional<String> errorIn(Path folder) {
+        try (FileChannel file = FileChannel.open(folder.resolve("probe"), CREATE, READ, WRITE, DELETE_ON_CLOSE)) {
+            file.write(ByteBuffer.allocate(1));
+            file.force(true);
+            file.read(ByteBuffer.allocate(1), 0);
+            return Optional.empty();
+        } catch (IOException failed) {
+            return Optional.of("files in " + folder + " cannot be used (" + failed.getMessage()
+                    + "); look at the device, its permissions and the limit of open files");
         }
     }
 }

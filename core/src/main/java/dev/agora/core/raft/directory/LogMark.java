@@ -141,6 +141,11 @@ public final class LogMark {
                 : Optional.of("another process has used it since this copy was made");
     }
 
+    /** The present mark. */
+    public synchronized Marked now() {
+        return marked;
+    }
+
     /** What this node remembers of another replica. */
     public synchronized Optional<Seen> seen(DataId peer) {
         return Optional.ofNullable(marked.peers().get(peer));

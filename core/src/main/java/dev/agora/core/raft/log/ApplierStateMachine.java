@@ -5,6 +5,7 @@ import dev.agora.core.raft.log.LogApplier.AppliedEntry;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -42,6 +43,7 @@ public final class ApplierStateMachine extends BaseStateMachine {
     private final LogMark mark;
     private final Consumer<Throwable> onLogFailed;
     private final CheckpointStorage storage = new CheckpointStorage();
+    private volatile RaftServer.@Nullable Division division; // Set when Ratis begins to open the group.
     private volatile long appliedIndex;
     private volatile @Nullable String failure; // Set by the updater thread, published to all.
     private volatile @Nullable String divergence; // Set by Ratis' threads, read by the raft lane.
@@ -74,6 +76,9 @@ public final class ApplierStateMachine extends BaseStateMachine {
     @Override
     public void initialize(RaftServer server, RaftGroupId group, RaftStorage raftStorage) throws IOException {
         super.initialize(server, group, raftStorage);
+        RaftServer.Division own = server.getDivision(group);
+        division = own;
+        RaftMeta.requireMembersRead(raftStorage, own.getRaftConf());
         getLifeCycle()
                 .startAndTransition(
                         () -> {
@@ -106,8 +111,10 @@ public final class ApplierStateMachine extends BaseStateMachine {
 
     @Override
     public void pause() {
-        getLifeCycle().transition(LifeCycle.State.PAUSING);
-        getLifeCycle().transition(LifeCycle.State.PAUSED);
+        // It is paused already when the last snapshot could not be put in place.
+        if (getLifeCycle().compareAndTransition(LifeCycle.State.RUNNING, LifeCycle.State.PAUSING)) {
+            getLifeCycle().transition(LifeCycle.State.PAUSED);
+        }
     }
 
     @Override
@@ -226,7 +233,7 @@ public final class ApplierStateMachine extends BaseStateMachine {
     /** Ratis calls this before it closes the log. */
     @Override
     public void close() {
-        CacheEviction.end(getId(), getGroupId());
+        RatisThreads.endCacheEviction(getId(), getGroupId());
     }
 
     /** The replica closes: an entry that waits for space on the disk does not keep it open. */
@@ -235,17 +242,20 @@ public final class ApplierStateMachine extends BaseStateMachine {
         applier.mayWaitForSpace(false);
     }
 
+    /** Closes a group that did not open. Ratis only forgets it, so its directory would stay locked. */
+    void abandon() {
+        RaftServer.Division own = division;
+        if (own != null) {
+            close();
+            own.close();
+        }
+    }
+
     private void closeReplica() {
         closes();
-        try {
-            RaftServer.Division division = getServer().join().getDivision(getGroupId());
-            if (division.getStateMachine().equals(this)) {
-                awaitApplied(division);
-                division.close();
-            }
-        } catch (IOException gone) {
-            log.debug("the replica has gone already", gone);
-        }
+        RaftServer.Division own = Objects.requireNonNull(division, "a log fails only once it is open");
+        awaitApplied(own);
+        own.close();
     }
 
     /**

@@ -25,6 +25,11 @@ public interface LogApplier {
         return Optional.empty();
     }
 
+    /** Why it stores nothing more until the node starts again, though the disk may work by now; empty while it does. Asked by any thread. */
+    default Optional<String> writeFailure() {
+        return Optional.empty();
+    }
+
     /** Says that the entries from now on belong to {@code epoch}: the log goes on from this state alone. */
     void beginEpoch(long epoch, Instant now);
 

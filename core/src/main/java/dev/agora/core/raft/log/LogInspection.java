@@ -2,9 +2,12 @@ package dev.agora.core.raft.log;
 
 import dev.agora.core.raft.formation.Founder;
 import dev.agora.core.raft.peer.PeerNames;
+import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.DurableFiles;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.channels.ClosedChannelException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -14,6 +17,7 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -21,18 +25,31 @@ import org.apache.ratis.server.RaftServerConfigKeys.Log.CorruptionPolicy;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.segmented.LogSegment;
 import org.apache.ratis.server.raftlog.segmented.LogSegmentPath;
+import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogFormat;
+import org.apache.ratis.thirdparty.com.google.protobuf.CodedOutputStream;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.apache.ratis.util.SizeInBytes;
 
 /** Reads the log of a group that no server has open, with its checksums. */
 public final class LogInspection {
+    private static final int CHECKSUM_BYTES = 4;
     private static final TermIndex NONE = TermIndex.valueOf(0, -1);
     private static final SizeInBytes MAX_ENTRY = SizeInBytes.valueOf(64L * 1024 * 1024);
 
     private final Path group;
+
     private final Consumer<LogEntryProto> reader;
     private TermIndex last = NONE;
+
+    /** The length of the segment that was read last, up to the end of its last sound entry; 0 when it has none. */
+    private long soundBytes;
+
+    /** Whether the system has refused a read. The bytes may be sound then. */
+    private boolean isUnreadable;
+
+    private Optional<Tail> tail = Optional.empty();
     private List<Founder> voters = List.of();
+    private List<Path> stale = List.of();
 
     private LogInspection(Path group, Consumer<LogEntryProto> reader) {
         this.group = group;
@@ -45,12 +62,22 @@ public final class LogInspection {
      * @param last the last entry that can be read, or that a snapshot contains; index -1 for none
      * @param voters the voters that the log names last, while the group changes those before the change; empty when it names none
      * @param damage what is wrong behind that entry, if anything
+     * @param tail the last segment; empty when there is none, or when there is other damage than its torn end
+     * @param stale segments that a snapshot has replaced and that a gap follows: a kill during an install leaves them, and a failed purge
      */
-    public record Finding(TermIndex last, List<Founder> voters, Optional<String> damage) {
+    public record Finding(
+            TermIndex last, List<Founder> voters, Optional<String> damage, Optional<Tail> tail, List<Path> stale) {
+        Finding withVoters(List<Founder> others) {
+            return new Finding(last, others, damage, tail, stale);
+        }
+
         long lastIndex() {
             return last.getIndex();
         }
     }
+
+    /** The last segment, the index of its first entry, and its length without a torn end or padding. */
+    public record Tail(Path file, long start, long soundBytes) {}
 
     /** Inspects the directory of a group. @throws IOException when it cannot be listed */
     public static Finding of(Path group) throws IOException {
@@ -59,30 +86,13 @@ public final class LogInspection {
         TermIndex snapshot = snapshot(group);
         Optional<String> damage = inspection.readSegments(snapshot);
         TermIndex last = snapshot.getIndex() > inspection.last.getIndex() ? snapshot : inspection.last;
-        return new Finding(last, inspection.voters, damage);
+        return new Finding(last, inspection.voters, damage, inspection.tail, inspection.stale);
     }
 
     private static TermIndex snapshot(Path group) throws IOException {
         return CheckpointStorage.newest(group.resolve("sm"))
                 .map(CheckpointStorage::at)
                 .orElse(NONE);
-    }
-
-    /** Removes a log that ends before its snapshot, as a kill during an install leaves it. Ratis would append to its open segment, and fail at the gap. */
-    static void dropOvertaken(Path group, Finding finding) throws IOException {
-        List<Segment> segments = segments(group);
-        if (segments.isEmpty()
-                || finding.damage().isPresent()
-                || finding.lastIndex() > snapshot(group).getIndex()) {
-            return;
-        }
-        LogInspection tail = new LogInspection(group, entry -> {});
-        var _ = tail.read(segments.getLast());
-        if (Math.max(tail.last.getIndex(), segments.getLast().start() - 1) < finding.lastIndex()) {
-            for (Segment segment : segments) {
-                Files.delete(segment.file());
-            }
-        }
     }
 
     /** Gives the entries of one segment to {@code reader}, ascending; false when damage ends them early. */
@@ -123,12 +133,31 @@ public final class LogInspection {
             return Optional.of("no snapshot holds the entries before log segment " + segments.getFirst());
         }
         for (Segment segment : segments) {
+            if (last.getIndex() >= 0 && segment.start() != last.getIndex() + 1) {
+                if (segment.start() <= last.getIndex() || segment.start() > snapshot.getIndex() + 1) {
+                    return Optional.of("log segment " + segment + " does not follow entry " + last.getIndex());
+                }
+                noteStale(segments.subList(0, segments.indexOf(segment)));
+            }
             Optional<String> damage = read(segment);
+            if (segment.equals(segments.getLast()) && !isUnreadable) {
+                tail = Optional.of(new Tail(segment.file(), segment.start(), soundBytes));
+                if (Math.max(last.getIndex(), segment.start() - 1) < snapshot.getIndex()) {
+                    noteStale(segments);
+                }
+            }
             if (damage.isPresent()) {
                 return damage;
             }
         }
         return Optional.empty();
+    }
+
+    private void noteStale(List<Segment> segments) throws IOException {
+        voters = List.of(); // Those that these segments name go with them.
+        readConfiguration();
+
+        stale = segments.stream().map(Segment::file).toList();
     }
 
     /** Bytes of the segments that begin behind an entry; a server may have the log open. */
@@ -151,9 +180,7 @@ public final class LogInspection {
     }
 
     private Optional<String> read(Segment segment) {
-        if (last.getIndex() >= 0 && segment.start() != last.getIndex() + 1) {
-            return Optional.of("log segment " + segment + " does not follow entry " + last.getIndex());
-        }
+        soundBytes = 0;
         LogSegmentPath known = LogSegmentPath.matchLogSegment(segment.file());
         if (known == null) {
             return Optional.empty(); // An open segment without content.
@@ -167,6 +194,7 @@ public final class LogInspection {
                     null,
                     this::note);
         } catch (IOException | RuntimeException unreadable) {
+            isUnreadable = isOfTheSystem(Causes.root(unreadable));
             return Optional.of("log segment " + segment + " cannot be read after entry " + last.getIndex() + ": "
                     + String.valueOf(unreadable.getMessage()));
         }
@@ -175,7 +203,18 @@ public final class LogInspection {
                 : Optional.empty();
     }
 
+    /** Ratis throws a plain IOException for bad bytes too. */
+    private static boolean isOfTheSystem(Throwable failure) {
+        return failure instanceof FileSystemException
+                || failure instanceof ClosedChannelException
+                || (failure instanceof IOException
+                        && Stream.of(failure.getStackTrace()).limit(1).anyMatch(StackTraceElement::isNativeMethod));
+    }
+
     private void note(LogEntryProto entry) {
+        soundBytes = Math.max(soundBytes, SegmentedRaftLogFormat.getHeaderLength())
+                + CodedOutputStream.computeMessageSizeNoTag(entry)
+                + CHECKSUM_BYTES;
         last = TermIndex.valueOf(entry.getTerm(), entry.getIndex());
         noteVoters(entry);
         reader.accept(entry);

@@ -11,11 +11,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
+import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.server.storage.RaftStorageImpl;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,7 +34,7 @@ public final class RaftMeta {
     private static final String MEMBERS = "raft-meta.conf";
     /** Java's properties, in any order. */
     private static final Pattern READABLE =
-            Pattern.compile("(?s)(?=.*^term=\\d{1,18}$)(?=.*^votedFor=).*", Pattern.MULTILINE);
+            Pattern.compile("(?s)(?=.*^term=(\\d{1,18})$)(?=.*^votedFor=).*", Pattern.MULTILINE);
 
     /** More elections than there can be between two leaders. */
     private static final long TERMS_AHEAD = 1_000_000;
@@ -57,6 +61,16 @@ public final class RaftMeta {
             }
         } catch (IOException failed) {
             throw new UncheckedIOException(file + " is lost and cannot be written anew: " + failed, failed);
+        }
+    }
+
+    /** Raises the stored term to that of the log's last entry. After one failed write of it, Ratis takes entries of the new term without another. */
+    static void raiseTerm(Path group, long logged) throws IOException {
+        Path file = group.resolve(CURRENT).resolve(VOTE);
+        Matcher stored =
+                READABLE.matcher(Files.notExists(file) ? "" : Files.readString(file, StandardCharsets.ISO_8859_1));
+        if (stored.matches() && Long.parseLong(stored.group(1)) < logged) {
+            write(group, logged);
         }
     }
 
@@ -92,21 +106,39 @@ public final class RaftMeta {
         return mayHaveVoted ? Math.max(clock.millis(), last + TERMS_AHEAD) : last;
     }
 
-    /** Writes {@code raft-meta.conf} anew when it is empty, from the members that the running replica knows and has applied. */
+    /** Writes {@code raft-meta.conf} anew when it is empty or old, from the members that the running replica knows and has applied. */
     public static void mendMembers(RaftServer.Division division, long appliedIndex) {
-        Path file = division.getRaftStorage()
-                .getStorageDir()
-                .getCurrentDir()
-                .toPath()
-                .resolve(MEMBERS);
+        Path file = membersIn(division.getRaftStorage());
         RaftConfiguration members = division.getRaftConf();
-        if (isEmpty(file)
+        if (members.getLogEntryIndex() >= 0
                 && members.getLogEntryIndex() <= appliedIndex
-                && division.getRaftStorage() instanceof RaftStorageImpl storage) {
+                && division.getRaftStorage() instanceof RaftStorageImpl storage
+                && (isEmpty(file) || isOlder(storage.readRaftConfiguration(), members))) {
             long term = division.getInfo().getCurrentTerm();
             storage.writeRaftConfiguration(LogProtoUtils.toLogEntryProto(members, term, members.getLogEntryIndex()));
-            log.info("{} was empty, as a full disk leaves it; it is written anew", file);
+            log.info("{} was empty or old, as a failed write leaves it; it is written anew", file);
         }
+    }
+
+    /** Ratis only logs that it cannot read the members, and goes on with the founders. A node that began alone would elect itself. */
+    static void requireMembersRead(RaftStorage storage, RaftConfiguration read) throws IOException {
+        Path file = membersIn(storage);
+        if (read.getLogEntryIndex() < 0 && !Files.notExists(file) && namesMembers(file)) {
+            throw new IOException(file + " cannot be read; look at the device");
+        }
+    }
+
+    private static boolean namesMembers(Path file) throws IOException {
+        LogEntryProto stored = LogEntryProto.parseFrom(Files.readAllBytes(file));
+        return stored.hasConfigurationEntry() && stored.getIndex() >= 0;
+    }
+
+    private static Path membersIn(RaftStorage storage) {
+        return storage.getStorageDir().getCurrentDir().toPath().resolve(MEMBERS);
+    }
+
+    private static boolean isOlder(@Nullable RaftConfiguration stored, RaftConfiguration members) {
+        return (stored == null ? 0 : stored.getLogEntryIndex()) < members.getLogEntryIndex();
     }
 
     private static boolean isEmpty(Path file) {

@@ -5,7 +5,9 @@ import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.directory.ClusterEpoch;
 import dev.agora.core.raft.formation.Founder;
 import dev.agora.core.raft.peer.PeerNames;
+import java.io.File;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -18,6 +20,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.ratis.client.impl.ClientProtoUtils;
+import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RequestVoteRequestProto;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
@@ -33,6 +36,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -60,11 +64,27 @@ public final class RatisGroup {
     public void open(ClusterEpoch replica, List<Founder> founders) throws IOException {
         if (!isOpen(replica)) {
             RaftGroup group = RaftGroup.valueOf(replica.groupId(), peers(replica.cluster(), founders));
-            manage(
-                    GroupManagementRequest.newAdd(log.client(), log.server().getId(), log.nextCall(), group, false),
-                    "the Raft group of cluster " + replica.cluster() + " did not start");
+            forbidFormatting(replica);
+            try {
+                manage(
+                        GroupManagementRequest.newAdd(log.client(), log.server().getId(), log.nextCall(), group, false),
+                        "the Raft group of cluster " + replica.cluster() + " did not start");
+            } catch (IOException failed) {
+                log.failedToStart();
+                throw failed;
+            }
         }
         log.started(replica);
+    }
+
+    /** Ratis takes a directory that it cannot list for empty, and formats the group in it. Given two directories, it fails instead. */
+    private void forbidFormatting(ClusterEpoch replica) {
+        RaftProperties properties = log.server().getProperties();
+        File storage = RaftServerConfigKeys.storageDir(properties).getFirst();
+        boolean isNew = Files.notExists(
+                storage.toPath().resolve(replica.groupId().getUuid().toString()));
+        RaftServerConfigKeys.setStorageDir(
+                properties, isNew ? List.of(storage) : List.of(storage, new File(storage, "none")));
     }
 
     /** Closes the group on this node and leaves its files. Blocks; repeats change nothing. */
@@ -179,19 +199,20 @@ public final class RatisGroup {
         if (division == null || !division.getInfo().isLeader()) {
             return;
         }
-        long reached = 1 + answeringVoters(division, silence);
+        int reached = 1 + answeringVoters(division, silence).size();
         if (leadership(division).getRoleElapsedTimeMs() > silence.toMillis()
                 && 2 * reached <= division.getRaftConf().getCurrentPeers().size()) {
             resign(division, "no majority of the voters has answered for " + silence);
         }
     }
 
-    /** How many of the other voters have answered this leader within that time; 0 when this node does not lead. */
-    public long answeringVoters(RaftServer.Division division, Duration within) {
+    /** The other voters that have answered this leader within that time; none when this node does not lead. */
+    public List<RaftPeerId> answeringVoters(RaftServer.Division division, Duration within) {
         return followers(division).stream()
                 .filter(follower ->
                         isVoter(division, follower) && follower.getLastRpcElapsedTimeMs() <= within.toMillis())
-                .count();
+                .map(follower -> RaftPeerId.valueOf(follower.getId().getId()))
+                .toList();
     }
 
     /** What this leader knows of each follower; empty when this node does not lead. */

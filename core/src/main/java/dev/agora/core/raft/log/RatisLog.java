@@ -68,6 +68,10 @@ public final class RatisLog {
         machines.opened();
     }
 
+    void failedToStart() {
+        machines.current().abandon();
+    }
+
     /** {@link ReplicatedLog#submit}. */
     public CompletionStage<CommitOutcome<byte[]>> submit(byte[] entry) {
         if (entry.length > ReplicatedLog.MAX_ENTRY_BYTES) {

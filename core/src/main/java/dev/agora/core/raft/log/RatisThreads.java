@@ -1,29 +1,38 @@
 package dev.agora.core.raft.log;
 
 import java.time.Duration;
+import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.server.RaftServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Ends the thread with which Ratis trims the cache of its log, before the log is closed. Ratis 3.3 waits for that thread while it holds the log's lock, and the
- * thread may just be waiting for the lock: the replica would never close, and so never open again. Called by the thread that closes the state machine.
- */
-final class CacheEviction {
-    private static final Logger log = LoggerFactory.getLogger(CacheEviction.class);
+/** Looks after two threads of Ratis 3.3, to which only their names lead. Safe for all threads. */
+public final class RatisThreads {
+    private static final Logger log = LoggerFactory.getLogger(RatisThreads.class);
     private static final Duration LIMIT = Duration.ofSeconds(5);
 
-    private CacheEviction() {}
+    private RatisThreads() {}
 
-    /** Returns when the thread has ended, or after five seconds. */
-    static void end(RaftPeerId peer, RaftGroupId group) {
-        // Only its name leads to it.
-        String name = RaftGroupMemberId.valueOf(peer, group) + "-cacheEviction-AwaitToRun";
-        Thread.getAllStackTraces().keySet().stream()
-                .filter(thread -> thread.getName().equals(name))
-                .forEach(CacheEviction::end);
+    /** Whether a candidate asks for votes no more. Its thread ends for good when it cannot write the new term to the disk. */
+    public static boolean isElectionDead(RaftServer.Division division) {
+        return named(division.getMemberId() + "-LeaderElection").findAny().isEmpty();
+    }
+
+    /**
+     * Ends the thread that trims the cache of the log, within five seconds. Ratis closes the log under a lock for which that thread may be waiting, and waits
+     * for the thread: the replica would never close.
+     */
+    static void endCacheEviction(RaftPeerId peer, RaftGroupId group) {
+        named(RaftGroupMemberId.valueOf(peer, group) + "-cacheEviction-AwaitToRun")
+                .forEach(RatisThreads::end);
+    }
+
+    private static Stream<Thread> named(String prefix) {
+        return Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().startsWith(prefix));
     }
 
     private static void end(Thread eviction) {

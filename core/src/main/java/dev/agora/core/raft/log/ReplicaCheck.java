@@ -8,6 +8,7 @@ import dev.agora.core.raft.directory.LogMark;
 import dev.agora.core.raft.formation.Founder;
 import dev.agora.core.raft.formation.Founding;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
@@ -42,14 +43,24 @@ public record ReplicaCheck(LogInspection.Finding log, Optional<String> doubt) {
             LOG.warn("the replica in {} may lack entries that it acknowledged: {}", directory.path(), doubt.get());
         } else {
             begin(directory, boot);
-            LogInspection.dropOvertaken(directory.group(replica.get()), finding);
+            LogRepair.run(directory.group(replica.get()), finding);
         }
         boolean isMarkLater = !marked.isEmpty()
                 && (lacksVoters
                         || finding.lastIndex() < mark.orElseThrow().marked().index());
         List<Founder> voters = isMarkLater ? marked : votersOrFounders(finding, identity);
-        return Optional.of(
-                new ReplicaCheck(new LogInspection.Finding(finding.last(), voters, finding.damage()), doubt));
+        return Optional.of(new ReplicaCheck(finding.withVoters(voters), doubt));
+    }
+
+    /** Reads and mends the log of a replica that this process has closed. Returns why it must not be opened again; empty when it may. */
+    public static Optional<String> again(Path group, long marked) throws IOException {
+        LogInspection.Finding finding = LogInspection.of(group);
+
+        Optional<String> loss = loss(finding, marked);
+        if (loss.isEmpty()) {
+            LogRepair.run(group, finding);
+        }
+        return loss;
     }
 
     private static void begin(DataDirectory directory, BootId boot) {
@@ -60,18 +71,22 @@ public record ReplicaCheck(LogInspection.Finding log, Optional<String> doubt) {
         }
     }
 
-    /** What speaks against a replica, if anything. Pure. A torn entry behind the mark was never acknowledged, and Raft cuts it off. */
+    /** What speaks against a replica, if anything. Pure. A torn entry behind the mark was never acknowledged, and is cut off. */
     static Optional<String> doubt(LogInspection.Finding finding, Optional<LogMark.Found> mark) {
         if (mark.isEmpty()) {
             return Optional.of("the file " + LogMark.FILE + " is missing or damaged");
         }
-        long marked = mark.get().marked().index();
+        return loss(finding, mark.get().marked().index()).or(mark.get()::doubt);
+    }
+
+    private static Optional<String> loss(LogInspection.Finding finding, long marked) {
         if (finding.lastIndex() < marked) {
             return Optional.of(finding.damage()
                     .orElse("the log ends with entry " + finding.lastIndex() + ", but entry " + marked
                             + " was on disk"));
         }
-        return mark.get().doubt();
+        // The mark lags, so what cannot be read behind it may have been acknowledged.
+        return finding.damage().filter(_ -> finding.tail().isEmpty());
     }
 
     /** A log that was never written to names no voters: those of the founding are meant. */

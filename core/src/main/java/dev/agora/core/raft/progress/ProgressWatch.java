@@ -97,7 +97,8 @@ public final class ProgressWatch implements AutoCloseable {
             group.makeRoom(division, "its disk has stalled, and those of the others work");
         }
         // Only voters that answer could go on without this leader.
-        boolean isDispensable = 2 * group.answeringVoters(division, CommitProgress.PATIENCE) > voters;
+        boolean isDispensable =
+                2 * group.answeringVoters(division, CommitProgress.PATIENCE).size() > voters;
         if (commits.shouldGo(isDispensable ? flushed : committed, committed, now)) {
             group.makeRoom(division, UNCONFIRMED);
         }

@@ -109,9 +109,8 @@ public final class RatisProperties {
         // By itself a follower chains the requests to append: after one that fails, or is answered late, it takes none
         // until it restarts. Without the chain the leader sends again.
         RaftServerConfigKeys.Log.setAppendEntriesComposeEnabled(to, false);
-        // What is damaged before the mark was found by ReplicaCheck; a torn entry behind it was never acknowledged and
-        // is cut off.
-        RaftServerConfigKeys.Log.setCorruptionPolicy(to, RaftServerConfigKeys.Log.CorruptionPolicy.WARN_AND_RETURN);
+        // LogRepair cuts a torn end off. Ratis would also cut off all that lies behind a failed read.
+        RaftServerConfigKeys.Log.setCorruptionPolicy(to, RaftServerConfigKeys.Log.CorruptionPolicy.EXCEPTION);
     }
 
     private static void snapshots(RaftProperties to, RaftConfig settings) {

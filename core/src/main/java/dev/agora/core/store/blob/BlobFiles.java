@@ -21,8 +21,10 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.security.MessageDigest;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -48,8 +50,18 @@ public final class BlobFiles {
     private final Path temporary;
     private final Ticker ticker;
     private final long started;
+
+    /** When a sweep first saw each temporary file as it is now; published to the next sweep. */
+    private volatile Map<Version, Long> unchangedSince = Map.of();
+
     /** When files were last put or found; guarded by itself where a file is removed. */
     private final Map<BlobId, Long> pins = new ConcurrentHashMap<>();
+
+    /** Blobs whose name may not be on the disk yet. */
+    private final Set<BlobId> unsynced = ConcurrentHashMap.newKeySet();
+
+    /** Folders whose name is on the disk. */
+    private final Set<Path> syncedFolders = ConcurrentHashMap.newKeySet();
 
     private final AtomicLong names = new AtomicLong();
 
@@ -172,13 +184,13 @@ public final class BlobFiles {
         verdicts.invalidate(blob);
     }
 
-    /** Whether the blob is here and sound; pins it when it is. */
+    /** Whether the blob is here, sound and on the disk; pins it when it is. */
     boolean pin(BlobId blob, long octets) {
         if (isDamaged(blob)) {
             return false;
         }
         synchronized (pins) {
-            boolean isHere = has(blob, octets);
+            boolean isHere = has(blob, octets) && !unsynced.contains(blob);
             if (isHere) {
                 pins.put(blob, ticker.nanos());
             }
@@ -188,19 +200,27 @@ public final class BlobFiles {
 
     /** Moves a whole file under its digest, durably, and pins it. The caller has checked the digest. */
     void place(Path whole, BlobId blob) throws IOException {
-        DurableFiles.sync(whole);
+        try {
+            DurableFiles.sync(whole);
+        } catch (IOException failed) {
+            Files.deleteIfExists(whole); // The next sync would succeed, and write nothing.
+            throw failed;
+        }
         Path target = path(blob);
         Path directory = root.resolve(target.getName(root.getNameCount()));
-        if (!Files.isDirectory(directory)) {
+        if (!syncedFolders.contains(directory) || !Files.isDirectory(directory)) {
             Files.createDirectories(directory);
             DurableFiles.sync(root);
+            syncedFolders.add(directory);
         }
         synchronized (pins) {
             pins.put(blob, ticker.nanos());
             Files.move(whole, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            unsynced.add(blob);
         }
         verdicts.put(blob, new Verdict(Files.getLastModifiedTime(target), false));
         DurableFiles.sync(directory);
+        unsynced.remove(blob);
     }
 
     /** Opens a blob for reading. @throws NoSuchFileException when it is not here */
@@ -239,7 +259,7 @@ public final class BlobFiles {
             }
         });
         pins.values().removeIf(pinned -> pinned < oldest);
-        return removed[0] + sweepTemporary(retention);
+        return removed[0] + sweepTemporary(oldest);
     }
 
     private boolean remove(BlobId blob, long oldest) {
@@ -257,34 +277,24 @@ public final class BlobFiles {
         }
     }
 
-    /** Uploads that ended without their last chunk. */
-    private int sweepTemporary(Duration retention) throws IOException {
+    /** Removes uploads that ended without their last chunk. Their age is taken by the monotonic clock, for the other one may jump. */
+    private int sweepTemporary(long oldestNanos) throws IOException {
         int removed = 0;
-        long newest = 0;
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(temporary)) {
-            for (Path file : files) {
-                newest = Math.max(newest, modified(file));
+        Map<Version, Long> present = new HashMap<>();
+        for (Path file : DurableFiles.entries(temporary)) {
+            Version version = new Version(file, file.toFile().length());
+            long since = unchangedSince.getOrDefault(version, ticker.nanos());
+            if (since >= oldestNanos) {
+                present.put(version, since);
+            } else if (Files.deleteIfExists(file)) {
+                removed++;
             }
         }
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(temporary)) {
-            for (Path file : files) {
-                // Compared with the newest one and not with the clock, which may jump.
-                boolean isOld = modified(file) < newest - retention.toMillis();
-                if (isOld && Files.deleteIfExists(file)) {
-                    removed++;
-                }
-            }
-        }
+        unchangedSince = present;
         return removed;
     }
 
-    private static long modified(Path file) throws IOException {
-        try {
-            return Files.getLastModifiedTime(file).toMillis();
-        } catch (NoSuchFileException gone) {
-            return 0;
-        }
-    }
+    private record Version(Path file, long bytes) {}
 
     /** The digest of a file. */
     static BlobId digest(Path file) throws IOException {

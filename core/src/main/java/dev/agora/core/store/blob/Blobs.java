@@ -179,16 +179,18 @@ public final class Blobs implements BlobListener, AutoCloseable {
 
     @Override
     public void named(LargeBlob blob) {
-        boolean isHere;
-        try {
-            isHere = files.has(blob.blob(), blob.octets());
-        } catch (UncheckedIOException unreadable) {
-            // The applying thread goes on; fetching finds out whether the disk mends.
-            log.warn("blob {} is taken for missing: {}", blob.blob(), unreadable.toString());
-            isHere = false;
-        }
-        if (!isHere) {
+        if (!isHere(blob)) {
             fetcher.want(blob);
+        }
+    }
+
+    private boolean isHere(LargeBlob blob) {
+        try {
+            return files.has(blob.blob(), blob.octets());
+        } catch (UncheckedIOException unreadable) {
+            // Fetching finds out whether the disk mends.
+            log.warn("blob {} is taken for missing: {}", blob.blob(), unreadable.toString());
+            return false;
         }
     }
 
@@ -220,7 +222,7 @@ public final class Blobs implements BlobListener, AutoCloseable {
         store.<Boolean>read(reads -> {
             reads.largeBlobs(blob -> {
                 named[0]++;
-                if (!files.has(blob.blob(), blob.octets())) {
+                if (!isHere(blob)) {
                     lacking.add(blob);
                 }
             });

@@ -181,7 +181,9 @@ final class RocksDatabase {
             }
             space.run(() -> db.write(unsynced, batch));
         } catch (RocksDBException failed) {
-            throw failure("written", failed);
+            StoreException failure = failure("written", failed);
+            writeFailure = failure.isFull() ? null : failure.getMessage();
+            throw failure;
         } finally {
             writing.unlock();
         }
@@ -347,6 +349,7 @@ final class RocksDatabase {
     private volatile boolean isClosing;
 
     private volatile @Nullable String damage; // Set by whoever meets it.
+    private volatile @Nullable String writeFailure; // Set by the applying thread.
 
     private boolean enter() {
         while (true) {
@@ -406,6 +409,19 @@ final class RocksDatabase {
         return Optional.ofNullable(damage);
     }
 
+    /** Forgets the damage if it was only an error of the disk that has passed. */
+    void reviewDamage() {
+        if (damage().filter(known -> ReadErrors.hasPassed(path, known)).isPresent()) {
+            damage = null;
+            log.info("the store in {} can be read again", path);
+        }
+    }
+
+    /** RocksDB refuses all writes after one has failed, unless that one only lacked space. */
+    Optional<String> writeFailure() {
+        return Optional.ofNullable(writeFailure);
+    }
+
     private StoreException failure(String tried, RocksDBException cause) {
         StoreException failure = translate(path, tried, cause);
         if (failure.isDamaged() && damage == null) {
@@ -416,11 +432,11 @@ final class RocksDatabase {
     }
 
     private static StoreException translate(Path path, String tried, RocksDBException failed) {
-        boolean isDamaged = StoreException.isDamage(failed);
         String text = "the store in " + path + " cannot be " + tried + ": " + failed.getMessage();
+        boolean isDamaged = StoreException.isDamage(failed) && !ReadErrors.hasPassed(path, text);
         String remedy = isDamaged
                 ? "; it is damaged. A node of a cluster takes the others' data by itself; for a lone one see docs/disks-and-recovery.md"
-                : "; check free space and permissions";
+                : "; check the device, its free space and permissions";
         return new StoreException(text + remedy, failed, isDamaged, SpaceWait.isNoSpace(failed));
     }
 

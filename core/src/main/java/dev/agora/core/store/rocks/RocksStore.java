@@ -220,6 +220,10 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
         }
     }
 
+    void reviewDamage() {
+        database.reviewDamage();
+    }
+
     /** Whether the state is new or was repaired since its last check. */
     boolean isCheckDue() {
         return !database.isChecked() && damage().isEmpty();
@@ -266,6 +270,11 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
     @Override
     public Optional<String> damage() {
         return Optional.ofNullable(damagedCopy).or(database::damage);
+    }
+
+    @Override
+    public Optional<String> writeFailure() {
+        return database.writeFailure();
     }
 
     @Override

@@ -18,6 +18,7 @@ public final class StoreCheck implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(StoreCheck.class);
     private static final Duration FIRST = Duration.ofSeconds(10);
     private static final Duration EACH = Duration.ofDays(7);
+    private static final Duration BETWEEN_REVIEWS = Duration.ofSeconds(5);
     private static final Duration BETWEEN_LOOKS = Duration.ofMinutes(1);
 
     private final Lane lane = new Lane("store-check");
@@ -36,6 +37,7 @@ public final class StoreCheck implements AutoCloseable {
         StoreCheck check = new StoreCheck(store);
         check.lane.after(FIRST, () -> attempt(store::lookAfter));
         check.lane.every(BETWEEN_LOOKS, () -> attempt(store::lookAfter));
+        check.lane.every(BETWEEN_REVIEWS, store::reviewDamage);
         check.lane.every(EACH, () -> attempt(store::verify));
         return check;
     }

@@ -33,7 +33,12 @@ class ReplicaCheckTest {
     private Path home = Path.of("");
 
     private static Finding log(long last, Optional<String> damage) {
-        return new Finding(TermIndex.valueOf(1, last), List.of(), damage);
+        return new Finding(
+                TermIndex.valueOf(1, last),
+                List.of(),
+                damage,
+                Optional.of(new LogInspection.Tail(Path.of("log"), 0, 0)),
+                List.of());
     }
 
     private static Optional<Found> mark(long index) {

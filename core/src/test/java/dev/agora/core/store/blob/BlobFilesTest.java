@@ -1,13 +1,16 @@
 package dev.agora.core.store.blob;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
@@ -90,6 +93,31 @@ class BlobFilesTest {
         BlobFiles.open(root, now::get);
 
         assertThat(unfinished).doesNotExist();
+    }
+
+    @Test
+    void sweepsUploadsThatStandStillWhateverTheirDatesSay() throws IOException {
+        Path abandoned = Files.writeString(files.newTemporary(), "half");
+        Files.setLastModifiedTime(abandoned, FileTime.from(Instant.parse("2100-01-01T00:00:00Z")));
+        Path growing = Files.writeString(files.newTemporary(), "a");
+        now.addAndGet(2 * HOUR.toNanos());
+        assertThat(files.sweep(HOUR, _ -> false)).isZero();
+
+        Files.writeString(growing, "ab");
+        now.addAndGet(2 * HOUR.toNanos());
+
+        assertThat(files.sweep(HOUR, _ -> false)).isOne();
+        assertThat(growing).exists();
+    }
+
+    @Test
+    void dropsAFileWhoseSyncHasFailed() throws IOException {
+        Path unsyncable = Files.createSymbolicLink(files.newTemporary(), Path.of("/dev/null"));
+
+        assertThatThrownBy(() -> files.place(unsyncable, BlobId.of(new byte[BlobId.BYTES])))
+                .isInstanceOf(IOException.class);
+
+        assertThat(unsyncable).doesNotExist();
     }
 
     private BlobId place(String text) throws IOException {

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.store.MemoryState;
+import dev.agora.core.store.apply.WriteSet;
 import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.Table;
 import java.io.IOException;
@@ -110,6 +112,39 @@ class RocksDatabaseTest {
         } finally {
             database.close();
         }
+    }
+
+    @Test
+    void saysThatWritesGoOnFailingAfterTheDiskWorksAgain(@TempDir Path folder) throws IOException {
+        Path place = folder.resolve("db");
+        RocksDatabase database = RocksDatabase.open(place, new SpaceWait());
+        try {
+            database.put(Table.META, Keys.number(1), new byte[0]);
+            Path away = Files.move(place, folder.resolve("away"));
+            assertThatThrownBy(database::flush).isInstanceOf(StoreException.class);
+            Files.move(away, place);
+
+            assertThatThrownBy(() -> database.write(new WriteSet(new MemoryState())))
+                    .isInstanceOf(StoreException.class);
+
+            assertThat(database.writeFailure()).isPresent();
+        } finally {
+            database.close();
+        }
+    }
+
+    @Test
+    void takesAReadErrorForDamageOnlyWhileItLasts(@TempDir Path folder) throws IOException {
+        String error = "While pread offset 1644 len 108: " + folder + "/000045.sst: Input/output error";
+        Path table = Files.createDirectory(folder.resolve("000045.sst"));
+        assertThat(ReadErrors.hasPassed(folder, error)).isFalse();
+
+        Files.delete(table);
+        Files.writeString(table, "rows");
+
+        assertThat(ReadErrors.hasPassed(folder, error)).isTrue();
+        assertThat(ReadErrors.hasPassed(folder, "block checksum mismatch in " + table))
+                .isFalse();
     }
 
     /** Writes one file of so many messages, in place of those before. */

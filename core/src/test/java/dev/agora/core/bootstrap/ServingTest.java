@@ -1,0 +1,47 @@
+package dev.agora.core.bootstrap;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.agora.core.bootstrap.terminal.Environment;
+import dev.agora.core.node.RunningNode;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A node that starts again within its process. */
+class ServingTest {
+    private final AtomicInteger starts = new AtomicInteger();
+
+    private record Stopped(boolean isToStartAgain) implements RunningNode {
+        @Override
+        public void awaitStop() {}
+
+        @Override
+        public void close() {}
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1, 1", "2, 3, 0"})
+    void repeatsAFailedStartUnlessItIsTheFirst(int failing, int tried, int exitCode, @TempDir Path folder) {
+        PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
+        Serving serving = new Serving(
+                new Environment(Map.of(), folder, InputStream.nullInputStream(), nowhere, nowhere, false), _ -> {
+                    if (starts.incrementAndGet() == failing) {
+                        throw new IOException("Input/output error");
+                    }
+                    return new Stopped(starts.get() == 1);
+                });
+
+        assertThat(serving.run(List.of())).isEqualTo(exitCode);
+        assertThat(starts).hasValue(tried);
+    }
+}

@@ -1,0 +1,81 @@
+package dev.agora.distribution.faults;
+
+import dev.agora.distribution.NodeProcess;
+import dev.agora.distribution.Tool;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+/**
+ * Lets calls on the files of all nodes fail for a while, as a shared storage does. Nobody restarts them. {@code io-errors.c} stands between a node and the system.
+ *
+ * @param isIntermittent whether only some calls fail. Then nodes open their log and store while the errors last.
+ */
+record IoErrors(boolean isIntermittent) implements Fault {
+    private static final List<String> CALLS =
+            List.of("write", "sync", "open", "read,sync", "write,rename,unlink", "open,read,write,sync,rename,unlink");
+    private static final Duration FAILING = Duration.ofSeconds(15);
+
+    private static final int EIO = 5;
+
+    @Override
+    public String name() {
+        return isIntermittent ? "io-errors-intermittent" : "io-errors";
+    }
+
+    @Override
+    public boolean needsOwnCluster() {
+        return true;
+    }
+
+    @Override
+    public void prepare(List<NodeProcess> nodes) throws IOException {
+        String library = order(nodes.getFirst()).resolveSibling("io-errors.so").toString();
+        try (InputStream source = Objects.requireNonNull(IoErrors.class.getResourceAsStream("/io-errors.c"))) {
+            Tool.feed(
+                    new String(source.readAllBytes(), StandardCharsets.UTF_8),
+                    "gcc",
+                    "-shared",
+                    "-fPIC",
+                    "-o",
+                    library,
+                    "-xc",
+                    "-");
+        }
+        for (NodeProcess node : nodes) {
+            node.environment("LD_PRELOAD", library);
+            node.environment("IO_ERRORS", order(node).toString());
+        }
+    }
+
+    @Override
+    public void strike(Scene scene) throws IOException {
+        String calls =
+                isIntermittent ? CALLS.getLast() : CALLS.get(scene.random().nextInt(CALLS.size()));
+        int percent = isIntermittent ? scene.random().nextInt(1, 6) : 100;
+        scene.tell(percent + " % of " + calls);
+        for (NodeProcess node : scene.nodes()) {
+            Files.writeString(order(node), calls + " " + EIO + " " + percent + " " + node.data() + "/");
+        }
+        scene.pause(FAILING);
+        for (NodeProcess node : scene.nodes()) {
+            Files.delete(order(node));
+        }
+        scene.mark();
+    }
+
+    @Override
+    public Pattern words() {
+        return Pattern.compile("Input/output error");
+    }
+
+    private static Path order(NodeProcess node) {
+        return node.data().resolveSibling("node-" + node.id() + ".io-errors");
+    }
+}
