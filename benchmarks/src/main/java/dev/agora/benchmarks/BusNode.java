@@ -8,7 +8,6 @@ import dev.agora.core.bus.ClusterBus;
 import dev.agora.core.bus.CoordinatorLoader;
 import dev.agora.core.bus.CoordinatorLoan;
 import dev.agora.core.bus.CoordinatorThreads;
-import dev.agora.core.bus.EpochStore;
 import dev.agora.core.bus.EventPlace;
 import dev.agora.core.crypto.ClusterKey;
 import dev.agora.core.crypto.KeyRing;
@@ -59,7 +58,7 @@ final class BusNode implements AutoCloseable {
                 cluster.membership(id),
                 cluster.rpc(id),
                 new Sources(WallClock.system(), Ticker.system(), random),
-                new Forgetful());
+                new MemoryEpochs());
         bus.listen(new BusListener() {
             @Override
             public void event(EventPlace place, ClusterEvent event) {
@@ -109,20 +108,5 @@ final class BusNode implements AutoCloseable {
     public void close() {
         bus.close();
         threads.close();
-    }
-
-    /** A process of a benchmark starts once. */
-    private static final class Forgetful implements EpochStore {
-        private volatile long epoch;
-
-        @Override
-        public long load() {
-            return epoch;
-        }
-
-        @Override
-        public void store(long number) {
-            epoch = number;
-        }
     }
 }

@@ -132,7 +132,8 @@ final class BackPressure implements Guarantee {
 
     /** Publishes on a thread of its own, so that a call that blocks for ever is found. */
     private static Pressure press(TrialNode publisher, int events, long pauseNanos) throws Exception {
-        return Meanwhile.start(() -> pressed(publisher, events, pauseNanos)).join(Patience.LONG);
+        return Patience.meanwhile(() -> pressed(publisher, events, pauseNanos))
+                .get(Patience.LONG.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private static Pressure pressed(TrialNode publisher, int events, long pauseNanos) {

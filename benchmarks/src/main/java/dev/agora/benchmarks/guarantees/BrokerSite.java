@@ -1,8 +1,6 @@
 package dev.agora.benchmarks.guarantees;
 
 import dev.agora.benchmarks.Broker;
-import dev.agora.core.model.HostPort;
-import dev.agora.core.model.NodeId;
 import dev.agora.spi.CoordinatorProvider;
 import dev.agora.spi.tck.TestContext;
 import dev.agora.spi.tck.fault.Direction;
@@ -87,16 +85,6 @@ final class BrokerSite implements Site {
 
     private TcpFaultProxy link(int number) {
         return links.get(number - 1);
-    }
-
-    @Override
-    public HostPort address(int link) {
-        return NOWHERE;
-    }
-
-    @Override
-    public HostPort seen(NodeId viewer, NodeId member, HostPort real) {
-        return real;
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.agora.core.bus.BusCounter;
 import dev.agora.core.bus.engine.BusBounds;
 import dev.agora.core.model.MemberState;
 import java.time.Duration;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
@@ -24,14 +25,14 @@ final class ExactlyOnce implements Guarantee {
     @Override
     public void show(Stage stage, Scale scale, Findings findings) throws Exception {
         try (Trial trial = new Trial(stage.site(), scale.heartbeat())) {
-            Meanwhile<Integer> troubles = Meanwhile.start(() -> trouble(stage.site(), scale.outage()));
+            Future<Integer> troubles = Patience.meanwhile(() -> trouble(stage.site(), scale.outage()));
             publish(
                     trial,
                     scale.ledgerEvents() / trial.nodes().size(),
                     scale.outage().multipliedBy(7),
                     troubles);
             findings.count("frames kept for peers, of each origin", BusBounds.STANDARD.ringFrames());
-            findings.count("outages", troubles.join(LIMIT));
+            findings.count("outages", troubles.get(LIMIT.toMillis(), TimeUnit.MILLISECONDS));
             findings.require(trial.settle(), "the last events had not arrived everywhere after 60 s");
             findings.exactlyOnce(trial, scale);
             findings.count("frames repaired", trial.sum(BusCounter.REPAIRED));
@@ -57,7 +58,7 @@ final class ExactlyOnce implements Guarantee {
     }
 
     /** Spreads the events over the troubles; the slowest receiver sets the pace, within the rings. */
-    private static void publish(Trial trial, int each, Duration spread, Meanwhile<Integer> troubles) {
+    private static void publish(Trial trial, int each, Duration spread, Future<Integer> troubles) {
         long begin = Patience.now();
         for (int number = 1; number <= each; number++) {
             trial.nodes().forEach(TrialNode::publish);

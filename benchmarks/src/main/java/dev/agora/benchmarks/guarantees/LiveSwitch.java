@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
@@ -52,8 +53,8 @@ final class LiveSwitch implements Guarantee {
         try (Trial trial = new Trial(layout)) {
             Patience.await("the first value is stored", () -> row.isStable(1));
             AtomicBoolean isOver = new AtomicBoolean();
-            List<Meanwhile<Long>> loads = trial.nodes().stream()
-                    .map(node -> Meanwhile.start(() -> load(node, isOver)))
+            List<Future<Long>> loads = trial.nodes().stream()
+                    .map(node -> Patience.meanwhile(() -> load(node, isOver)))
                     .toList();
             awaitLoad(trial, scale.load());
             change(followers, 2, Value.of(stage.other()), findings, "there: ");
@@ -64,8 +65,8 @@ final class LiveSwitch implements Guarantee {
                 inPlace(trial, followers, stage.site(), scale, findings);
             }
             isOver.set(true);
-            for (Meanwhile<Long> load : loads) {
-                load.join(Patience.LONG);
+            for (Future<Long> load : loads) {
+                load.get(Patience.LONG.toMillis(), TimeUnit.MILLISECONDS);
             }
             findings.require(trial.settle(), "not all events had arrived after 60 s");
             findings.exactlyOnce(trial, scale);

@@ -1,7 +1,5 @@
 package dev.agora.benchmarks.guarantees;
 
-import dev.agora.core.model.HostPort;
-import dev.agora.core.model.NodeId;
 import dev.agora.spi.CoordinatorProvider;
 import dev.agora.spi.tck.InMemoryProvider;
 import java.util.Map;
@@ -26,16 +24,6 @@ final class MemorySite implements Site {
     }
 
     @Override
-    public HostPort address(int link) {
-        return NOWHERE;
-    }
-
-    @Override
-    public HostPort seen(NodeId viewer, NodeId member, HostPort real) {
-        return real;
-    }
-
-    @Override
     public void kill() {
         provider.broker().stop();
     }
@@ -54,14 +42,6 @@ final class MemorySite implements Site {
     public void resume() {
         provider.broker().resume();
     }
-
-    @Override
-    public boolean swallow(int link) {
-        return false;
-    }
-
-    @Override
-    public void heal(int link) {}
 
     @Override
     public String named(int link) {

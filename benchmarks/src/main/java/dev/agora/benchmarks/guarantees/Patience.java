@@ -2,6 +2,9 @@ package dev.agora.benchmarks.guarantees;
 
 import dev.agora.core.runtime.Ticker;
 import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -50,5 +53,12 @@ final class Patience {
 
     static double millis(long nanos) {
         return nanos / 1e6;
+    }
+
+    /** Starts something beside what the caller does. */
+    static <T> Future<T> meanwhile(Callable<T> act) {
+        FutureTask<T> task = new FutureTask<>(act);
+        Thread.ofPlatform().daemon().name("trial-beside").start(task);
+        return task;
     }
 }

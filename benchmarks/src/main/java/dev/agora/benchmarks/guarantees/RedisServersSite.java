@@ -1,8 +1,6 @@
 package dev.agora.benchmarks.guarantees;
 
 import dev.agora.benchmarks.Broker;
-import dev.agora.core.model.HostPort;
-import dev.agora.core.model.NodeId;
 import dev.agora.spi.CoordinatorProvider;
 import dev.agora.spi.tck.TestContext;
 import java.io.IOException;
@@ -111,16 +109,6 @@ final class RedisServersSite implements Site {
     }
 
     @Override
-    public HostPort address(int link) {
-        return NOWHERE;
-    }
-
-    @Override
-    public HostPort seen(NodeId viewer, NodeId member, HostPort real) {
-        return real;
-    }
-
-    @Override
     public void kill() {
         servers.forEach(broker -> broker.server().kill());
     }
@@ -139,14 +127,6 @@ final class RedisServersSite implements Site {
     public void resume() throws Exception {
         servers.forEach(broker -> broker.server().resume());
     }
-
-    @Override
-    public boolean swallow(int link) {
-        return false;
-    }
-
-    @Override
-    public void heal(int link) {}
 
     @Override
     public String named(int link) {

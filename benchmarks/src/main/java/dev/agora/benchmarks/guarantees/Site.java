@@ -36,10 +36,14 @@ interface Site extends AutoCloseable {
     }
 
     /** Where the coordinator of a link listens, for a backend without a broker. */
-    HostPort address(int link);
+    default HostPort address(int link) {
+        return NOWHERE;
+    }
 
     /** Where one node sees another's coordinator. */
-    HostPort seen(NodeId viewer, NodeId member, HostPort real);
+    default HostPort seen(NodeId viewer, NodeId member, HostPort real) {
+        return real;
+    }
 
     /** Takes the backend away from all, as a crash does. */
     void kill() throws Exception;
@@ -54,10 +58,12 @@ interface Site extends AutoCloseable {
     void resume() throws Exception;
 
     /** Swallows the bytes that come by a link and leaves it open; false when this backend has no bytes to swallow. */
-    boolean swallow(int link);
+    default boolean swallow(int link) {
+        return false;
+    }
 
     /** Lets the bytes of a link through again; what was broken in its middle is opened anew. */
-    void heal(int link);
+    default void heal(int link) {}
 
     /** What a complaint of the node on a link must name when the backend is away. */
     String named(int link);

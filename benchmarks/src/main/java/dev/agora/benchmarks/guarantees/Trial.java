@@ -1,6 +1,7 @@
 package dev.agora.benchmarks.guarantees;
 
 import dev.agora.benchmarks.InProcessCluster;
+import dev.agora.benchmarks.MemoryEpochs;
 import dev.agora.core.bus.BusCounter;
 import dev.agora.core.crypto.DatagramSealer;
 import java.time.Duration;
@@ -19,7 +20,7 @@ final class Trial implements AutoCloseable {
     final Duration heartbeat;
     private final Layout layout;
     private final List<TrialNode> nodes = new ArrayList<>();
-    private final List<TrialNode.Epochs> epochs = new ArrayList<>();
+    private final List<MemoryEpochs> epochs = new ArrayList<>();
 
     /** Starts the three; returns when each follows the others. */
     Trial(Site site, Duration heartbeat) {
@@ -41,7 +42,7 @@ final class Trial implements AutoCloseable {
 
     private void open() {
         for (int number = 1; number <= NODES; number++) {
-            epochs.add(new TrialNode.Epochs());
+            epochs.add(new MemoryEpochs());
             nodes.add(new TrialNode(cluster, plan(number, number == 1 ? layout.sealing() : UnaryOperator.identity())));
         }
         nodes.forEach(layout.connecting());

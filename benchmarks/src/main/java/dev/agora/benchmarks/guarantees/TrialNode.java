@@ -156,19 +156,4 @@ final class TrialNode implements AutoCloseable {
         bus.close();
         threads.close();
     }
-
-    /** What a data directory keeps, as long as the trial. */
-    static final class Epochs implements EpochStore {
-        private volatile long epoch;
-
-        @Override
-        public long load() {
-            return epoch;
-        }
-
-        @Override
-        public void store(long next) {
-            epoch = next;
-        }
-    }
 }

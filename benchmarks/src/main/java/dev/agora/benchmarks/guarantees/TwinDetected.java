@@ -1,6 +1,7 @@
 package dev.agora.benchmarks.guarantees;
 
 import dev.agora.benchmarks.InProcessCluster;
+import dev.agora.benchmarks.MemoryEpochs;
 import dev.agora.core.bus.BusCounter;
 import dev.agora.core.model.HostPort;
 import dev.agora.spi.tck.LogLines;
@@ -66,7 +67,7 @@ final class TwinDetected implements Guarantee {
                         trial.one().id.value(),
                         address,
                         trial.heartbeat,
-                        new TrialNode.Epochs(),
+                        new MemoryEpochs(),
                         UnaryOperator.identity()));
     }
 

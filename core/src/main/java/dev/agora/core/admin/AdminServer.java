@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.runtime.Deadline;
 import dev.agora.core.wire.net.LineReader;
 import dev.agora.core.wire.net.LocalSocket;
 import java.io.IOException;
@@ -189,7 +190,7 @@ public final class AdminServer implements AutoCloseable {
         Thread.ofVirtual().name("admin-reader").start(() -> awaitEnd(reader, items));
         ObjectNode last = answer(request, () -> stream.stream(arguments(request), items));
         items.end();
-        if (!isWritten(writing)) {
+        if (!Deadline.endsWithin(DRAIN_LIMIT, writing)) {
             log.warn("admin command {}: its reader reads nothing and is dropped", command);
             return;
         }
@@ -197,15 +198,6 @@ public final class AdminServer implements AutoCloseable {
             log.warn("admin command {}: its reader was too slow and is dropped", command);
         }
         write(connection, items.isOverflowed() ? error(TOO_SLOW) : last);
-    }
-
-    private static boolean isWritten(Thread writing) {
-        try {
-            return writing.join(DRAIN_LIMIT);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            return false;
-        }
     }
 
     private static void awaitEnd(LineReader reader, StreamReply items) {

@@ -5,10 +5,10 @@ import dev.agora.core.crypto.DatagramSealer;
 import dev.agora.core.event.ClusterEvent;
 import dev.agora.core.membership.Membership;
 import dev.agora.core.rpc.NodeRpc;
+import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Repeats;
 import dev.agora.core.runtime.Sources;
-import dev.agora.core.runtime.Stages;
 import dev.agora.spi.Coordinator;
 import dev.agora.spi.CoordinatorHealth;
 import dev.agora.spi.EventReporter;
@@ -170,7 +170,7 @@ public final class ClusterBus implements AutoCloseable {
         try {
             stored.orTimeout(SETTLE_LIMIT_SECONDS, TimeUnit.SECONDS).join();
         } catch (CompletionException failure) {
-            Throwable cause = Stages.cause(failure);
+            Throwable cause = Causes.unwrapped(failure);
             throw new IllegalStateException(
                     "the bus cannot start without an epoch: " + cause.getMessage()
                             + "; make the data directory writable",

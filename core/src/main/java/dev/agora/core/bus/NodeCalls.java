@@ -12,7 +12,7 @@ import dev.agora.core.model.BootId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.rpc.RpcException;
-import dev.agora.core.runtime.Stages;
+import dev.agora.core.runtime.Causes;
 import dev.agora.core.wireformat.bus.HelloAnswerRecord;
 import dev.agora.core.wireformat.bus.HelloRequestRecord;
 import dev.agora.core.wireformat.event.FetchAnswerRecord;
@@ -291,7 +291,7 @@ final class NodeCalls implements Receiver.Calls {
     }
 
     private static String words(Throwable failure) {
-        Throwable cause = Stages.cause(failure);
+        Throwable cause = Causes.unwrapped(failure);
         String message = cause.getMessage();
         return message == null ? cause.getClass().getSimpleName() : message;
     }

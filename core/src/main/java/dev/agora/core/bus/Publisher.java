@@ -9,9 +9,9 @@ import dev.agora.core.event.ClusterEvent;
 import dev.agora.core.event.ClusterEvent.AuthenticationFailures;
 import dev.agora.core.event.EventBatch;
 import dev.agora.core.event.EventCodec;
+import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.LaneTimer;
 import dev.agora.core.runtime.Repeats;
-import dev.agora.core.runtime.Stages;
 import dev.agora.core.runtime.Throttle;
 import dev.agora.spi.Coordinator;
 import dev.agora.spi.CoordinatorException;
@@ -236,7 +236,7 @@ final class Publisher {
     }
 
     private static String words(Throwable failure) {
-        Throwable cause = Stages.cause(failure);
+        Throwable cause = Causes.unwrapped(failure);
         return cause instanceof CoordinatorException told ? told.getMessage() : cause.toString();
     }
 

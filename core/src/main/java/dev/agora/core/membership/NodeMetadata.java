@@ -106,25 +106,15 @@ public record NodeMetadata(
 
     /** The same with another state of the disk. */
     public NodeMetadata withShortOfSpace(boolean now) {
-        return new NodeMetadata(
-                rpc,
-                bus,
-                replica,
-                cluster,
-                data,
-                seeds,
-                softwareVersion,
-                formatVersion,
-                appliedIndex,
-                busPosition,
-                coordinator,
-                coordinatorReport,
-                now,
-                keys);
+        return with(now, keys);
     }
 
     /** The same with other cluster keys. */
     public NodeMetadata withKeys(KeyReport now) {
+        return with(isShortOfSpace, now);
+    }
+
+    private NodeMetadata with(boolean isShort, KeyReport keyReport) {
         return new NodeMetadata(
                 rpc,
                 bus,
@@ -138,8 +128,8 @@ public record NodeMetadata(
                 busPosition,
                 coordinator,
                 coordinatorReport,
-                isShortOfSpace,
-                now);
+                isShort,
+                keyReport);
     }
 
     /** What moves while a node runs is given, the rest stays. */

@@ -3,7 +3,7 @@ package dev.agora.core.rpc;
 import dev.agora.core.crypto.ClusterAuthority;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
-import dev.agora.core.runtime.Stages;
+import dev.agora.core.runtime.Causes;
 import dev.agora.spi.TlsMaterial;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -179,7 +179,7 @@ public final class GrpcNodeRpc implements NodeRpc, AutoCloseable {
     }
 
     private static RpcException local(String method, Throwable failure) {
-        Throwable cause = Stages.cause(failure);
+        Throwable cause = Causes.unwrapped(failure);
         return cause instanceof RpcException known
                 ? known
                 : new RpcException(RpcException.Kind.UNKNOWN, "'" + method + "' on this node: no answer", cause);

@@ -1,9 +1,9 @@
 package dev.agora.core.rpc;
 
 import dev.agora.core.model.NodeId;
+import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.Closing;
 import dev.agora.core.runtime.Repeats;
-import dev.agora.core.runtime.Stages;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Set;
@@ -112,7 +112,7 @@ public final class RpcDispatcher implements AutoCloseable {
     private void end(Call call, byte @Nullable [] reply, @Nullable Throwable failure) {
         running.release();
         if (failure != null) {
-            call.answer.completeExceptionally(failed(call, Stages.cause(failure)));
+            call.answer.completeExceptionally(failed(call, Causes.unwrapped(failure)));
         } else if (reply != null) {
             sayInTime(call.method);
             call.answer.complete(reply);

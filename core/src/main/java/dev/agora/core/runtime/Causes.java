@@ -1,5 +1,7 @@
 package dev.agora.core.runtime;
 
+import java.util.concurrent.CompletionException;
+
 /** Follows the causes of a failure. Pure. */
 public final class Causes {
     private Causes() {}
@@ -11,5 +13,10 @@ public final class Causes {
             root = root.getCause();
         }
         return root;
+    }
+
+    /** The failure itself, without the {@link CompletionException} in which a dependent stage wraps it. */
+    public static Throwable unwrapped(Throwable failure) {
+        return failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
     }
 }

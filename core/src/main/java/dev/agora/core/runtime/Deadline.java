@@ -49,7 +49,8 @@ public final class Deadline {
         }
     }
 
-    private static boolean endsWithin(Duration limit, Thread thread) {
+    /** Waits for a thread; false when it has not ended in time, or the caller is interrupted. */
+    public static boolean endsWithin(Duration limit, Thread thread) {
         try {
             return thread.join(limit);
         } catch (InterruptedException stopped) {

@@ -4,8 +4,8 @@ import dev.agora.core.event.ClusterEvent;
 import dev.agora.core.event.EventBatch;
 import dev.agora.core.event.EventCodec;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.Lane;
-import dev.agora.core.runtime.Stages;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -123,7 +123,7 @@ final class PeerReading {
             log.warn(
                     "node {} did not tell its blocks and counts of failures: {}; asked again every {} to {} s while it is live",
                     peer,
-                    Stages.cause(failure).toString(),
+                    Causes.unwrapped(failure).toString(),
                     FIRST_PAUSE.toSeconds(),
                     LONGEST_PAUSE.toSeconds());
         }

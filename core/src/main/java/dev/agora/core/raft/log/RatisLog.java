@@ -6,7 +6,7 @@ import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.directory.ClusterEpoch;
 import dev.agora.core.raft.peer.PeerNames;
-import dev.agora.core.runtime.Stages;
+import dev.agora.core.runtime.Causes;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collection;
@@ -127,7 +127,7 @@ public final class RatisLog {
 
     private static Throwable cause(@Nullable RaftClientReply reply, @Nullable Throwable failure) {
         if (failure != null) {
-            return Stages.cause(failure);
+            return Causes.unwrapped(failure);
         }
         Throwable refused = reply == null ? null : reply.getException();
         return refused == null ? new IOException("Ratis gave neither an answer nor a reason") : refused;

@@ -134,14 +134,7 @@ final class Tokens {
 
     /** An atom, as given. */
     String atom() throws BadSyntax {
-        int start = at;
-        while (isAtomCharacter(peek())) {
-            at++;
-        }
-        if (at == start) {
-            throw new BadSyntax("Expected a word " + where());
-        }
-        return slice(start);
+        return slice(pass(Tokens::isAtomCharacter, "a word"));
     }
 
     /** An atom in capitals. */
@@ -151,14 +144,7 @@ final class Tokens {
 
     /** A word that ends before a bracket or an angle too: the name of a fetch item. */
     String itemName() throws BadSyntax {
-        int start = at;
-        while (isAtomCharacter(peek()) && peek() != '[' && peek() != '<') {
-            at++;
-        }
-        if (at == start) {
-            throw new BadSyntax("Expected an item " + where());
-        }
-        return LinearText.upper(slice(start));
+        return LinearText.upper(slice(pass(next -> isAtomCharacter(next) && next != '[' && next != '<', "an item")));
     }
 
     private String slice(int start) {
@@ -195,14 +181,20 @@ final class Tokens {
     }
 
     private byte[] run(IntPredicate accepted) throws BadSyntax {
+        int start = pass(accepted, "a string");
+        return Arrays.copyOfRange(line(), start, at);
+    }
+
+    /** Passes one or more such characters; returns where they began. */
+    private int pass(IntPredicate accepted, String expected) throws BadSyntax {
         int start = at;
         while (accepted.test(peek())) {
             at++;
         }
         if (at == start) {
-            throw new BadSyntax("Expected a string " + where());
+            throw new BadSyntax("Expected " + expected + " " + where());
         }
-        return Arrays.copyOfRange(line(), start, at);
+        return start;
     }
 
     byte[] string() throws BadSyntax {

@@ -2,6 +2,7 @@ package dev.agora.core.wire.jmap.account;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.mime.DecodedText;
 import dev.agora.core.mime.Slice;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Ids;
@@ -11,8 +12,6 @@ import dev.agora.core.wire.jmap.call.GetMethod;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.MethodError;
 import dev.agora.core.wire.jmap.email.BlobAccess;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -95,27 +94,15 @@ record BlobGet(BlobAccess blobs) {
             throw new MethodError("requestTooLarge", "at most " + MOST_OCTETS + " octets are given at once");
         }
         byte[] bytes = range.toByteArray();
-        Optional<String> text = text(bytes);
-        boolean isText = text.isPresent();
+        boolean isText = DecodedText.isIn(StandardCharsets.UTF_8, bytes);
         if (properties.contains(AS_TEXT) || (properties.contains(DATA) && isText)) {
-            json.put(AS_TEXT, text.orElse(null));
+            json.put(AS_TEXT, isText ? new String(bytes, StandardCharsets.UTF_8) : null);
         }
         if (properties.contains(AS_BASE64) || (properties.contains(DATA) && !isText)) {
             json.put(AS_BASE64, Base64.getEncoder().encodeToString(bytes));
         }
         if (!isText && (properties.contains(AS_TEXT) || properties.contains(DATA))) {
             json.put("isEncodingProblem", true);
-        }
-    }
-
-    private static Optional<String> text(byte[] bytes) {
-        try {
-            return Optional.of(StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString());
-        } catch (CharacterCodingException other) {
-            return Optional.empty();
         }
     }
 

@@ -143,10 +143,7 @@ final class QuotaMethods {
         QueryWindow window = QueryWindow.of(arguments, context);
         return context.read(account, view -> {
             List<String> ids = selected(view, arguments);
-            ObjectNode response =
-                    Json.object().put("accountId", Ids.of(account)).put("queryState", state(view));
-            window.answer(ids, ids.size(), response);
-            return response;
+            return window.answer(account, state(view), ids, ids.size());
         });
     }
 

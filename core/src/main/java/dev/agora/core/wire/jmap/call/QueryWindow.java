@@ -1,6 +1,8 @@
 package dev.agora.core.wire.jmap.call;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.model.AccountId;
+import dev.agora.core.model.Ids;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,8 +35,8 @@ public record QueryWindow(long position, Optional<String> anchor, long offset, l
                 : (int) Math.min(Integer.MAX_VALUE, position + limit + 1);
     }
 
-    /** Adds the part to a response; {@code ids} are the first results, at least {@link #needed}, or all. */
-    public void answer(List<String> ids, long total, ObjectNode response) {
+    /** The response with that part; {@code ids} are the first results, at least {@link #needed}, or all. */
+    public ObjectNode answer(AccountId account, String state, List<String> ids, long total) {
         long first = position >= 0 ? position : Math.max(0, ids.size() + position);
         if (anchor.isPresent()) {
             int place = ids.indexOf(anchor.get());
@@ -45,6 +47,7 @@ public record QueryWindow(long position, Optional<String> anchor, long offset, l
         }
         int from = (int) Math.min(ids.size(), first);
         int to = (int) Math.min(ids.size(), from + limit);
+        ObjectNode response = Json.object().put("accountId", Ids.of(account)).put("queryState", state);
         response.put("canCalculateChanges", true).put("position", first);
         response.set("ids", Json.array(ids.subList(from, to), id -> id));
         if (calculatesTotal) {
@@ -53,5 +56,6 @@ public record QueryWindow(long position, Optional<String> anchor, long offset, l
         if (limit == MOST && to < ids.size()) {
             response.put("limit", MOST);
         }
+        return response;
     }
 }

@@ -4,11 +4,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.mail.query.EmailQuery;
 import dev.agora.core.mail.query.Found;
 import dev.agora.core.model.AccountId;
-import dev.agora.core.model.Ids;
 import dev.agora.core.wire.jmap.call.Arguments;
 import dev.agora.core.wire.jmap.call.CallContext;
 import dev.agora.core.wire.jmap.call.ChangesMethod;
-import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.MethodError;
 import dev.agora.core.wire.jmap.call.QueryWindow;
 
@@ -25,10 +23,6 @@ record EmailQueryMethod(EmailQuery query) {
                 window.calculatesTotal());
         Found found = query.run(account, question, context.workspace())
                 .orElseThrow(() -> new MethodError("accountNotFound", "the account is gone"));
-        ObjectNode response = Json.object()
-                .put("accountId", Ids.of(account))
-                .put("queryState", ChangesMethod.State.of(found.state()));
-        window.answer(found.ids(), found.total(), response);
-        return response;
+        return window.answer(account, ChangesMethod.State.of(found.state()), found.ids(), found.total());
     }
 }

@@ -6,7 +6,6 @@ import dev.agora.core.model.ChangeType;
 import dev.agora.core.wire.jmap.call.Arguments;
 import dev.agora.core.wire.jmap.call.CallContext;
 import dev.agora.core.wire.jmap.call.ChangesMethod;
-import dev.agora.core.wire.jmap.call.GetMethod;
 import dev.agora.core.wire.jmap.call.QueryWindow;
 import java.util.List;
 
@@ -18,12 +17,7 @@ final class MailboxQuery {
         QueryWindow window = QueryWindow.of(arguments, context);
         return context.read(account, view -> {
             List<String> ids = selection.of(view.mailboxes());
-            String state = ChangesMethod.State.of(view, ChangeType.MAILBOX);
-            ObjectNode response = GetMethod.response(account, state);
-            response.remove("state");
-            response.put("queryState", state);
-            window.answer(ids, ids.size(), response);
-            return response;
+            return window.answer(account, ChangesMethod.State.of(view, ChangeType.MAILBOX), ids, ids.size());
         });
     }
 }

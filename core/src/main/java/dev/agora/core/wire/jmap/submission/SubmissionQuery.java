@@ -46,11 +46,7 @@ final class SubmissionQuery {
         QueryWindow window = QueryWindow.of(arguments, context);
         return context.read(account, view -> {
             List<String> ids = ids(view, arguments);
-            ObjectNode response = Json.object()
-                    .put("accountId", Ids.of(account))
-                    .put("queryState", ChangesMethod.State.of(view, ChangeType.EMAIL_SUBMISSION));
-            window.answer(ids, ids.size(), response);
-            return response;
+            return window.answer(account, ChangesMethod.State.of(view, ChangeType.EMAIL_SUBMISSION), ids, ids.size());
         });
     }
 
