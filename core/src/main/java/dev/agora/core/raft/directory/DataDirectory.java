@@ -122,7 +122,7 @@ public final class DataDirectory implements AutoCloseable {
         }
     }
 
-    private static boolean knowsVoters(Path path, Identity identity) {
+    private static boolean knowsVoters(Path path, Identity identity) throws IOException {
         return LogMark.read(path, identity.data())
                 .filter(found -> !found.marked().voters().in(identity.epoch()).isEmpty())
                 .isPresent();

@@ -4,6 +4,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import dev.agora.core.model.BootId;
 import dev.agora.core.model.DataId;
 import dev.agora.core.raft.formation.Founder;
+import dev.agora.core.runtime.BadSectors;
 import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.wireformat.raft.LogMarkRecord;
 import dev.agora.core.wireformat.raft.PeerMarkRecord;
@@ -83,15 +84,15 @@ public final class LogMark {
     }
 
     /** Goes on from the mark of the directory {@code path}, or begins one. */
-    public static LogMark open(Path path, DataId data) {
+    public static LogMark open(Path path, DataId data) throws IOException {
         return new LogMark(
                 path.resolve(FILE), data, read(path, data).map(Found::marked).orElse(Marked.NONE));
     }
 
-    /** The mark on disk; empty when there is none for this data id. */
-    public static Optional<Found> read(Path path, DataId data) {
+    /** The mark on disk; empty when there is none for this data id, or it is damaged. @throws IOException when the disk gives an error that may pass */
+    public static Optional<Found> read(Path path, DataId data) throws IOException {
         Path file = path.resolve(FILE);
-        if (!Files.exists(file)) {
+        if (Files.notExists(file)) {
             return Optional.empty();
         }
         try {
@@ -106,6 +107,7 @@ public final class LogMark {
             log.warn("{} cannot be read", file, unreadable);
             return Optional.empty();
         } catch (IOException damaged) {
+            var _ = BadSectors.haveCaused(damaged, file);
             log.warn("{}", damaged.getMessage());
             return Optional.empty();
         }

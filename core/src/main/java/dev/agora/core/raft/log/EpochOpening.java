@@ -62,7 +62,7 @@ public final class EpochOpening {
                 epoch);
     }
 
-    private boolean hadEntries() {
+    private boolean hadEntries() throws IOException {
         return LogMark.read(directory.path(), directory.identity().data())
                 .filter(found -> found.marked().index() > 0)
                 .isPresent();

@@ -2,12 +2,10 @@ package dev.agora.core.raft.log;
 
 import dev.agora.core.raft.formation.Founder;
 import dev.agora.core.raft.peer.PeerNames;
-import dev.agora.core.runtime.Causes;
+import dev.agora.core.runtime.BadSectors;
 import dev.agora.core.runtime.DurableFiles;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.channels.ClosedChannelException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -17,7 +15,6 @@ import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -44,7 +41,7 @@ public final class LogInspection {
     /** The length of the segment that was read last, up to the end of its last sound entry; 0 when it has none. */
     private long soundBytes;
 
-    /** Whether the system has refused a read. The bytes may be sound then. */
+    /** Whether a segment has a bad sector. Acknowledged entries may lie behind it. */
     private boolean isUnreadable;
 
     private Optional<Tail> tail = Optional.empty();
@@ -79,7 +76,7 @@ public final class LogInspection {
     /** The last segment, the index of its first entry, and its length without a torn end or padding. */
     public record Tail(Path file, long start, long soundBytes) {}
 
-    /** Inspects the directory of a group. @throws IOException when it cannot be listed */
+    /** Inspects the directory of a group. @throws IOException when the disk gives an error that may pass */
     public static Finding of(Path group) throws IOException {
         LogInspection inspection = new LogInspection(group, entry -> {});
         inspection.readConfiguration();
@@ -96,7 +93,7 @@ public final class LogInspection {
     }
 
     /** Gives the entries of one segment to {@code reader}, ascending; false when damage ends them early. */
-    static boolean read(Path group, Segment segment, Consumer<LogEntryProto> reader) {
+    static boolean read(Path group, Segment segment, Consumer<LogEntryProto> reader) throws IOException {
         return new LogInspection(group, reader).read(segment).isEmpty();
     }
 
@@ -179,7 +176,7 @@ public final class LogInspection {
                 .toList();
     }
 
-    private Optional<String> read(Segment segment) {
+    private Optional<String> read(Segment segment) throws IOException {
         soundBytes = 0;
         LogSegmentPath known = LogSegmentPath.matchLogSegment(segment.file());
         if (known == null) {
@@ -194,21 +191,13 @@ public final class LogInspection {
                     null,
                     this::note);
         } catch (IOException | RuntimeException unreadable) {
-            isUnreadable = isOfTheSystem(Causes.root(unreadable));
+            isUnreadable = BadSectors.haveCaused(unreadable, segment.file());
             return Optional.of("log segment " + segment + " cannot be read after entry " + last.getIndex() + ": "
                     + String.valueOf(unreadable.getMessage()));
         }
         return segment.end().isPresent() && last.getIndex() != segment.end().getAsLong()
                 ? Optional.of("log segment " + segment + " ends with entry " + last.getIndex())
                 : Optional.empty();
-    }
-
-    /** Ratis throws a plain IOException for bad bytes too. */
-    private static boolean isOfTheSystem(Throwable failure) {
-        return failure instanceof FileSystemException
-                || failure instanceof ClosedChannelException
-                || (failure instanceof IOException
-                        && Stream.of(failure.getStackTrace()).limit(1).anyMatch(StackTraceElement::isNativeMethod));
     }
 
     private void note(LogEntryProto entry) {

@@ -42,7 +42,7 @@ public record ReplicaCheck(LogInspection.Finding log, Optional<String> doubt) {
         if (doubt.isPresent()) {
             LOG.warn("the replica in {} may lack entries that it acknowledged: {}", directory.path(), doubt.get());
         } else {
-            begin(directory, boot);
+            LogMark.open(directory.path(), identity.data()).begins(boot);
             LogRepair.run(directory.group(replica.get()), finding);
         }
         boolean isMarkLater = !marked.isEmpty()
@@ -61,14 +61,6 @@ public record ReplicaCheck(LogInspection.Finding log, Optional<String> doubt) {
             LogRepair.run(group, finding);
         }
         return loss;
-    }
-
-    private static void begin(DataDirectory directory, BootId boot) {
-        try {
-            LogMark.open(directory.path(), directory.identity().data()).begins(boot);
-        } catch (IOException failure) {
-            LOG.warn("{} cannot note its new process: {}", directory.path(), failure.toString());
-        }
     }
 
     /** What speaks against a replica, if anything. Pure. A torn entry behind the mark was never acknowledged, and is cut off. */

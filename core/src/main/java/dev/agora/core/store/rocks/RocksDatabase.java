@@ -411,7 +411,7 @@ final class RocksDatabase {
 
     /** Forgets the damage if it was only an error of the disk that has passed. */
     void reviewDamage() {
-        if (damage().filter(known -> ReadErrors.hasPassed(path, known)).isPresent()) {
+        if (damage().filter(known -> StoreException.hasPassed(path, known)).isPresent()) {
             damage = null;
             log.info("the store in {} can be read again", path);
         }
@@ -433,7 +433,7 @@ final class RocksDatabase {
 
     private static StoreException translate(Path path, String tried, RocksDBException failed) {
         String text = "the store in " + path + " cannot be " + tried + ": " + failed.getMessage();
-        boolean isDamaged = StoreException.isDamage(failed) && !ReadErrors.hasPassed(path, text);
+        boolean isDamaged = StoreException.isDamage(failed) && !StoreException.hasPassed(path, text);
         String remedy = isDamaged
                 ? "; it is damaged. A node of a cluster takes the others' data by itself; for a lone one see docs/disks-and-recovery.md"
                 : "; check the device, its free space and permissions";

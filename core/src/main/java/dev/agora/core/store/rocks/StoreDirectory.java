@@ -37,35 +37,42 @@ final class StoreDirectory implements AutoCloseable {
             Files.createDirectories(root);
             FileChannel channel =
                     FileChannel.open(root.resolve("LOCK"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            if (!DurableFiles.tryLock(channel)) {
+            try {
+                return lock(root, channel, format);
+            } catch (IOException | RuntimeException failed) {
                 channel.close();
-                throw new StoreException(
-                        "data directory " + root + " is in use by another process: stop that one, or"
-                                + " start this one with another data.path",
-                        null);
+                throw failed;
             }
-            Path pointer = root.resolve(ACTIVE);
-            String active = Files.exists(pointer)
-                    ? Files.readString(pointer, StandardCharsets.ISO_8859_1).strip()
-                    : FIRST;
-            List<String> present = databases(root);
-            if (!present.contains(active) && !(present.isEmpty() && active.equals(FIRST))) {
-                channel.close();
-                throw new StoreException(
-                        "the store is damaged: " + pointer + " names none of " + present, null, true, false);
-            }
-            StoreDirectory directory = new StoreDirectory(root, channel, active);
-            directory.removeOthers();
-            if (format(root) != format) {
-                directory.write(FORMAT, Integer.toString(format));
-            }
-            return directory;
         } catch (IOException failed) {
             throw new StoreException(
                     "data directory " + root + " cannot be used: " + failed
                             + "; check that it exists and may be written",
                     failed);
         }
+    }
+
+    private static StoreDirectory lock(Path root, FileChannel channel, int format) throws IOException {
+        if (!DurableFiles.tryLock(channel)) {
+            throw new StoreException(
+                    "data directory " + root + " is in use by another process: stop that one, or"
+                            + " start this one with another data.path",
+                    null);
+        }
+        Path pointer = root.resolve(ACTIVE);
+        String active = Files.exists(pointer)
+                ? Files.readString(pointer, StandardCharsets.ISO_8859_1).strip()
+                : FIRST;
+        List<String> present = databases(root);
+        if (!present.contains(active) && !(present.isEmpty() && active.equals(FIRST))) {
+            throw new StoreException(
+                    "the store is damaged: " + pointer + " names none of " + present, null, true, false);
+        }
+        StoreDirectory directory = new StoreDirectory(root, channel, active);
+        directory.removeOthers();
+        if (format(root) != format) {
+            directory.write(FORMAT, Integer.toString(format));
+        }
+        return directory;
     }
 
     /** The database in use. */

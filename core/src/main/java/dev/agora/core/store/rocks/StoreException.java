@@ -1,5 +1,10 @@
 package dev.agora.core.store.rocks;
 
+import dev.agora.core.runtime.BadSectors;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
@@ -12,6 +17,8 @@ public final class StoreException extends RuntimeException {
     /** RocksDB calls a bad sector and a lost file errors of I/O, as it does those that pass. */
     private static final Pattern LOST = Pattern.compile(
             "(pread|read|reading|size)\\b.*/(\\d+\\.(sst|blob)|MANIFEST-\\d+): (No such file|Input/output error)");
+
+    private static final Pattern UNREAD = Pattern.compile("/(\\d+\\.(?:sst|blob)|MANIFEST-\\d+): Input/output error");
 
     private final boolean damaged;
     private final boolean full;
@@ -30,6 +37,18 @@ public final class StoreException extends RuntimeException {
     static boolean isDamage(RocksDBException failed) {
         return (failed.getStatus() != null && failed.getStatus().getCode() == Status.Code.Corruption)
                 || LOST.matcher(String.valueOf(failed.getMessage())).find();
+    }
+
+    /** Whether {@code failure} names an error of the device in a file of that database, and no bad sector is found in the file now. Blocks. */
+    static boolean hasPassed(Path database, String failure) {
+        Matcher file = UNREAD.matcher(failure);
+        try {
+            return file.find() && !BadSectors.areIn(database.resolve(file.group(1)));
+        } catch (NoSuchFileException dropped) {
+            return true;
+        } catch (IOException unknown) {
+            return false;
+        }
     }
 
     /** Whether the files on disk are damaged, so that the store has to be built again. */

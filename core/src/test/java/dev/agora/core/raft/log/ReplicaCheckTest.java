@@ -79,7 +79,7 @@ class ReplicaCheckTest {
     }
 
     @Test
-    void remembersTheHighestEntryThatAPeerHadApplied() {
+    void remembersTheHighestEntryThatAPeerHadApplied() throws IOException {
         LogMark mark = LogMark.open(home, data);
         mark.raise(5, BOOT, Map.of(OTHER, new Seen(BOOT, 9)), LogMark.Voters.UNKNOWN);
         BootId later = RANDOM.bootId();

@@ -137,14 +137,25 @@ class RocksDatabaseTest {
     void takesAReadErrorForDamageOnlyWhileItLasts(@TempDir Path folder) throws IOException {
         String error = "While pread offset 1644 len 108: " + folder + "/000045.sst: Input/output error";
         Path table = Files.createDirectory(folder.resolve("000045.sst"));
-        assertThat(ReadErrors.hasPassed(folder, error)).isFalse();
+        assertThat(StoreException.hasPassed(folder, error)).isFalse();
 
         Files.delete(table);
         Files.writeString(table, "rows");
 
-        assertThat(ReadErrors.hasPassed(folder, error)).isTrue();
-        assertThat(ReadErrors.hasPassed(folder, "block checksum mismatch in " + table))
+        assertThat(StoreException.hasPassed(folder, error)).isTrue();
+        assertThat(StoreException.hasPassed(folder, "block checksum mismatch in " + table))
                 .isFalse();
+    }
+
+    @Test
+    void unlocksADirectoryThatDidNotOpen(@TempDir Path folder) throws IOException {
+        Path obstacle = Files.createDirectory(folder.resolve("ACTIVE"));
+        assertThatThrownBy(() -> StoreDirectory.open(folder, 2)).hasMessageContaining("cannot be used");
+        Files.delete(obstacle);
+
+        try (StoreDirectory directory = StoreDirectory.open(folder, 2)) {
+            assertThat(directory.database()).hasFileName("db-1");
+        }
     }
 
     /** Writes one file of so many messages, in place of those before. */

@@ -1,0 +1,57 @@
+package dev.agora.core.runtime;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
+/** Tells a bad sector from an error that passes: the former fails each time, at the same place. Blocks; safe for all threads. */
+public final class BadSectors {
+    private static final int TRIES = 8;
+    private static final int PIECE_BYTES = 64 * 1024;
+
+    private BadSectors() {}
+
+    /**
+     * Looks into the failure of a reader that throws IOException for bad bytes too.
+     *
+     * @return true for a bad sector, false for bad bytes
+     * @throws IOException when it was neither, so that the file may be sound
+     */
+    public static boolean haveCaused(Exception failure, Path file) throws IOException {
+        Throwable cause = Causes.root(failure);
+        boolean isOfTheSystem = cause instanceof FileSystemException
+                || cause instanceof ClosedChannelException
+                || (cause instanceof IOException
+                        && Stream.of(cause.getStackTrace()).limit(1).anyMatch(StackTraceElement::isNativeMethod));
+        if (isOfTheSystem && !areIn(file)) {
+            throw new IOException(
+                    "a read of " + file + " has failed (" + cause.getMessage() + "); look at the device", failure);
+        }
+        return isOfTheSystem;
+    }
+
+    /** Reads the whole file. @throws IOException when it cannot be opened or the thread is interrupted, so that nothing is known */
+    public static boolean areIn(Path file) throws IOException {
+        ByteBuffer piece = ByteBuffer.allocate(PIECE_BYTES);
+        try (FileChannel open = FileChannel.open(file)) {
+            int failures = 0;
+            while (failures < TRIES) {
+                try {
+                    if (open.read(piece.clear()) < 0) {
+                        return false;
+                    }
+                    failures = 0;
+                } catch (ClosedChannelException interrupted) {
+                    throw interrupted;
+                } catch (IOException failed) {
+                    failures++;
+                }
+            }
+            return true;
+        }
+    }
+}
