@@ -57,17 +57,20 @@ final class FetchCommand {
     private void readAndTell(UidSet wanted) {
         UidSet changed = mailbox.changedAmong(wanted, fetch.changedSince().orElse(0));
         UidSet seen = markSeen(changed);
-        UidSet.Builder unread = new UidSet.Builder();
-        mailbox.withContents(changed, message -> {
-            boolean isNewlySeen = seen.contains(message.row().uid());
-            if (isChanged(message.row()) && !tell(message, isNewlySeen) && isNewlySeen) {
-                unread.add(message.row().uid().value());
-            }
-        });
-        unmark(unread.build());
+        UidSet.Builder sent = new UidSet.Builder();
+        try {
+            mailbox.withContents(changed, message -> {
+                boolean isNewlySeen = seen.contains(message.row().uid());
+                if (isChanged(message.row()) && tell(message, isNewlySeen) && isNewlySeen) {
+                    sent.add(message.row().uid().value());
+                }
+            });
+        } finally {
+            unmark(seen.without(sent.build()));
+        }
     }
 
-    /** Takes {@code \Seen} from messages that could not be read. When that fails too, the client is told that they have it. */
+    /** Takes {@code \Seen} from messages that could not be read, or before which the connection ended. When that fails too, the client is told that they have it. */
     private void unmark(UidSet unread) {
         if (!unread.isEmpty() && !storeSeen(FlagMode.REMOVE, unread)) {
             Updates updates = mailbox.updates();
