@@ -48,6 +48,7 @@ public final class StandardError extends UnsynchronizedAppenderBase<ILoggingEven
 
     StandardError(PrintStream target) {
         this.target = target;
+        writer.execute(target::flush); // Starts the thread now: a later line may say that there are none left.
     }
 
     /** Called by logback. */
@@ -88,11 +89,15 @@ public final class StandardError extends UnsynchronizedAppenderBase<ILoggingEven
             }
             written.countDown();
         });
+        boolean wasInterrupted = Thread.interrupted();
         try {
             if (!isStalled && !written.await(PATIENCE.toNanos(), TimeUnit.NANOSECONDS)) {
                 isStalled = true;
             }
         } catch (InterruptedException interrupted) {
+            wasInterrupted = true;
+        }
+        if (wasInterrupted) {
             Thread.currentThread().interrupt();
         }
     }

@@ -7,6 +7,7 @@ import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.mime.Summary;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.Sha256;
+import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.blob.BlobCondition;
 import dev.agora.core.store.blob.Blobs;
@@ -102,7 +103,7 @@ public final class Bodies {
      * a majority of the voters
      */
     public Optional<NewMessage> takeFile(Path file, BlobId digest) throws IOException {
-        if (!Files.exists(file)) {
+        if (!DurableFiles.exists(file)) {
             return Optional.empty();
         }
         Path copy = blobs.newTemporary();

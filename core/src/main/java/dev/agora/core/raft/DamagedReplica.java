@@ -31,7 +31,14 @@ final class DamagedReplica {
 
     /** What to do; empty when nothing is damaged, or the replica has to stay as it is. */
     Optional<Resolution> resolution() {
-        return applier.damage().flatMap(this::resolution);
+        return damage().flatMap(this::resolution);
+    }
+
+    /** What is damaged now. To be asked at each beat: an error of the disk may pass and come again, and earlier answers do not count then. */
+    Optional<String> damage() {
+        Optional<String> damage = applier.damage();
+        isKnown &= damage.isPresent();
+        return damage;
     }
 
     private Optional<Resolution> resolution(String damage) {

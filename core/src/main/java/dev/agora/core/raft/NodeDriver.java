@@ -197,7 +197,7 @@ final class NodeDriver implements Joining.Hears {
         }
         boolean isSettled = replica.isRunning()
                 && ratis.status().leader().isPresent()
-                && applier.damage().isEmpty()
+                && damaged.damage().isEmpty()
                 && ratis.divergence().isEmpty();
         if (isSettled && beats++ % SETTLED_BEATS != 0) {
             keep(view).ifPresent(this::waits);

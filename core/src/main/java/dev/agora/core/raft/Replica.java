@@ -36,6 +36,7 @@ import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.DivisionInfo;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -206,6 +207,8 @@ final class Replica {
         ClusterEpoch replica = new ClusterEpoch(identity.cluster().orElseThrow(), identity.epoch());
         if (!identity.replicating()) {
             mark.begins(boot); // Before the first entry, so that a directory without a mark is never taken for sound.
+            group.close(replica);
+            var _ = ReplicaCheck.again(directory.group(replica), -1); // An earlier try may have left a torn entry.
         }
         group.open(replica, founders());
         directory.change(Identity::started);
@@ -333,7 +336,13 @@ final class Replica {
         boolean isLogged = division.getRaftConf().getLogEntryIndex() >= 0; // Not before an epoch has elected.
         LogMark.Voters voters =
                 new LogMark.Voters(directory.identity().epoch(), isLogged ? voters(division) : List.of());
-        mark.raise(division.getRaftLog().getFlushIndex(), view.self().boot(), others, voters);
+        RaftLog entries = division.getRaftLog();
+        // Entries that Ratis takes back count as flushed until they have left the disk.
+        mark.raise(
+                Math.min(entries.getFlushIndex(), entries.getNextIndex() - 1),
+                view.self().boot(),
+                others,
+                voters);
         RaftMeta.mendMembers(division, ratis.status().appliedIndex());
     }
 }

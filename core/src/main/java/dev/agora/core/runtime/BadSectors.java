@@ -6,12 +6,17 @@ import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /** Tells a bad sector from an error that passes: the former fails each time, at the same place. Blocks; safe for all threads. */
 public final class BadSectors {
     private static final int TRIES = 8;
     private static final int PIECE_BYTES = 64 * 1024;
+
+    /** Eight tries outlast a hiccup of two seconds. */
+    private static final Duration PAUSE = Duration.ofMillis(250);
 
     private BadSectors() {}
 
@@ -27,15 +32,19 @@ public final class BadSectors {
                 || cause instanceof ClosedChannelException
                 || (cause instanceof IOException
                         && Stream.of(cause.getStackTrace()).limit(1).anyMatch(StackTraceElement::isNativeMethod));
-        if (isOfTheSystem && !areIn(file)) {
+        if (isOfTheSystem && !areIn(file, PAUSE)) {
             throw new IOException(
                     "a read of " + file + " has failed (" + cause.getMessage() + "); look at the device", failure);
         }
         return isOfTheSystem;
     }
 
-    /** Reads the whole file. @throws IOException when it cannot be opened or the thread is interrupted, so that nothing is known */
+    /** Reads the whole file, without a pause between tries. @throws IOException when it cannot be opened or the thread is interrupted, so that nothing is known */
     public static boolean areIn(Path file) throws IOException {
+        return areIn(file, Duration.ZERO);
+    }
+
+    private static boolean areIn(Path file, Duration pause) throws IOException {
         ByteBuffer piece = ByteBuffer.allocate(PIECE_BYTES);
         try (FileChannel open = FileChannel.open(file)) {
             int failures = 0;
@@ -49,6 +58,7 @@ public final class BadSectors {
                     throw interrupted;
                 } catch (IOException failed) {
                     failures++;
+                    LockSupport.parkNanos(pause.toNanos());
                 }
             }
             return true;

@@ -8,6 +8,7 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -79,6 +80,16 @@ public final class DurableFiles {
                 open.write(piece, 0, count);
             }
             open.getFD().sync();
+        }
+    }
+
+    /** Whether a file or directory is there. {@link Files#exists} says no when the disk fails, and its caller would go on without sound data. */
+    public static boolean exists(Path path) throws IOException {
+        try {
+            path.getFileSystem().provider().checkAccess(path);
+            return true;
+        } catch (NoSuchFileException absent) {
+            return false;
         }
     }
 

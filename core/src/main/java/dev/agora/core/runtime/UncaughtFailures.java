@@ -26,10 +26,13 @@ public final class UncaughtFailures {
     public static void endWithoutThreads(Throwable failure) {
         if (Causes.root(failure) instanceof OutOfMemoryError refused
                 && String.valueOf(refused.getMessage()).contains("native thread")) {
-            log.error(
-                    "the node ends, for it cannot start a thread; raise its limit of tasks (TasksMax, pids.max, ulimit -u)",
-                    failure);
-            Runtime.getRuntime().halt(OUT_OF_MEMORY);
+            try {
+                log.error(
+                        "the node ends, for it cannot start a thread; raise its limit of tasks (TasksMax, pids.max, ulimit -u)",
+                        failure);
+            } finally {
+                Runtime.getRuntime().halt(OUT_OF_MEMORY);
+            }
         }
     }
 }

@@ -237,7 +237,7 @@ class FailedLogTest {
     void opensAfterAnOpeningHasFailedHalfWay() throws IOException {
         failLogAndAwaitClosed();
         DurableFiles.deleteTree(file("sm"));
-        Files.createFile(file("sm"));
+        Files.createSymbolicLink(file("sm"), file("nowhere"));
         assertThat(replica.reopens()).isTrue();
         assertThatThrownBy(replica::reopens).hasMessageContaining("did not start");
 

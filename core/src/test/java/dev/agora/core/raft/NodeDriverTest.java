@@ -54,6 +54,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.protocol.GroupManagementRequest;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -97,6 +98,7 @@ class NodeDriverTest {
                 (_, method, arguments) -> switch (method.getName()) {
                     case "getGroupIds" -> List.of();
                     case "getId" -> self;
+                    case "getProperties" -> new RaftProperties();
                     case "groupManagementAsync" -> opening.apply((GroupManagementRequest) arguments[0]);
                     default -> throw new IOException("no " + method.getName());
                 });

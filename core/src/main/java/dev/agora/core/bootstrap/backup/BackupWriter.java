@@ -54,7 +54,7 @@ public final class BackupWriter implements AutoCloseable {
             if (!DurableFiles.tryLock(lock)) {
                 throw new IOException("another backup is being written to " + root + ": give each node a directory");
             }
-            if (Files.exists(root.resolve(BackupDirectory.SUMS))) {
+            if (DurableFiles.exists(root.resolve(BackupDirectory.SUMS))) {
                 directory.each(this::remember);
             }
             // Interrupted runs must not fill the disk, each with a copy of the store.

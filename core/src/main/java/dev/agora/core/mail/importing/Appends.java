@@ -112,7 +112,7 @@ final class Appends implements AutoCloseable {
         Thread.ofVirtual().name("import").start(() -> {
             try (batch) {
                 store(batch, turn);
-            } catch (IOException | RuntimeException failed) {
+            } catch (IOException | RuntimeException | Error failed) { // A bad sector of a mapped file is an Error.
                 failure.set(Optional.of(new IOException(String.valueOf(failed.getMessage()), failed)));
             } finally {
                 lastEnds.remove(batch.place, end);

@@ -171,7 +171,7 @@ final class Backups {
         }
         for (String part : List.of(DataDirectory.STORE, BlobFiles.FOLDER)) {
             Path folder = scratch.resolve(part);
-            for (Path entry : Files.exists(folder) ? sorted(folder) : List.<Path>of()) {
+            for (Path entry : DurableFiles.exists(folder) ? sorted(folder) : List.<Path>of()) {
                 for (Path file : Files.isDirectory(entry) ? sorted(entry) : List.of(entry)) {
                     offer(file, client, check);
                 }
@@ -273,7 +273,7 @@ final class Backups {
      */
     private void restoreSecrets(Told told) throws IOException {
         try (RocksStore source = openReceived()) {
-            SecretSealer theirs = Files.exists(scratch.resolve(StoreSecret.FILE))
+            SecretSealer theirs = DurableFiles.exists(scratch.resolve(StoreSecret.FILE))
                     ? StoreSecret.kept(scratch, RandomSource.secure())
                     : parts.secret.secretsOf(source, parts.store);
             List<KeyedChain> saved = new ArrayList<>();

@@ -62,6 +62,6 @@ final class ClientTls {
 
     /** Earlier versions did not sync these files, so a power failure may have left them empty. */
     private static boolean isMissing(Path file) throws IOException {
-        return !Files.exists(file) || Files.size(file) == 0;
+        return !DurableFiles.exists(file) || Files.size(file) == 0;
     }
 }

@@ -9,7 +9,10 @@ import dev.agora.core.model.NodeId;
 import dev.agora.core.security.ReplicatedAccounts;
 import dev.agora.core.session.Sessions;
 import dev.agora.core.store.remote.StoreUnreachableException;
+import dev.agora.core.store.rocks.StoreException;
+import java.time.Duration;
 import java.util.SortedSet;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
 /**
@@ -18,6 +21,7 @@ import java.util.function.Predicate;
  * threads.
  */
 record Revocations(ReplicatedAccounts accounts, Sessions sessions) implements BusListener {
+    private static final Duration PAUSE = Duration.ofMillis(200);
     private static final String UNCONFIRMED =
             "A credential of this account was revoked, and this node cannot confirm which: log in again";
 
@@ -49,11 +53,12 @@ record Revocations(ReplicatedAccounts accounts, Sessions sessions) implements Bu
         lookAgain();
     }
 
-    /** Looks at all sessions, for a revocation may have been missed. A front end tries until a replica answers. */
+    /** Looks at all sessions, for a revocation may have been missed. It tries until the store answers. */
     void lookAgain() {
         Thread.ofVirtual().name("revocations").start(() -> {
             if (!endRevoked(_ -> true)) {
-                lookAgain(); // The failed read has taken its time, so this needs no pause.
+                LockSupport.parkNanos(PAUSE.toNanos());
+                lookAgain();
             }
         });
     }
@@ -71,7 +76,7 @@ record Revocations(ReplicatedAccounts accounts, Sessions sessions) implements Bu
                     who -> !concerned.test(who.account()) || accounts.isCurrent(who.account(), who.credential()),
                     Sessions.REVOKED);
             return true;
-        } catch (StoreUnreachableException away) {
+        } catch (StoreUnreachableException | StoreException unreadable) {
             return false;
         }
     }

@@ -69,7 +69,7 @@ public final class DataDirectory implements AutoCloseable {
             DataLoss loss = new DataLoss();
             setAsideIfOrdered(path, random, loss);
             Identity identity;
-            if (Files.exists(path.resolve(IDENTITY))) {
+            if (DurableFiles.exists(path.resolve(IDENTITY))) {
                 setAsideIfLogIsGone(path, random, loss);
                 identity = read(path);
                 if (node.isPresent() && !node.get().equals(identity.node())) {
@@ -115,7 +115,7 @@ public final class DataDirectory implements AutoCloseable {
     private static void setAsideIfLogIsGone(Path path, RandomSource random, DataLoss loss) throws IOException {
         Identity identity = read(path);
         Optional<ClusterEpoch> replica = identity.replica();
-        if (replica.isPresent() && !Files.isDirectory(group(path, replica.get())) && !knowsVoters(path, identity)) {
+        if (replica.isPresent() && !DurableFiles.exists(group(path, replica.get())) && !knowsVoters(path, identity)) {
             Instant lastUse = Files.getLastModifiedTime(path).toInstant();
             SetAside.order(path, replica.get().cluster(), "its log is gone; find out what removed it", () -> lastUse);
             setAsideIfOrdered(path, random, loss);
@@ -133,7 +133,7 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     private static void refuseOrphanedData(Path path) throws IOException {
-        if (Files.exists(path.resolve(RAFT)) || Files.exists(path.resolve(STORE))) {
+        if (DurableFiles.exists(path.resolve(RAFT)) || DurableFiles.exists(path.resolve(STORE))) {
             throw new IOException(
                     "data directory " + path + " holds data but no identity; restore the file " + path.resolve(IDENTITY)
                             + " from " + COPY + ", or move the directory away: the node then rejoins empty");

@@ -6,11 +6,11 @@ import dev.agora.core.crypto.ClusterKey;
 import dev.agora.core.crypto.KeyRing;
 import dev.agora.core.crypto.Keychain;
 import dev.agora.core.crypto.SecretSealer;
+import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.wireformat.raft.KeyRingCopies;
 import dev.agora.core.wireformat.raft.KeyRingRecord;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +36,7 @@ public final class KeyRingFile implements Keychain.Keeper {
 
     /** The ring as it was kept last; empty when there is none that the key of the settings opens. @throws IOException when the file is damaged; says what to do */
     public Optional<KeyRing> read() throws IOException {
-        if (!Files.exists(file)) {
+        if (!DurableFiles.exists(file)) {
             return Optional.empty();
         }
         String remedy = "remove it and start the node with the cluster's present key as cluster.key";

@@ -92,7 +92,7 @@ public final class LogMark {
     /** The mark on disk; empty when there is none for this data id, or it is damaged. @throws IOException when the disk gives an error that may pass */
     public static Optional<Found> read(Path path, DataId data) throws IOException {
         Path file = path.resolve(FILE);
-        if (Files.notExists(file)) {
+        if (!DurableFiles.exists(file)) {
             return Optional.empty();
         }
         try {

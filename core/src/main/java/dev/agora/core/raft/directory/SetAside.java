@@ -63,14 +63,14 @@ public final class SetAside {
         /** Moves the replica; what was moved already stays. */
         void carryOut() throws IOException {
             Files.createDirectories(folder);
-            if (!Files.exists(folder.resolve(DataDirectory.IDENTITY))) {
+            if (!DurableFiles.exists(folder.resolve(DataDirectory.IDENTITY))) {
                 DurableFiles.replace(
                         folder.resolve(DataDirectory.IDENTITY),
                         Files.readAllBytes(data.resolve(DataDirectory.IDENTITY)));
             }
             for (String name : MOVED) {
                 Path from = data.resolve(name);
-                if (Files.exists(from) && !Files.exists(folder.resolve(name))) {
+                if (DurableFiles.exists(from) && !DurableFiles.exists(folder.resolve(name))) {
                     Files.move(from, folder.resolve(name));
                 }
             }
@@ -95,7 +95,7 @@ public final class SetAside {
     /** The order that was given to the directory, if any. @throws IOException when it cannot be read */
     static Optional<Order> ordered(Path data) throws IOException {
         Path file = data.resolve(ORDER);
-        if (!Files.exists(file)) {
+        if (!DurableFiles.exists(file)) {
             return Optional.empty();
         }
         try {
@@ -111,11 +111,11 @@ public final class SetAside {
     }
 
     private static void link(Path from, Path to) throws IOException {
-        if (!Files.isDirectory(from)) {
+        if (!DurableFiles.exists(from)) {
             return;
         }
         try (Stream<Path> files = Files.walk(from, FileVisitOption.FOLLOW_LINKS)) {
-            files.filter(Files::isRegularFile).forEach(file -> {
+            files.filter(entry -> !Files.isDirectory(entry)).forEach(file -> {
                 Path target = to.resolve(from.relativize(file).toString());
                 try {
                     if (!Files.exists(target)) {

@@ -122,7 +122,7 @@ public final class CheckpointStorage implements StateMachineStorage {
     }
 
     private static List<Path> snapshots(Path home) throws IOException {
-        if (!Files.isDirectory(home)) {
+        if (!DurableFiles.exists(home)) {
             return List.of();
         }
         return DurableFiles.entries(home).stream()
@@ -151,7 +151,7 @@ public final class CheckpointStorage implements StateMachineStorage {
 
     private static List<FileInfo> files(Path snapshot) throws IOException {
         try (Stream<Path> files = Files.walk(snapshot)) {
-            return files.filter(Files::isRegularFile)
+            return files.filter(entry -> !Files.isDirectory(entry))
                     .filter(path -> !path.toString().endsWith(MD5))
                     .sorted()
                     .map(path -> new FileInfo(path, null))

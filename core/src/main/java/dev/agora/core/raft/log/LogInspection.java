@@ -5,7 +5,6 @@ import dev.agora.core.raft.peer.PeerNames;
 import dev.agora.core.runtime.BadSectors;
 import dev.agora.core.runtime.DurableFiles;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
@@ -100,9 +99,9 @@ public final class LogInspection {
     /** The configuration of entries that a snapshot has replaced, as Ratis keeps it beside the log. */
     private void readConfiguration() throws IOException {
         Path file = group.resolve("current").resolve("raft-meta.conf");
-        if (Files.exists(file)) {
-            try (InputStream in = Files.newInputStream(file)) {
-                noteVoters(LogEntryProto.parseFrom(in));
+        if (DurableFiles.exists(file)) {
+            try {
+                noteVoters(LogEntryProto.parseFrom(Files.readAllBytes(file)));
             } catch (InvalidProtocolBufferException damaged) {
                 throw new IOException(
                         file
@@ -167,7 +166,7 @@ public final class LogInspection {
 
     static List<Segment> segments(Path group) throws IOException {
         Path current = group.resolve("current");
-        if (!Files.isDirectory(current)) {
+        if (!DurableFiles.exists(current)) {
             return List.of();
         }
         return DurableFiles.entries(current).stream()
@@ -178,10 +177,12 @@ public final class LogInspection {
 
     private Optional<String> read(Segment segment) throws IOException {
         soundBytes = 0;
-        LogSegmentPath known = LogSegmentPath.matchLogSegment(segment.file());
-        if (known == null) {
-            return Optional.empty(); // An open segment without content.
+        if (segment.end().isEmpty() && Files.size(segment.file()) == 0) {
+            return Optional.empty();
         }
+        // Given the name of an open segment, Ratis would delete the file if it cannot find out its length.
+        LogSegmentPath known = LogSegmentPath.matchLogSegment(
+                Path.of("log_" + segment.start() + "-" + segment.end().orElse(Long.MAX_VALUE)));
         try {
             LogSegment.readSegmentFile(
                     segment.file().toFile(),

@@ -53,7 +53,7 @@ public final class RaftMeta {
     public static void mendVote(Path group, Identity identity, WallClock clock) {
         Path file = group.resolve(CURRENT).resolve(VOTE);
         try {
-            boolean isLost = Files.exists(file) ? !isVoteReadable(file) : hasOtherFiles(file);
+            boolean isLost = DurableFiles.exists(file) ? !isVoteReadable(file) : hasOtherFiles(file);
             if (isLost) {
                 long term = nextTerm(group, identity, clock);
                 write(group, term);
@@ -68,7 +68,7 @@ public final class RaftMeta {
     static void raiseTerm(Path group, long logged) throws IOException {
         Path file = group.resolve(CURRENT).resolve(VOTE);
         Matcher stored =
-                READABLE.matcher(Files.notExists(file) ? "" : Files.readString(file, StandardCharsets.ISO_8859_1));
+                READABLE.matcher(DurableFiles.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "");
         if (stored.matches() && Long.parseLong(stored.group(1)) < logged) {
             write(group, logged);
         }
@@ -88,7 +88,7 @@ public final class RaftMeta {
 
     private static boolean hasOtherFiles(Path file) throws IOException {
         Path directory = file.getParent();
-        if (directory == null || !Files.isDirectory(directory)) {
+        if (directory == null || !DurableFiles.exists(directory)) {
             return false;
         }
         return DurableFiles.entries(directory).stream().anyMatch(other -> !other.equals(file));
@@ -123,7 +123,7 @@ public final class RaftMeta {
     /** Ratis only logs that it cannot read the members, and goes on with the founders. A node that began alone would elect itself. */
     static void requireMembersRead(RaftStorage storage, RaftConfiguration read) throws IOException {
         Path file = membersIn(storage);
-        if (read.getLogEntryIndex() < 0 && !Files.notExists(file) && namesMembers(file)) {
+        if (read.getLogEntryIndex() < 0 && DurableFiles.exists(file) && namesMembers(file)) {
             throw new IOException(file + " cannot be read; look at the device");
         }
     }

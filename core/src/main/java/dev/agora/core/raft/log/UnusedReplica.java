@@ -52,9 +52,9 @@ public record UnusedReplica(Path folder, ClusterId cluster, Optional<Path> log) 
     public static List<UnusedReplica> setAside(Path data) throws IOException {
         Path aside = data.resolve(SetAside.ASIDE);
         List<UnusedReplica> found = new ArrayList<>();
-        if (Files.isDirectory(aside)) {
+        if (DurableFiles.exists(aside)) {
             for (Path folder : DurableFiles.entries(aside)) {
-                if (!Files.exists(folder.resolve(IMPORTED)) && DataDirectory.holdsCluster(folder)) {
+                if (!DurableFiles.exists(folder.resolve(IMPORTED)) && DataDirectory.holdsCluster(folder)) {
                     found.add(of(folder));
                 }
             }

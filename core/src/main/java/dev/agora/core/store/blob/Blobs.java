@@ -35,6 +35,7 @@ import org.slf4j.LoggerFactory;
 /** Stores and serves the large blobs of one node, and fetches missing ones. Safe for all threads; may block. */
 public final class Blobs implements BlobListener, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Blobs.class);
+    private static final Duration AFTER_FAILED_LOOK = Duration.ofSeconds(10);
     private static final Duration CLOSE_LIMIT = Duration.ofSeconds(5);
 
     private final BlobFiles files;
@@ -197,13 +198,17 @@ public final class Blobs implements BlobListener, AutoCloseable {
     @Override
     public void replaced() {
         looks.incrementAndGet();
-        run(() -> {
-            try {
-                lookForMissing();
-            } finally {
-                looks.decrementAndGet();
-            }
-        });
+        run(this::lookUntilDone);
+    }
+
+    private void lookUntilDone() {
+        try {
+            lookForMissing();
+            looks.decrementAndGet();
+        } catch (RuntimeException failed) {
+            var _ = lane.after(AFTER_FAILED_LOOK, () -> run(this::lookUntilDone));
+            throw failed;
+        }
     }
 
     /** Whether a blob is here, once it was mended or fetched where that was needed. */

@@ -59,7 +59,7 @@ final class StoreDirectory implements AutoCloseable {
                     null);
         }
         Path pointer = root.resolve(ACTIVE);
-        String active = Files.exists(pointer)
+        String active = DurableFiles.exists(pointer)
                 ? Files.readString(pointer, StandardCharsets.ISO_8859_1).strip()
                 : FIRST;
         List<String> present = databases(root);
@@ -108,7 +108,7 @@ final class StoreDirectory implements AutoCloseable {
     /** The format that is noted; 0 when none is, or the note cannot be read: then the database's own row tells. */
     private static int format(Path root) throws IOException {
         Path file = root.resolve(FORMAT);
-        String noted = Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
+        String noted = DurableFiles.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
         return noted.matches("\\d{1,9}") ? Integer.parseInt(noted) : 0;
     }
 
@@ -134,7 +134,7 @@ final class StoreDirectory implements AutoCloseable {
 
     private static void copy(Path source, Path target) throws IOException {
         try (Stream<Path> files = Files.list(source)) {
-            for (Path file : files.filter(Files::isRegularFile).toList()) {
+            for (Path file : files.filter(entry -> !Files.isDirectory(entry)).toList()) {
                 Path copy = target.resolve(file.getFileName().toString());
                 if (file.toString().endsWith(".sst") || file.toString().endsWith(".blob")) {
                     DurableFiles.linkOrCopy(file, copy); // RocksDB never changes these.

@@ -11,6 +11,7 @@ import dev.agora.core.mail.query.EmailQuery;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.UidSet;
+import dev.agora.core.runtime.Allowance;
 import dev.agora.core.runtime.Room;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.store.command.Command;
@@ -218,6 +219,28 @@ final class AnswerRoomTest {
         assertThat(refused.findValuesAsText("type"))
                 .startsWith("invalidProperties")
                 .endsWith("rateLimit");
+    }
+
+    @Test
+    void givesTheBeginningOfATextThatHasNoRoomAsAWhole() throws Exception {
+        append("\r\n" + "x".repeat(600_000), 1, Set.of());
+
+        JsonNode answers = call(
+                "['Email/get', {'accountId': 'a1', 'ids': ['e1'], 'fetchAllBodyValues': true, 'maxBodyValueBytes': 3}, '0']");
+
+        assertThat(answers.findValuesAsText("value")).containsExactly("xxx");
+    }
+
+    @Test
+    void changesAMessageWhileOtherRequestsFillTheRoom() throws Exception {
+        append("\r\nx", 1, Set.of());
+        Allowance others = room.of(ANNA);
+        assertThat(others.take(2 << 20)).isFalse();
+
+        JsonNode answers = call("['Email/set', {'accountId': 'a1', 'update': {'e1': {'keywords/$seen': true}}}, '0']");
+        others.giveBack();
+
+        assertThat(answers.at("/0/1/updated").has("e1")).as("%s", answers).isTrue();
     }
 
     private void append(String message, int count, Set<String> flags) {

@@ -1,7 +1,9 @@
 package dev.agora.core.wire.jmap;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.wire.jmap.call.JmapRequest;
 import dev.agora.core.wire.jmap.call.Json;
@@ -44,5 +46,15 @@ final class ChosenNamesTest {
 
         assertThat(request.createdIds().map(Map::size)).contains(MANY);
         assertThat(placing.flags()).hasSize(MANY);
+    }
+
+    @Test
+    void refusesALongIdThatErrorsWouldRepeat() {
+        ObjectNode request = Json.object();
+        request.putArray("using");
+        request.putArray("methodCalls");
+        request.putObject("createdIds").put("long", "m".repeat(256));
+
+        assertThatThrownBy(() -> JmapRequest.of(request)).hasMessageContaining("must hold ids");
     }
 }

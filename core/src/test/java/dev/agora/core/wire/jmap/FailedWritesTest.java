@@ -14,6 +14,7 @@ import dev.agora.core.wire.jmap.call.MethodError;
 import dev.agora.core.wire.jmap.call.User;
 import dev.agora.core.wire.jmap.call.WriteMethod;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
@@ -33,7 +34,19 @@ final class FailedWritesTest {
         JmapMethod implicit = write("implicit", _ -> {
             throw new MethodError("serverPartialFail", "not confirmed");
         });
-        JmapMethod outer = write("outer", context -> context.also(implicit, Json.object()));
+
+        assertUnknownEnd(context -> context.also(implicit, Json.object()));
+    }
+
+    @Test
+    void promisesNothingOfAWriteThatBrokeOff() {
+        assertUnknownEnd(_ -> {
+            throw new UncheckedIOException(new IOException("Input/output error"));
+        });
+    }
+
+    private void assertUnknownEnd(Consumer<CallContext> work) {
+        JmapMethod outer = write("outer", work);
         JmapRequest.Call call = new JmapRequest.Call("outer", Json.object(), "0");
         try (JmapNode node = new JmapNode(folder)) {
             JsonNode response = new JmapProcessor(node.node.objects, List.of(outer), Room.USERS, (_, _) -> true)

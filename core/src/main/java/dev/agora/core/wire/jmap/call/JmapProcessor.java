@@ -38,9 +38,12 @@ public final class JmapProcessor {
 
     /** Whether a request changes anything, so that the leader answers it best. */
     public boolean writes(JmapRequest request) {
-        return request.calls().stream()
-                .map(call -> methods.get(call.method()))
-                .anyMatch(method -> method != null && method.writes());
+        return request.calls().stream().anyMatch(this::writes);
+    }
+
+    private boolean writes(JmapRequest.Call call) {
+        JmapMethod method = methods.get(call.method());
+        return method != null && method.writes();
     }
 
     /** Carries out a request; the response lacks {@code sessionState}, which the caller adds. */
@@ -73,7 +76,10 @@ public final class JmapProcessor {
             } catch (RuntimeException fault) {
                 log.error(
                         "{} of account {} failed", call.method(), context.user().account(), fault);
-                context.fail(new MethodError("serverFail", "the server has a fault; its log says more"));
+                // RFC 8620 §3.6.2: serverFail would promise that nothing has changed.
+                context.fail(new MethodError(
+                        writes(call) ? "serverPartialFail" : "serverFail",
+                        "the server has a fault; its log says more"));
             }
         }
         ObjectNode response = Json.object();

@@ -16,7 +16,7 @@ final class BodyValue {
     private static final int MOST_OCTETS = 10_000_000;
 
     /** A part up to this size is decoded whole, whatever the client asks for. */
-    private static final int LEAST_OCTETS = 256 * 1024;
+    private static final int LEAST_OCTETS = 128 * 1024;
 
     /** A line break in UTF-32 takes so many octets, and becomes one. */
     private static final int MOST_SHRINKING = 8;
