@@ -6,6 +6,7 @@ import dev.agora.core.mail.MessageRow;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.runtime.Allowance;
+import dev.agora.core.runtime.Turns;
 import dev.agora.core.runtime.Workspace;
 import dev.agora.core.session.MailboxUpdate;
 import dev.agora.core.session.MailboxView;
@@ -74,7 +75,9 @@ final class Updates {
     void tell(Manner manner) {
         MailboxView view = mailbox.view();
         boolean isComplete = false;
+        Turns turns = new Turns();
         while (!isComplete) {
+            turns.next();
             Optional<MailboxChanges> changes = client.mail.changes(
                     client.account(),
                     mailbox.id(),
