@@ -19,8 +19,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Writes the log to standard error, and lets the node go on when nobody reads there: a leader that waited would stop all mail. Unlike with logback's
- * AsyncAppender, a call waits for its line until then, so a crash loses none. Named by {@code logback.xml}; called by whoever logs.
+ * Writes the log to standard error, and lets the node go on when nobody reads there: a leader that waited would stop all mail. A call waits 100 ms
+ * for its line, so a crash does not lose the last ones as it would with logback's AsyncAppender. Named by {@code logback.xml}; called by whoever logs.
  */
 public final class StandardError extends UnsynchronizedAppenderBase<ILoggingEvent> {
     /** Lines that are kept for a reader who has paused. */
@@ -69,10 +69,8 @@ public final class StandardError extends UnsynchronizedAppenderBase<ILoggingEven
         long missing = dropped.getAndSet(0);
         if (missing > 0) {
             Logger own = ((LoggerContext) getContext()).getLogger(StandardError.class);
-            write(new LoggingEvent(
-                    "", own, Level.WARN, "{} lines were dropped: standard error was not read", null, new Object[] {
-                        missing
-                    }));
+            String words = missing + " lines were dropped: standard error was not read";
+            write(new LoggingEvent("", own, Level.WARN, words, null, null));
         }
         write(event);
     }

@@ -68,6 +68,7 @@ class FailedLogTest {
         directory = DataDirectory.open(folder, Optional.empty(), new NodeId(1), RANDOM);
         Identity identity =
                 directory.change(empty -> empty.founded(new Founding(RANDOM.clusterId(), List.of(empty.founder()))));
+        Files.createDirectory(folder.resolve(DataDirectory.STORE));
         LogApplier applier = findingNoSpace(new ListApplier(folder.resolve("list")));
         LogMark mark = LogMark.open(folder, identity.data());
         machines = new Machines(applier, mark);
@@ -206,11 +207,12 @@ class FailedLogTest {
     @Test
     void startsAgainForAStoppedStoreOnceTheDiskWorks() throws IOException {
         assertThat(replica.needsRestart()).isEmpty();
-        Path obstacle = Files.createDirectory(directory.path().resolve("raft/probe"));
+        Path store = directory.path().resolve(DataDirectory.STORE);
+        Files.delete(store);
         writeFailure = Optional.of("Input/output error");
         assertThat(replica.needsRestart()).isEmpty();
 
-        Files.delete(obstacle);
+        Files.createDirectory(store);
 
         assertThat(replica.needsRestart()).isEqualTo(writeFailure);
     }

@@ -11,7 +11,6 @@ import dev.agora.core.disk.Reserve;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -33,11 +32,13 @@ public final class DiskProbe {
         }
     }
 
-    /** Writes, syncs and reads a file where the log and the store lie. Returns the error and its remedy; empty when all of that works. */
+    /**
+     * Writes, syncs and reads a file where the log and the store lie. Returns the error and its remedy; empty when all of that works.
+     * A missing folder is an error too: on a disk that is no longer mounted, a start would begin an empty cluster.
+     */
     public static Optional<String> error(Path directory) {
         return Stream.of(DataDirectory.RAFT, DataDirectory.STORE)
                 .map(directory::resolve)
-                .filter(folder -> !Files.notExists(folder))
                 .flatMap(folder -> errorIn(folder).stream())
                 .findFirst();
     }
@@ -49,7 +50,7 @@ public final class DiskProbe {
             file.read(ByteBuffer.allocate(1), 0);
             return Optional.empty();
         } catch (IOException failed) {
-            return Optional.of("files in " + folder + " cannot be used (" + failed.getMessage()
+            return Optional.of("files in " + folder + " cannot be used (" + failed
                     + "); look at the device, its permissions and the limit of open files");
         }
     }

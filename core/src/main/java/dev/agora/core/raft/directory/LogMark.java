@@ -107,7 +107,7 @@ public final class LogMark {
             log.warn("{} cannot be read", file, unreadable);
             return Optional.empty();
         } catch (IOException damaged) {
-            var _ = BadSectors.haveCaused(damaged, file);
+            var _ = BadSectors.haveCaused(damaged, file); // Throws unless the damage lasts.
             log.warn("{}", damaged.getMessage());
             return Optional.empty();
         }

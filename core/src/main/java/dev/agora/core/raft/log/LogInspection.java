@@ -33,7 +33,6 @@ public final class LogInspection {
     private static final SizeInBytes MAX_ENTRY = SizeInBytes.valueOf(64L * 1024 * 1024);
 
     private final Path group;
-
     private final Consumer<LogEntryProto> reader;
     private TermIndex last = NONE;
 

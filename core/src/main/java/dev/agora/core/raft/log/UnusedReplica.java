@@ -54,7 +54,7 @@ public record UnusedReplica(Path folder, ClusterId cluster, Optional<Path> log) 
         List<UnusedReplica> found = new ArrayList<>();
         if (DurableFiles.exists(aside)) {
             for (Path folder : DurableFiles.entries(aside)) {
-                if (!DurableFiles.exists(folder.resolve(IMPORTED)) && DataDirectory.holdsCluster(folder)) {
+                if (DataDirectory.holdsCluster(folder) && !DurableFiles.exists(folder.resolve(IMPORTED))) {
                     found.add(of(folder));
                 }
             }

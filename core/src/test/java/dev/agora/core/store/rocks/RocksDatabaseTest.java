@@ -115,7 +115,7 @@ class RocksDatabaseTest {
     }
 
     @Test
-    void saysThatWritesGoOnFailingAfterTheDiskWorksAgain(@TempDir Path folder) throws IOException {
+    void saysThatItHasStoppedAfterAFailedWrite(@TempDir Path folder) throws IOException {
         Path place = folder.resolve("db");
         RocksDatabase database = RocksDatabase.open(place, new SpaceWait());
         try {

@@ -170,7 +170,7 @@ final class SessionRoomTest {
     }
 
     @Test
-    void searchesOnWhenTheHitsOfItsKeysHaveNoRoom() throws IOException {
+    void searchesOnWithoutRoomForItsHits() throws IOException {
         node.fill(new AccountId(1), 1_000, number -> "\r\n" + "x".repeat(number == 7 ? 30 : 29));
         String keys = IntStream.rangeClosed(1, 30)
                 .mapToObj(length -> " BODY " + "x".repeat(length))
