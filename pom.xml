@@ -42,7 +42,7 @@
     <epOff>-Xep:AddressSelection:OFF -Xep:ArrayRecordComponent:OFF -Xep:EnumOrdinal:OFF -Xep:ImmutableEnumChecker:OFF -Xep:InlineMeSuggester:OFF -Xep:StringSplitter:OFF -Xep:JdkObsolete:OFF</epOff>
     <epExtra/>
     <!-- JVMs that run the tests of core side by side. -->
-    <testForks>2</testForks>
+    <testForks>3</testForks>
     <classesBelow>target</classesBelow>
     <checkstyle.version>14.4.0</checkstyle.version>
     <palantir.version>2.103.0</palantir.version>
