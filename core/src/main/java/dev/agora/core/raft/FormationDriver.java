@@ -178,7 +178,7 @@ final class FormationDriver {
             AcceptorState state = identity.acceptor();
             if (identity.cluster().isPresent()
                     || !Records.write(identity.data()).equals(data)) {
-                answer.set(new AcceptorState.Answer(false, state.promised(), state.accepted()));
+                answer.set(state.refuse().answer());
                 return identity;
             }
             AcceptorState.Step next = step.apply(state);

@@ -24,7 +24,7 @@ public record AcceptorState(Ballot promised, Optional<Accepted> accepted) {
     /** Promises to answer no lower ballot, unless a higher one was promised. */
     public Step prepare(Ballot ballot) {
         if (ballot.compareTo(promised) < 0) {
-            return new Step(this, new Answer(false, promised, accepted));
+            return refuse();
         }
         return new Step(new AcceptorState(ballot, accepted), new Answer(true, ballot, accepted));
     }
@@ -32,9 +32,14 @@ public record AcceptorState(Ballot promised, Optional<Accepted> accepted) {
     /** Accepts a proposal, unless a higher ballot was promised. */
     public Step accept(Ballot ballot, Founding founding) {
         if (ballot.compareTo(promised) < 0) {
-            return new Step(this, new Answer(false, promised, accepted));
+            return refuse();
         }
         Optional<Accepted> now = Optional.of(new Accepted(ballot, founding));
         return new Step(new AcceptorState(ballot, now), new Answer(true, ballot, now));
+    }
+
+    /** Grants nothing, and tells what was promised and accepted. */
+    public Step refuse() {
+        return new Step(this, new Answer(false, promised, accepted));
     }
 }

@@ -115,14 +115,15 @@ public final class Proposer {
         Optional<Founding> begun = current.promises.values().stream()
                 .flatMap(promise -> promise.accepted().stream())
                 .max(Comparator.comparing(AcceptorState.Accepted::ballot))
-                .map(AcceptorState.Accepted::founding);
+                .map(AcceptorState.Accepted::founding)
+                .filter(current::isPossible);
         if (begun.isEmpty() && current.settled.isPresent()) {
             return waiting(current.settled.get());
         }
         Founding proposal =
                 begun.orElseGet(() -> new Founding(newClusterId.get(), new ArrayList<>(current.promises.keySet())));
         current.proposal = proposal;
-        current.targets.addAll(proposal.members());
+        current.targets.addAll(current.remaining(proposal));
         return List.of(new FormationEffect.SendAccept(current.ballot, proposal, new TreeSet<>(current.targets)));
     }
 
@@ -179,6 +180,19 @@ public final class Proposer {
             SortedSet<Founder> silent = new TreeSet<>(targets);
             silent.removeAll(proposal == null ? promises.keySet() : acceptors);
             return "for nodes " + silent.stream().map(Founder::node).toList() + " to answer ballot " + ballot;
+        }
+
+        /** The members of a founding, without those whose node has promised with another disk. They would refuse, and that ends a ballot. */
+        List<Founder> remaining(Founding founding) {
+            return founding.members().stream()
+                    .filter(member -> promises.containsKey(member)
+                            || promises.keySet().stream().map(Founder::node).noneMatch(member.node()::equals))
+                    .toList();
+        }
+
+        /** Whether a majority of its members can still accept it. */
+        boolean isPossible(Founding founding) {
+            return 2 * remaining(founding).size() > founding.members().size();
         }
 
         boolean canPropose() {

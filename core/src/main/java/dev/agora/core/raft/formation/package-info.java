@@ -15,7 +15,7 @@
  *
  * <p><b>What this does not cover.</b> Seeds that end in two cores describe two clusters: two nodes without seeds, for example. {@code
  * cluster.expect} replaces the cores by a number, for which the operator answers. A seed whose name leads elsewhere on each node, and a disk lost
- * in the seconds of formation, take away the shared voter.
+ * in the seconds of formation, take away the shared voter. A proposal whose members have lost half of their disks is dropped for a new one.
  */
 @NullMarked
 package dev.agora.core.raft.formation;

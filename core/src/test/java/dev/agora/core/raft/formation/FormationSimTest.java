@@ -56,6 +56,27 @@ class FormationSimTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource(Naming.class)
+    void formsAClusterThoughDisksAreWipedDuringTheBallots(Naming naming) {
+        for (long seed = 0; seed < SEEDS; seed++) {
+            FormationSimulation simulation = new FormationSimulation(naming.seeds, seed);
+            for (int step = 0; step < TROUBLED_STEPS; step++) {
+                simulation.trouble();
+            }
+
+            simulation.wipe();
+            simulation.wipe();
+            for (int beat = 0; beat < CALM_BEATS && !simulation.allSettled(); beat++) {
+                simulation.calm();
+            }
+
+            assertThat(simulation.allSettled())
+                    .as("AllComeToBeMembers, %s, seed %s", naming, seed)
+                    .isTrue();
+        }
+    }
+
     @Test
     void formsNothingInARingOfFiveWhileTwoPairsAreApart() {
         FormationSimulation simulation = new FormationSimulation(Naming.RING_OF_FIVE.seeds, 7);

@@ -70,6 +70,16 @@ final class FormationSimulation {
         }
     }
 
+    /** Any node comes back with an empty disk, unless a cluster has formed. */
+    void wipe() {
+        Node any = nodes.get(random.below(nodes.size()));
+        if (formed.isEmpty()) {
+            any.self = new Founder(any.self.node(), new DataId(any.number, random.nextLong()));
+            any.disk = AcceptorState.EMPTY;
+            any.crash();
+        }
+    }
+
     /** One heartbeat without any fault. */
     void calm() {
         sides.clear();
@@ -107,7 +117,7 @@ final class FormationSimulation {
     private final class Node {
         private final int number;
         private final Set<Integer> seeds;
-        private final Founder self;
+        private Founder self;
         private AcceptorState disk = AcceptorState.EMPTY;
         private @Nullable ClusterId cluster; // Null until it is in one; on disk.
         private boolean up = true;
@@ -225,7 +235,8 @@ final class FormationSimulation {
             Proposer asking = proposer;
             inFlight.add(() -> {
                 if (hears(target) && target.cluster == null) {
-                    AcceptorState.Step step = request.apply(target.disk);
+                    AcceptorState.Step step =
+                            target.self.equals(to) ? request.apply(target.disk) : target.disk.refuse();
                     target.disk = step.state();
                     inFlight.add(() -> answered(asking, () -> reply.take(asking, step.answer())));
                 }
