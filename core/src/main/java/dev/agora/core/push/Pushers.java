@@ -49,6 +49,7 @@ public final class Pushers implements ChangeListener, AutoCloseable {
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(100);
     private static final Duration CONFIRMATION = Duration.ofSeconds(2);
     private static final Duration LONGEST_PAUSE = Duration.ofHours(1);
+    private static final Duration AFTER_FAILED_READ = Duration.ofSeconds(1);
     private static final int MOST_DOUBLINGS = 12;
     private static final int NOT_FOUND = 404;
     private static final int GONE = 410;
@@ -104,7 +105,7 @@ public final class Pushers implements ChangeListener, AutoCloseable {
     public void changed(AccountId account, Set<ChangeType> types, Position position) {
         news.compute(account, (_, known) -> {
             Map<ChangeType, Position> merged = known == null ? new EnumMap<>(ChangeType.class) : known;
-            types.forEach(type -> merged.put(type, position));
+            types.forEach(type -> merged.merge(type, position, Pushers::later));
             return merged;
         });
         looks.plan();
@@ -156,8 +157,17 @@ public final class Pushers implements ChangeListener, AutoCloseable {
     }
 
     private void spread(Change change) {
-        List<SmallObject> subscriptions = mail.read(change.account, view -> view.objects(ObjectKind.PUSH_SUBSCRIPTION))
-                .orElse(List.of());
+        List<SmallObject> subscriptions;
+        try {
+            subscriptions = mail.read(change.account, view -> view.objects(ObjectKind.PUSH_SUBSCRIPTION))
+                    .orElse(List.of());
+        } catch (RuntimeException unreadable) {
+            log.debug("the subscriptions of account {} are read again", change.account, unreadable);
+            var _ = lane.after(
+                    AFTER_FAILED_READ,
+                    () -> change.types.forEach((type, position) -> changed(change.account, Set.of(type), position)));
+            return;
+        }
         for (SmallObject stored : subscriptions) {
             Subscription subscription = Subscription.decode(stored.value());
             Map<ChangeType, Position> wanted = new EnumMap<>(change.types);

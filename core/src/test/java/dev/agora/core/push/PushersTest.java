@@ -23,6 +23,7 @@ import dev.agora.core.model.Position;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.security.AddressRanges;
 import dev.agora.core.security.Authenticator;
+import dev.agora.core.store.StoreClosedException;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.OperationResult;
 import dev.agora.spi.tck.LogLines;
@@ -270,6 +271,19 @@ class PushersTest {
         change(ChangeType.MAILBOX, 0);
 
         assertThat(receiver.await(0).json().path("changed").asText()).isEqualTo("{MAILBOX=" + latest.value() + "}");
+    }
+
+    @Test
+    void postsAChangeThoughTheSubscriptionsWereUnreadableAtFirst() {
+        subscribe(EnumSet.allOf(ChangeType.class), Optional.empty());
+        node.counted.afterRead = _ -> {
+            node.counted.afterRead = _ -> {};
+            throw new StoreClosedException();
+        };
+
+        change(ChangeType.EMAIL, 6);
+
+        assertThat(receiver.await(0).json().path("changed").asText()).isEqualTo("{EMAIL=6}");
     }
 
     @Test
