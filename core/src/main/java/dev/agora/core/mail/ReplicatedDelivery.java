@@ -123,6 +123,12 @@ public final class ReplicatedDelivery implements DeliveryService {
         if (refusal.isPresent()) {
             return all(recipients, new WriteResult.Refused<>(Reason.NO_SPACE, refusal.get()));
         }
+        if (message.octets() > Body.MOST_INLINE_BYTES
+                && areFull(sender, recipients, message)
+                && writer.catchUp()
+                && areFull(sender, recipients, message)) {
+            return recipients.stream().map(ReplicatedDelivery::full).toList();
+        }
         return switch (bodies.keep(message)) {
             case Bodies.Kept.Failed(String text) -> all(recipients, new WriteResult.Unavailable<>(text));
             case Bodies.Kept.As(Body body, MessageBytes bytes) -> {
@@ -136,6 +142,19 @@ public final class ReplicatedDelivery implements DeliveryService {
                 yield results;
             }
         };
+    }
+
+    /** Whether the log would refuse all recipients. A large message is on each voter's disk by then, and stays there for as long as the MTA tries again. */
+    private boolean areFull(String sender, List<Recipient> recipients, Spool message) {
+        return store.read(reads -> recipients.stream()
+                .allMatch(recipient -> reads.account(recipient.account())
+                                .filter(account -> account.storage().refuses(message.octets()))
+                                .isPresent()
+                        && !reads.isRemembered(DeliveryFingerprint.of(sender, recipient.address(), message.digest()))));
+    }
+
+    private static WriteResult<Delivered> full(Recipient recipient) {
+        return new WriteResult.Refused<>(Reason.OVER_QUOTA, "the mailbox of " + recipient.address() + " is full");
     }
 
     private static List<WriteResult<Delivered>> all(List<Recipient> recipients, WriteResult<Delivered> result) {
@@ -181,8 +200,7 @@ public final class ReplicatedDelivery implements DeliveryService {
         return switch (outcome.outcome()) {
             case DELIVERED -> new WriteResult.Done<>(new Delivered(false), outcome.position());
             case REPEAT -> new WriteResult.Done<>(new Delivered(true), outcome.position());
-            case OVER_QUOTA ->
-                new WriteResult.Refused<>(Reason.OVER_QUOTA, "the mailbox of " + recipient.address() + " is full");
+            case OVER_QUOTA -> full(recipient);
             // The address may be another account's by now. The next RCPT finds that out.
             case NO_ACCOUNT ->
                 new WriteResult.Unavailable<>("the account of " + recipient.address() + " was just deleted: try again");
