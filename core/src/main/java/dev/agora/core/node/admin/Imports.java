@@ -11,6 +11,7 @@ import dev.agora.core.mail.importing.Progress;
 import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.raft.directory.DataLoss;
+import dev.agora.core.raft.directory.SetAside;
 import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.raft.log.ReplicatedLog;
 import dev.agora.core.raft.log.UnusedReplica;
@@ -44,6 +45,7 @@ import org.slf4j.LoggerFactory;
 final class Imports implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Imports.class);
     private static final Duration PERIOD = Duration.ofSeconds(5);
+    private static final Optional<String> BY_ITSELF = Optional.of("it imports that by itself");
 
     private final Path data;
     private final RocksStore store;
@@ -77,38 +79,40 @@ final class Imports implements AutoCloseable {
     /** Begins to look for replicas that were set aside, and tells {@code loss} whether one waits. */
     void start(DataLoss loss) {
         try {
-            loss.importIsDue(!UnusedReplica.setAside(data).isEmpty());
+            loss.importWaits(UnusedReplica.setAside(data).isEmpty() ? Optional.empty() : BY_ITSELF);
         } catch (IOException unreadable) {
-            loss.importIsDue(true); // The first look logs why.
+            loss.importWaits(failure(unreadable));
         }
-        var _ = lane.every(PERIOD, () -> loss.importIsDue(!importSetAside()));
+        var _ = lane.every(PERIOD, () -> loss.importWaits(importSetAside()));
     }
 
-    /** One look, on the lane; false when something is left for the next. */
-    boolean importSetAside() {
+    /** One look, on the lane; returns why something is left for the next. */
+    private Optional<String> importSetAside() {
         try {
             List<UnusedReplica> waiting = UnusedReplica.setAside(data).stream()
                     .filter(replica -> !damaged.contains(replica.folder()))
                     .toList();
             if (waiting.isEmpty() || !writer.catchUp()) {
-                return waiting.isEmpty();
+                return waiting.isEmpty() ? Optional.empty() : BY_ITSELF;
             }
             for (UnusedReplica replica : waiting) {
                 importOrPassOver(replica);
             }
             told = "";
-            return true;
+            return Optional.empty();
         } catch (IOException | StoreException | StoreClosedException failed) {
-            String reason = String.valueOf(failed.getMessage());
-            if (!reason.equals(told)) {
-                told = reason;
-                log.warn(
-                        "what was set aside in {} is not imported yet, so unknown addresses are deferred; it is tried again: {}",
-                        data,
-                        reason);
-            }
-            return false;
+            return failure(failed);
         }
+    }
+
+    private Optional<String> failure(Exception failed) {
+        String reason = failed.getMessage() + "; it is tried again until the folder is moved out of "
+                + data.resolve(SetAside.ASIDE);
+        if (!reason.equals(told)) {
+            told = reason;
+            log.warn("what was set aside is not imported yet, so unknown addresses are deferred: {}", reason);
+        }
+        return Optional.of(reason);
     }
 
     private void importOrPassOver(UnusedReplica replica) throws IOException {

@@ -36,7 +36,10 @@ public final class DataDirectory implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(DataDirectory.class);
     private static final String REMEDY =
             "restore it from a backup, or move the data directory away: the node then rejoins its cluster empty";
-    static final String IDENTITY = "identity";
+
+    /** The file that says whose directory it is. */
+    public static final String IDENTITY = "identity";
+
     private static final String COPY = "identity.copy";
     static final String LOCK = "lock";
 
@@ -90,7 +93,7 @@ public final class DataDirectory implements AutoCloseable {
     }
 
     /** Whether {@code path} is a data directory with a cluster in it; one that cannot be read counts as none. */
-    public static boolean holdsCluster(Path path) {
+    static boolean holdsCluster(Path path) {
         try {
             return Files.isRegularFile(path.resolve(IDENTITY))
                     && read(path).cluster().isPresent();

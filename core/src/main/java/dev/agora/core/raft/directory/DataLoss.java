@@ -3,12 +3,12 @@ package dev.agora.core.raft.directory;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Why a node builds its replica anew, in words for the operator, until it has joined again. The first cause stands. Safe for all threads. */
+/** Why a node builds its replica anew, in words for the operator, until it has joined again and imported the old one. The first cause stands. Safe for all threads. */
 public final class DataLoss {
     private Optional<String> words = Optional.empty();
 
     /** Published to the delivering threads. */
-    private volatile boolean isImportDue;
+    private volatile Optional<String> dueImport = Optional.empty();
 
     /** The node joins a cluster without any data. It is new, or its disk is, unless it {@code knowsItsCluster}. */
     public void noReplica(boolean knowsItsCluster) {
@@ -33,18 +33,19 @@ public final class DataLoss {
         words = Optional.empty();
     }
 
-    /** Notes whether a replica that was set aside still waits for its import, so that the cluster may lack accounts. */
-    public void importIsDue(boolean isDue) {
-        isImportDue = isDue;
+    /** Notes why a replica that was set aside still waits for its import; empty when none waits. */
+    public void importWaits(Optional<String> reason) {
+        dueImport = reason;
     }
 
-    /** See {@link #importIsDue}. */
+    /** Whether an import waits, so that the cluster may lack accounts. */
     public boolean isImportDue() {
-        return isImportDue;
+        return dueImport.isPresent();
     }
 
     /** Cause and remedy; empty when nothing is lost. */
     public synchronized Optional<String> words() {
-        return words;
+        return words.or(() -> dueImport.map(
+                reason -> "what this node set aside is not imported yet, so it defers unknown addresses: " + reason));
     }
 }

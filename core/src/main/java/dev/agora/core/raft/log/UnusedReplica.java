@@ -54,12 +54,20 @@ public record UnusedReplica(Path folder, ClusterId cluster, Optional<Path> log) 
         List<UnusedReplica> found = new ArrayList<>();
         if (DurableFiles.exists(aside)) {
             for (Path folder : DurableFiles.entries(aside)) {
-                if (DataDirectory.holdsCluster(folder) && !DurableFiles.exists(folder.resolve(IMPORTED))) {
+                if (awaitsImport(folder)) {
                     found.add(of(folder));
                 }
             }
         }
         return found;
+    }
+
+    /** @throws IOException when that cannot be read: the folder may hold mail that nobody else has */
+    private static boolean awaitsImport(Path folder) throws IOException {
+        return !Files.isRegularFile(folder)
+                && DurableFiles.exists(folder.resolve(DataDirectory.IDENTITY))
+                && !DurableFiles.exists(folder.resolve(IMPORTED))
+                && DataDirectory.read(folder).replica().isPresent();
     }
 
     /** Applies what the log holds and the store in {@code applier}, opened from this directory, does not. False when a part of the log cannot be read. */

@@ -20,6 +20,7 @@ import dev.agora.core.security.ScramLogins;
 import dev.agora.core.security.StoredScram;
 import dev.agora.core.store.command.Command;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
@@ -76,6 +77,18 @@ class UnfinishedRestoreTest {
         imports.restored();
 
         assertThat(node.delivery.resolve(BOB)).isInstanceOf(Resolution.NoSuchUser.class);
+    }
+
+    @Test
+    void namesAFolderSetAsideThatCannotBeRead() throws IOException {
+        Path folder = Files.createDirectories(home.resolve("data/aside/1"));
+        Files.writeString(folder.resolve("identity"), "damaged");
+        node.write(new Command.CreateAccount(ANN, "hash"));
+
+        imports.start(node.loss);
+
+        assertThat(node.loss.words().orElseThrow()).contains("not imported yet", folder + "/identity is corrupt");
+        assertThat(node.delivery.resolve(BOB)).isInstanceOf(Resolution.Unavailable.class);
     }
 
     /** Ten such logins would block an office, and the block would outlast the restore. */
