@@ -15,7 +15,9 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.ratis.proto.RaftProtos.FileChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -40,11 +42,15 @@ public final class IncomingSnapshots {
     static final Duration PATIENCE = Duration.ofHours(1);
 
     private static final String WHOLE = "whole-";
+    private static final int MOST_OFFERS = 8;
 
     private final Ticker ticker;
-    private volatile @Nullable Promise promise; // Set by the call that answers an offer.
+
+    /** The latest offers. One that its leader has given up may be answered after the next. */
+    private final Queue<Promise> promises = new ConcurrentLinkedQueue<>();
+
     private @Nullable Promise current;
-    private volatile long usedNanos; // Set by that call too.
+    private volatile long usedNanos; // Set by the call that answers an offer too.
 
     /** An offer, the folder of its leader's whole files, and the files that this node has said to have. */
     private record Promise(SnapshotOffer offer, Path whole, List<String> names) {}
@@ -75,7 +81,10 @@ public final class IncomingSnapshots {
         List<String> names = offer.getStampsMap().keySet().stream()
                 .filter(name -> Files.exists(whole.resolve(stamped(offer, name))))
                 .toList();
-        promise = new Promise(offer, whole, names);
+        promises.add(new Promise(offer, whole, names));
+        if (promises.size() > MOST_OFFERS) {
+            promises.poll();
+        }
         usedNanos = ticker.nanos(); // The leader may check a large snapshot for hours before its first chunk.
         return names;
     }
@@ -127,10 +136,13 @@ public final class IncomingSnapshots {
     }
 
     private void begin(String transfer, Path folder, Path target) throws IOException {
-        Promise promised = promise;
-        if (promised == null || !transfer.equals(promised.offer.getTransfer())) {
-            throw new IOException("this node does not know which files the transfer " + transfer + " leaves out");
-        }
+        Promise promised = promises.stream()
+                .filter(promise -> transfer.equals(promise.offer.getTransfer()))
+                .findFirst()
+                .orElseThrow(() -> new IOException(
+                        "this node does not know which files the transfer " + transfer + " leaves out"));
+        promises.clear(); // The others may name files that are removed now.
+
         current = null;
         Files.createDirectories(promised.whole);
         deleteAllBut(folder, worthKeeping(folder, promised.whole));

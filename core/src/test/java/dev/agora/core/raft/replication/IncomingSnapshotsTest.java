@@ -108,9 +108,20 @@ class IncomingSnapshotsTest {
     }
 
     @Test
-    void refusesATransferThatWasNotOfferedLast() {
+    void takesATransferThoughAnEarlierOfferWasAnsweredLate() throws IOException {
+        offer(LEADER, "third", STAMP);
+        offer(LEADER, "second", STAMP);
+
+        send("third", 0, "b.sst");
+
+        assertThat(received("third", "a.sst")).hasContent(ROWS);
+    }
+
+    @Test
+    void refusesATransferThatWasOfferedBeforeAnotherBegan() throws IOException {
         offer(LEADER, "second", STAMP);
         offer(LEADER, "third", STAMP);
+        send("third", 0, "b.sst");
 
         assertThatIOException().isThrownBy(() -> send("second", 0, "b.sst")).withMessageContaining("leaves out");
     }
