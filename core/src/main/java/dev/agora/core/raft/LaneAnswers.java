@@ -1,5 +1,6 @@
 package dev.agora.core.raft;
 
+import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.Lane;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +30,9 @@ record LaneAnswers(Lane lane) {
         });
         try {
             return decided.get(limit.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (ExecutionException | TimeoutException failure) {
+        } catch (ExecutionException failure) {
+            throw new IllegalStateException(Causes.root(failure).getMessage(), failure);
+        } catch (TimeoutException failure) {
             throw new IllegalStateException("the group is busy", failure);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

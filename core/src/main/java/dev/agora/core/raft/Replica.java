@@ -146,6 +146,18 @@ final class Replica {
                 applier.contents());
     }
 
+    /** Whether {@link #standing} names the end of the log. Of a closed log that cannot be read it names only what was applied. */
+    boolean knowsItsEnd() {
+        RaftServer.Division division = running ? ratis.division() : null;
+        if (directory.identity().replica().isEmpty()
+                || (division != null && division.getInfo().isAlive())) {
+            return true;
+        }
+        TermIndex read = lastOfClosedLog();
+        return read != null
+                && (doubt.isPresent() || read.getIndex() >= mark.now().index());
+    }
+
     private Stage stage(RaftServer.@Nullable Division division) {
         if (doubt.isPresent()) {
             return Stage.DOUBT;
@@ -179,11 +191,11 @@ final class Replica {
     /** A replica that has closed itself has acknowledged entries that it has not applied. Without them a shorter log might be taken for the newest. */
     private @Nullable TermIndex lastOfClosedLog() {
         Optional<ClusterEpoch> replica = directory.identity().replica();
-        if (lastOnDisk == null && running && replica.isPresent()) {
+        if (lastOnDisk == null && replica.isPresent()) {
             try {
                 lastOnDisk = LogInspection.of(directory.group(replica.get())).last();
             } catch (IOException failed) {
-                log.debug("the closed log cannot be read, so only what was applied counts", failed);
+                log.debug("the closed log cannot be read", failed);
             }
         }
         return lastOnDisk;

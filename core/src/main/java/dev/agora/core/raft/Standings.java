@@ -76,6 +76,10 @@ final class Standings {
     }
 
     private StandingAnswer answer(StandingRequest request) {
+        if (!replica.knowsItsEnd()) {
+            // An old copy on another node would pass for the longest log. Without an answer that node waits.
+            throw new IllegalStateException("this node cannot read its log; look at the device under data.path");
+        }
         History theirs = StandingRecords.read(request.getHistory());
         StandingAnswer.Builder answer = StandingAnswer.newBuilder()
                 .setStanding(StandingRecords.write(replica.standing()))

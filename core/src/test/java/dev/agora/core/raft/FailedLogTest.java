@@ -30,7 +30,9 @@ import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -155,6 +157,24 @@ class FailedLogTest {
 
         failLogAndAwaitClosed();
 
+        assertThat(replica.standing().last().index()).isEqualTo(acknowledged);
+    }
+
+    @Test
+    void namesItsEndAfterAFailedEpochOnceTheLogIsReadable() throws IOException {
+        var _ = ratis.submit(new byte[] {1});
+        assertThat(applyBegun).succeedsWithin(LONG);
+        long acknowledged = division.getRaftLog().getFlushIndex();
+        applyEnds.complete(null);
+        failLogAndAwaitClosed();
+        assertThatThrownBy(() -> replica.beginEpoch(1, Instant.EPOCH)).hasStackTraceContaining("no space");
+        Path members = Files.move(file("current/raft-meta.conf"), file("members"));
+        Path obstacle = Files.createDirectory(file("current/raft-meta.conf"));
+
+        assertThat(replica.knowsItsEnd()).isFalse();
+
+        Files.move(members, obstacle, StandardCopyOption.REPLACE_EXISTING);
+        assertThat(replica.knowsItsEnd()).isTrue();
         assertThat(replica.standing().last().index()).isEqualTo(acknowledged);
     }
 
