@@ -202,7 +202,7 @@ public record AdminMethod(
                     "x:Coordinator/set",
                     "Switches all nodes to a coordinator, and back when one of them cannot open it. x:Coordinator/get tells meanwhile how far they are.",
                     "{\"type\":\"Nats\",\"fields\":{\"addresses\":\"nats.example.org:4222\"}}",
-                    "switched to the coordinator {type}",
+                    "ordered a switch to the coordinator {type}",
                     StateCheck.ARGUMENT),
             read("x:Setting/get", "The settings of this node that are in force, and where each comes from."),
             read("x:Audit/get", "Who changed what, the newest first: the last 1000 changes."),

@@ -299,7 +299,10 @@ public final class RaftNode implements AutoCloseable {
     public void handOver(Predicate<NodeId> mayLead) {
         RaftServer.Division division = ratis.division();
         Optional<ClusterEpoch> replica = directory.identity().replica();
-        if (division == null || replica.isEmpty() || !division.getInfo().isLeader()) {
+        if (division == null
+                || replica.isEmpty()
+                || !division.getInfo().isLeader()
+                || !division.getInfo().isAlive()) {
             return;
         }
         List<NodeId> live = membership.view().live().stream()

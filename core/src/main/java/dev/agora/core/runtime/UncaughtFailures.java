@@ -1,5 +1,9 @@
 package dev.agora.core.runtime;
 
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -10,6 +14,12 @@ public final class UncaughtFailures {
     /** As the JVM ends when its heap is full. */
     private static final int OUT_OF_MEMORY = 3;
 
+    /** While a disk fails, each request of a client fails in the same place. The code has only so many places. */
+    private static final Map<String, Repeats> BY_PLACE = new ConcurrentHashMap<>();
+
+    private static final int FRAMES = 3;
+    private static final Duration PAUSE = Duration.ofSeconds(10);
+
     private UncaughtFailures() {}
 
     /** Logs a failure of the work with that name. */
@@ -17,9 +27,23 @@ public final class UncaughtFailures {
         endWithoutThreads(failure);
         if (failure instanceof UnavailableException) {
             log.debug("a task of {} is dropped: {}", name, failure.getMessage());
-        } else {
-            log.error("a task of {} failed; the node goes on", name, failure);
+            return;
         }
+        long times = BY_PLACE.computeIfAbsent(place(failure), _ -> new Repeats(PAUSE))
+                .next();
+        if (times > 0) {
+            log.error(
+                    "a task of {} failed; the node goes on ({} such failures since this was last said)",
+                    name,
+                    times,
+                    failure);
+        }
+    }
+
+    private static String place(Throwable failure) {
+        Throwable root = Causes.root(failure);
+        return root.getClass() + " at "
+                + Stream.of(root.getStackTrace()).limit(FRAMES).toList();
     }
 
     /** Ends the process if the system has refused it a thread. No lane and no part of Ratis asks a second time, so the node would seem alive and do nothing. */

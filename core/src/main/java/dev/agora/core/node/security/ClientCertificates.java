@@ -245,8 +245,7 @@ public final class ClientCertificates implements BusListener, AutoCloseable {
     private void lookWhenCaughtUp() {
         Thread.ofVirtual().name("certificate-changed").start(() -> {
             if (!stored.catchUp()) {
-                log.info(
-                        "a certificate was changed; this replica cannot catch up now and takes it once the log brings it");
+                log.debug("this replica cannot catch up now; it takes a changed certificate once the log brings it");
             }
             lane.execute(this::lookAtStored);
         });

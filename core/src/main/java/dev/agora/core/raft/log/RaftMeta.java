@@ -18,8 +18,7 @@ import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.apache.ratis.server.storage.RaftStorage;
-import org.apache.ratis.server.storage.RaftStorageImpl;
-import org.jspecify.annotations.Nullable;
+import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -110,38 +109,44 @@ public final class RaftMeta {
     public static void mendMembers(RaftServer.Division division, long appliedIndex) {
         Path file = membersIn(division.getRaftStorage());
         RaftConfiguration members = division.getRaftConf();
-        if (members.getLogEntryIndex() >= 0
-                && members.getLogEntryIndex() <= appliedIndex
-                && division.getRaftStorage() instanceof RaftStorageImpl storage
-                && (isEmpty(file) || isOlder(storage.readRaftConfiguration(), members))) {
-            long term = division.getInfo().getCurrentTerm();
-            storage.writeRaftConfiguration(LogProtoUtils.toLogEntryProto(members, term, members.getLogEntryIndex()));
-            log.info("{} was empty or old, as a failed write leaves it; it is written anew", file);
+        long index = members.getLogEntryIndex();
+        try {
+            if (index >= 0 && index <= appliedIndex && isOlder(file, index)) {
+                long term = division.getInfo().getCurrentTerm();
+                DurableFiles.replace(
+                        file,
+                        LogProtoUtils.toLogEntryProto(members, term, index).toByteArray());
+                log.info("{} was empty or old, as a failed write leaves it; it is written anew", file);
+            }
+        } catch (IOException failed) {
+            log.debug("{} is looked at again with the next heartbeat", file, failed);
         }
     }
 
     /** Ratis only logs that it cannot read the members, and goes on with the founders. A node that began alone would elect itself. */
     static void requireMembersRead(RaftStorage storage, RaftConfiguration read) throws IOException {
         Path file = membersIn(storage);
-        if (read.getLogEntryIndex() < 0 && DurableFiles.exists(file) && namesMembers(file)) {
+        if (read.getLogEntryIndex() < 0 && storedIndex(file) >= 0) {
             throw new IOException(file + " cannot be read; look at the device");
         }
     }
 
-    private static boolean namesMembers(Path file) throws IOException {
-        LogEntryProto stored = LogEntryProto.parseFrom(Files.readAllBytes(file));
-        return stored.hasConfigurationEntry() && stored.getIndex() >= 0;
+    private static boolean isOlder(Path file, long index) throws IOException {
+        try {
+            return storedIndex(file) < index;
+        } catch (InvalidProtocolBufferException half) {
+            return true;
+        }
+    }
+
+    /** Index of the entry that named the members in the file; -1 when it names none. */
+    private static long storedIndex(Path file) throws IOException {
+        LogEntryProto stored =
+                LogEntryProto.parseFrom(DurableFiles.exists(file) ? Files.readAllBytes(file) : new byte[0]);
+        return stored.hasConfigurationEntry() ? stored.getIndex() : -1;
     }
 
     private static Path membersIn(RaftStorage storage) {
         return storage.getStorageDir().getCurrentDir().toPath().resolve(MEMBERS);
-    }
-
-    private static boolean isOlder(@Nullable RaftConfiguration stored, RaftConfiguration members) {
-        return (stored == null ? 0 : stored.getLogEntryIndex()) < members.getLogEntryIndex();
-    }
-
-    private static boolean isEmpty(Path file) {
-        return file.toFile().exists() && file.toFile().length() == 0;
     }
 }

@@ -196,7 +196,9 @@ public final class RatisGroup {
      */
     public void resignWithoutMajority(Duration silence) {
         RaftServer.Division division = log.division();
-        if (division == null || !division.getInfo().isLeader()) {
+        if (division == null
+                || !division.getInfo().isLeader()
+                || !division.getInfo().isAlive()) {
             return;
         }
         int reached = 1 + answeringVoters(division, silence).size();

@@ -10,7 +10,6 @@ import dev.agora.core.raft.log.ReplicatedLog;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Sources;
-import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.command.Applied;
 import dev.agora.core.store.command.Command;
@@ -345,7 +344,7 @@ public final class OperationWriter implements AutoCloseable {
             return store.read(reads -> reads.operation(id))
                     .<CommitOutcome<Applied>>map(CommitOutcome.Committed::new)
                     .orElseGet(() -> new CommitOutcome.Unknown<>("operation " + id + " was not confirmed in time"));
-        } catch (UnavailableException unreadable) {
+        } catch (RuntimeException unreadable) {
             return new CommitOutcome.Unknown<>(
                     "operation " + id + " was not confirmed, and cannot be looked up: " + unreadable.getMessage());
         }

@@ -60,7 +60,7 @@ final class SerialTasks {
             log.warn("{}: the connection is closed, there is no memory for what it sends: {}", name, full.getMessage());
             owner.cut();
         } catch (RuntimeException | Error fault) { // Else no later task would run, not even the one that cleans up.
-            log.error("{}: a task failed; the connection is closed", name, fault);
+            UncaughtFailures.report(name, fault);
             turnAway("Internal error: see this node's log", fault.getClass().getName());
         }
     }

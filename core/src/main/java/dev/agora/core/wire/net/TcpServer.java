@@ -256,7 +256,7 @@ public class TcpServer implements AutoCloseable {
     }
 
     private void refuse(ListenerConfig listener, SocketChannel channel, Peer peer) {
-        long times = refusals.next();
+        long times = isClosed.get() ? 0 : refusals.next();
         if (times > 0) {
             log.warn(
                     "{}: {} connections were refused, the last one of {}: {} are open, which are the most that this node or that address may have",

@@ -8,16 +8,14 @@ import dev.agora.core.runtime.Allowance;
 import dev.agora.core.runtime.NoRoomException;
 import dev.agora.core.runtime.Room;
 import dev.agora.core.runtime.UnavailableException;
+import dev.agora.core.runtime.UncaughtFailures;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.BiPredicate;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Carries out requests, one call after another (RFC 8620 §3.4). Safe for all threads; blocks. */
 public final class JmapProcessor {
-    private static final Logger log = LoggerFactory.getLogger(JmapProcessor.class);
 
     /** About a thousand conditions, each of which may be asked of each object. */
     private static final int LARGEST_FILTER = 128 * 1024;
@@ -74,8 +72,8 @@ public final class JmapProcessor {
             } catch (SearchNotReadyException later) {
                 context.fail(new MethodError("serverUnavailable", String.valueOf(later.getMessage())));
             } catch (RuntimeException fault) {
-                log.error(
-                        "{} of account {} failed", call.method(), context.user().account(), fault);
+                UncaughtFailures.report(
+                        call.method() + " of account " + context.user().account(), fault);
                 // RFC 8620 §3.6.2: serverFail would promise that nothing has changed.
                 context.fail(new MethodError(
                         writes(call) ? "serverPartialFail" : "serverFail",
