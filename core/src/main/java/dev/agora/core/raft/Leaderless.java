@@ -27,7 +27,7 @@ final class Leaderless {
                         !live.contains(voter) && !voter.equals(view.self().id()))
                 .toList();
         boolean isMajority = 2 * (voters.size() - missing.size()) > voters.size();
-        String group = "the voters " + list(voters);
+        String group = ("the voters " + list(voters)).strip(); // A closed replica names none.
         String absent = missing.isEmpty() ? "" : "; missing: " + list(missing);
         if (!isMajority) {
             return "no majority of " + group + " is in sight" + absent + present(missing, view);

@@ -52,7 +52,7 @@ final class Standings {
 
     private long highestEpoch;
 
-    private record Answer(Heard heard, boolean isDamaged, long askedNanos, long atNanos) {}
+    private record Answer(Heard heard, long askedNanos, long atNanos) {}
 
     Standings(Replica replica, LogApplier applier, LogMark mark, DataDirectory directory, Surroundings around) {
         this.replica = replica;
@@ -129,8 +129,10 @@ final class Standings {
                     node,
                     new Answer(
                             new Heard(
-                                    StandingRecords.read(answer.getStanding()), answer.getCommon(), answer.getForked()),
-                            answer.getDamaged(),
+                                    StandingRecords.read(answer.getStanding()),
+                                    answer.getCommon(),
+                                    answer.getForked(),
+                                    answer.getDamaged()),
                             askedNanos,
                             ticker.nanos()));
             if (answer.hasSeen() && !replica.isRunning()) {
@@ -178,7 +180,7 @@ final class Standings {
     List<Heard> soundSince(long nanos) {
         var _ = recent();
         return answers.values().stream()
-                .filter(answer -> !answer.isDamaged && answer.askedNanos - nanos >= 0)
+                .filter(answer -> !answer.heard.isDamaged() && answer.askedNanos - nanos >= 0)
                 .map(Answer::heard)
                 .toList();
     }

@@ -34,8 +34,9 @@ public final class Resolver {
      * @param standing what it says of its own replica
      * @param common index of the last entry that its replica and the asker's have applied alike
      * @param isForked whether the two have applied different entries under one index and term, which Raft does not notice
+     * @param isDamaged whether its store cannot be read
      */
-    public record Heard(Standing standing, long common, boolean isForked) {}
+    public record Heard(Standing standing, long common, boolean isForked, boolean isDamaged) {}
 
     /**
      * Decides for the node of {@code self}, which holds a replica.
@@ -161,6 +162,7 @@ public final class Resolver {
                 .filter(standing -> !standing.voters().isEmpty())
                 .toList());
         replicas.add(self);
+        replicas.removeAll(dispensable(same, replicas));
         Standing newest = Collections.max(replicas, Standing.BY_LOG);
         // Raft would take the log of a forked replica for this one's, so they must not elect a leader together.
         List<Standing> forked =
@@ -203,14 +205,39 @@ public final class Resolver {
                 : new Wait("holds the longest log and may not vote; choose it by 'agora cluster recover'");
     }
 
+    /** The replicas that are not waited for: damaged and read-only ones, which do not go on by themselves, where others have all that was acknowledged. See ADR 90. */
+    private static List<Standing> dispensable(List<Heard> same, List<Standing> replicas) {
+        List<Standing> unable = same.stream()
+                .filter(heard -> heard.standing().isReadOnly()
+                        || (heard.isDamaged() && !heard.standing().stage().votes()))
+                .map(Heard::standing)
+                .toList();
+        List<Standing> able = replicas.stream()
+                .filter(replica -> replica.mayVote() && !unable.contains(replica))
+                .toList();
+        return unable.stream().filter(replica -> isCovered(replica, able)).toList();
+    }
+
+    /** Whether another replica has the same log, or half of the voters are sound, as one of two is: each majority includes one of them. */
+    private static boolean isCovered(Standing replica, List<Standing> others) {
+        return others.stream()
+                        .anyMatch(other ->
+                                other.epoch() == replica.epoch() && other.last().equals(replica.last()))
+                || 2 * sound(replica.voters(), others, replica.epoch())
+                        == replica.voters().size();
+    }
+
     private static boolean isMajoritySound(List<Founder> voters, List<Standing> replicas, long epoch) {
-        long sound = voters.stream()
+        return 2 * sound(voters, replicas, epoch) > voters.size();
+    }
+
+    private static long sound(List<Founder> voters, List<Standing> replicas, long epoch) {
+        return voters.stream()
                 .filter(voter -> replicas.stream()
                         .anyMatch(replica -> replica.founder().equals(voter)
                                 && replica.epoch() == epoch
                                 && replica.stage().votes()))
                 .count();
-        return 2 * sound > voters.size();
     }
 
     private static NodeId node(Standing standing) {

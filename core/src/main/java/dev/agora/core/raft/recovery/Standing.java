@@ -94,6 +94,11 @@ public record Standing(
                 + contents.accounts() + " accounts, last changed " + contents.lastChange();
     }
 
+    /** Whether it has no vote, neither by its settings nor by its log. */
+    boolean isReadOnly() {
+        return !mayVote && !voters.contains(founder);
+    }
+
     boolean isOf(ClusterId other) {
         return cluster.filter(other::equals).isPresent();
     }

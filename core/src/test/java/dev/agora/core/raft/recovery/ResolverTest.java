@@ -254,16 +254,16 @@ class ResolverTest {
 
         assertThat(Resolver.decide(self, 169, List.of(), List.of(heard(leader, 100))))
                 .isEqualTo(new Use());
-        assertThat(Resolver.decide(self, 169, List.of(), List.of(new Heard(leader, 100, true))))
+        assertThat(Resolver.decide(self, 169, List.of(), List.of(new Heard(leader, 100, true, false))))
                 .isInstanceOf(SetAside.class);
     }
 
     @Test
     void formsNoMajorityWithAForkedReplica() {
         Standing self = standing(1, Stage.CLOSED, 169);
-        Heard forked = new Heard(standing(2, Stage.CLOSED, 200), 100, true);
+        Heard forked = new Heard(standing(2, Stage.CLOSED, 200), 100, true, false);
 
-        Heard third = new Heard(standing(3, Stage.CLOSED, 200), 100, true);
+        Heard third = new Heard(standing(3, Stage.CLOSED, 200), 100, true, false);
 
         assertThat(Resolver.decide(standing(1, Stage.CLOSED, 300), 300, List.of(), List.of(forked, third)))
                 .isInstanceOf(Wait.class);
@@ -273,6 +273,6 @@ class ResolverTest {
     }
 
     private static Heard heard(Standing standing, long common) {
-        return new Heard(standing, common, false);
+        return new Heard(standing, common, false, false);
     }
 }
