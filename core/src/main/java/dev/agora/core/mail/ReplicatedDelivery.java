@@ -123,6 +123,7 @@ public final class ReplicatedDelivery implements DeliveryService {
         if (refusal.isPresent()) {
             return all(recipients, new WriteResult.Refused<>(Reason.NO_SPACE, refusal.get()));
         }
+        // Only a replica that is up to date may refuse; after the first look, most mail need not wait for that.
         if (message.octets() > Body.MOST_INLINE_BYTES
                 && areFull(sender, recipients, message)
                 && writer.catchUp()

@@ -162,7 +162,7 @@ public final class Pushers implements ChangeListener, AutoCloseable {
             subscriptions = mail.read(change.account, view -> view.objects(ObjectKind.PUSH_SUBSCRIPTION))
                     .orElse(List.of());
         } catch (RuntimeException unreadable) {
-            log.debug("the subscriptions of account {} are read again", change.account, unreadable);
+            UncaughtFailures.report("push", unreadable);
             var _ = lane.after(
                     AFTER_FAILED_READ,
                     () -> change.types.forEach((type, position) -> changed(change.account, Set.of(type), position)));

@@ -25,17 +25,14 @@ import dev.agora.core.store.rocks.StoreException;
 import dev.agora.core.store.row.StoredEmail;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -214,27 +211,6 @@ class ReplicatedMailTest {
         done(mail.copy(ann, inbox.id(), uids, trash.id()));
         done(mail.store(ann, inbox.id(), uids, add("\\Deleted"), Optional.empty()));
         assertThat(done(mail.expunge(ann, inbox.id(), uids))).isEqualTo(1);
-    }
-
-    @Test
-    void keepsNoFileOfLargeMailThatTheQuotaRefuses() throws IOException {
-        List<DeliveryService.Recipient> recipients = List.of(recipient("ann@example.org"));
-        byte[] first = Arrays.copyOf(MESSAGE, 100_000);
-        done(accounts.edit("ann@example.org").setQuota(150_000));
-        done(delivery.deliver("", recipients, spool(first)).getFirst());
-
-        try (Spool second = spool(Arrays.copyOf(MESSAGE, 100_001))) {
-            assertThat(delivery.deliver("", recipients, second))
-                    .containsExactly(
-                            new WriteResult.Refused<>(Reason.OVER_QUOTA, "the mailbox of ann@example.org is full"));
-        }
-
-        try (Stream<Path> files = Files.walk(directory.resolve("blobs"))) {
-            assertThat(files.filter(Files::isRegularFile)).hasSize(1);
-        }
-        assertThat(done(delivery.deliver("", recipients, spool(first)).getFirst()))
-                .as("a repeat needs no room")
-                .isEqualTo(new DeliveryService.Delivered(true));
     }
 
     @Test

@@ -62,7 +62,7 @@ public record UnusedReplica(Path folder, ClusterId cluster, Optional<Path> log) 
         return found;
     }
 
-    /** @throws IOException when that cannot be read: the folder may hold mail that nobody else has */
+    /** Whether a folder holds a replica that is not imported. @throws IOException when that cannot be read: the folder may hold mail that nobody else has */
     private static boolean awaitsImport(Path folder) throws IOException {
         return !Files.isRegularFile(folder)
                 && DurableFiles.exists(folder.resolve(DataDirectory.IDENTITY))
