@@ -3,7 +3,7 @@
  *
  *     CALLS ERRNO PERCENT PATH        such as: write,sync 5 100 /data/store/
  *
- * CALLS are of open, read, write, sync, rename and unlink. They fail for files whose path contains PATH.
+ * CALLS are of open, read, write, sync, rename and unlink. They fail for files whose path contains PATH. With ERRNO 0 they succeed after half a second.
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
@@ -28,8 +28,9 @@ static int fails(const char *call, const char *name, int descriptor) {
     if (!name && readlink(link, target, sizeof target - 1) < 0) return 0;
     unsigned short chance;
     if (!strstr(name ? name : target, part) || getrandom(&chance, sizeof chance, 0) < 0 || chance % 100 >= percent) return 0;
+    if (error == 0) usleep(500000);
     errno = error;
-    return 1;
+    return error != 0;
 }
 
 #define WRAP(type, function, call, name, descriptor, parameters, arguments)   \

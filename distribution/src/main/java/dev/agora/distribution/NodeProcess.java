@@ -88,6 +88,11 @@ public final class NodeProcess {
         environment.put(name, value);
     }
 
+    /** Has its next starts load one more library before all others. */
+    public void preload(Path library) {
+        environment.merge("LD_PRELOAD", library.toString(), (first, next) -> first + ":" + next);
+    }
+
     /** Starts the process; its output is added to its log. */
     public void start() throws IOException {
         ProcessBuilder builder = Archive.agora(site.command(), arguments(), javaOptions);
@@ -124,7 +129,8 @@ public final class NodeProcess {
         ending.onExit().orTimeout(END_SECONDS, TimeUnit.SECONDS).join();
     }
 
-    boolean isRunning() {
+    /** Whether its process lives. */
+    public boolean isRunning() {
         Process running = process;
         return running != null && running.isAlive();
     }

@@ -1,7 +1,6 @@
 package dev.agora.distribution.faults;
 
 import dev.agora.distribution.NodeProcess;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -30,18 +29,16 @@ final class CopyRestored implements Fault {
         List<NodeProcess> followers = scene.others(leader);
         NodeProcess restored = followers.getFirst();
         NodeProcess asleep = followers.getLast();
-        Path copy = restored.data().resolveSibling("copy");
+
         restored.stop();
-        Disks.copy(restored.data().resolve("."), copy);
+        Disks.save(restored.data());
         restored.start();
         scene.awaitCaughtUp(restored);
         asleep.stop();
         scene.awaitMail(MAILS_AFTER_COPY);
         leader.kill();
         restored.kill();
-        Disks.wipe(restored.data());
-        Disks.copy(copy.resolve("."), restored.data());
-        Disks.wipe(copy);
+        Disks.restore(restored.data());
         restored.start();
         asleep.start();
         scene.pause(WITHOUT_LEADER);

@@ -2,6 +2,7 @@ package dev.agora.distribution.faults;
 
 import dev.agora.distribution.NodeProcess;
 import dev.agora.distribution.SmallDisks;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,18 +29,26 @@ final class DiskFull implements DiskFault {
     public void strike(Scene scene) throws Exception {
         List<NodeProcess> victims = strikesAll ? scene.nodes() : List.of(scene.leader());
         for (NodeProcess victim : victims) {
-            SmallDisks.fill(filler(victim));
+            fill(victim);
         }
         if (!strikesAll) {
             scene.mark();
         }
         scene.pause(FULL);
         for (NodeProcess victim : victims) {
-            Files.delete(filler(victim));
+            free(victim);
         }
         if (strikesAll) {
             scene.mark();
         }
+    }
+
+    static void fill(NodeProcess node) throws IOException {
+        SmallDisks.fill(filler(node));
+    }
+
+    static void free(NodeProcess node) throws IOException {
+        Files.delete(filler(node));
     }
 
     private static Path filler(NodeProcess node) {

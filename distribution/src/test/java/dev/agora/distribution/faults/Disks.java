@@ -24,6 +24,23 @@ final class Disks {
         Tool.run("cp", "-a", "--reflink=never", from.toString(), to.toString());
     }
 
+    /** Keeps a copy beside a directory, for {@link #restore}. */
+    static void save(Path directory) throws IOException {
+        copy(directory.resolve("."), saved(directory));
+    }
+
+    /** Replaces what a directory holds by its saved copy, which is used up. */
+    static void restore(Path directory) throws IOException {
+        wipe(directory);
+        copy(saved(directory).resolve("."), directory);
+        wipe(saved(directory));
+        Tool.run("sync", "--file-system", directory.toString());
+    }
+
+    private static Path saved(Path directory) {
+        return Path.of(directory + ".copy");
+    }
+
     /** The files below the directory whose relative path fits and that are not empty. */
     static List<Path> find(Path directory, Pattern files) throws IOException {
         try (Stream<Path> all = Files.walk(directory)) {

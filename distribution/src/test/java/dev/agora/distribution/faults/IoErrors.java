@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.Random;
 import java.util.regex.Pattern;
 
 /**
@@ -18,6 +19,9 @@ import java.util.regex.Pattern;
  * @param isIntermittent whether only some calls fail. Then nodes open their log and store while the errors last.
  */
 record IoErrors(boolean isIntermittent) implements Fault {
+    /** No call fails, but each sync takes half a second. */
+    static final String SLOW = "sync 0 100";
+
     private static final List<String> CALLS =
             List.of("write", "sync", "open", "read,sync", "write,rename,unlink", "open,read,write,sync,rename,unlink");
     private static final Duration FAILING = Duration.ofSeconds(15);
@@ -36,6 +40,11 @@ record IoErrors(boolean isIntermittent) implements Fault {
 
     @Override
     public void prepare(List<NodeProcess> nodes) throws IOException {
+        preload(nodes);
+    }
+
+    /** Puts the library under the next starts of these nodes. */
+    static void preload(List<NodeProcess> nodes) throws IOException {
         String library = order(nodes.getFirst()).resolveSibling("io-errors.so").toString();
         try (InputStream source = Objects.requireNonNull(IoErrors.class.getResourceAsStream("/io-errors.c"))) {
             Tool.feed(
@@ -49,25 +58,38 @@ record IoErrors(boolean isIntermittent) implements Fault {
                     "-");
         }
         for (NodeProcess node : nodes) {
-            node.environment("LD_PRELOAD", library);
+            node.preload(Path.of(library));
             node.environment("IO_ERRORS", order(node).toString());
         }
     }
 
     @Override
     public void strike(Scene scene) throws IOException {
-        String calls =
-                isIntermittent ? CALLS.getLast() : CALLS.get(scene.random().nextInt(CALLS.size()));
-        int percent = isIntermittent ? scene.random().nextInt(1, 6) : 100;
-        scene.tell(percent + " % of " + calls);
+        String errors = choose(scene.random(), isIntermittent);
+        scene.tell("calls, error and percent: " + errors);
         for (NodeProcess node : scene.nodes()) {
-            Files.writeString(order(node), calls + " " + EIO + " " + percent + " " + node.data() + "/");
+            begin(node, errors);
         }
         scene.pause(FAILING);
         for (NodeProcess node : scene.nodes()) {
-            Files.delete(order(node));
+            end(node);
         }
         scene.mark();
+    }
+
+    /** Which calls fail, how and how often, as {@code io-errors.c} reads it. */
+    static String choose(Random random, boolean isIntermittent) {
+        return isIntermittent
+                ? CALLS.getLast() + " " + EIO + " " + random.nextInt(1, 6)
+                : CALLS.get(random.nextInt(CALLS.size())) + " " + EIO + " 100";
+    }
+
+    static void begin(NodeProcess node, String errors) throws IOException {
+        Files.writeString(order(node), errors + " " + node.data() + "/");
+    }
+
+    static void end(NodeProcess node) throws IOException {
+        Files.delete(order(node));
     }
 
     @Override

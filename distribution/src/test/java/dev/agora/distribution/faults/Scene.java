@@ -176,6 +176,6 @@ final class Scene {
     /** The setting by which each node names the next one as its seed. */
     static List<String> seedInRing(Network network, int node, int nodes) {
         Site next = network.site(node % nodes + 1);
-        return new ArrayList<>(List.of("--seed-nodes=" + next.seed()));
+        return new ArrayList<>(nodes == 1 ? List.of() : List.of("--seed-nodes=" + next.seed()));
     }
 }
