@@ -31,10 +31,15 @@ final class Disks {
 
     /** Replaces what a directory holds by its saved copy, which is used up. */
     static void restore(Path directory) throws IOException {
+        restoreWithoutSync(directory);
+        Tool.run("sync", "--file-system", directory.toString());
+    }
+
+    /** The same as {@code cp} leaves it: a power failure in the next half minute empties the files. */
+    static void restoreWithoutSync(Path directory) throws IOException {
         wipe(directory);
         copy(saved(directory).resolve("."), directory);
         wipe(saved(directory));
-        Tool.run("sync", "--file-system", directory.toString());
     }
 
     private static Path saved(Path directory) {

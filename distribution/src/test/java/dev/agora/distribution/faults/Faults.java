@@ -33,6 +33,7 @@ final class Faults {
             new SlowJoiner(),
             new CopyRestored(),
             new DisksMoved(),
+            new DisksMovedPowerCut(),
             new MembersReplaced(),
             new ReplicaChanged(),
             new GroupChanged(),

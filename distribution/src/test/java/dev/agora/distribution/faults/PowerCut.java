@@ -1,6 +1,7 @@
 package dev.agora.distribution.faults;
 
 import dev.agora.distribution.NodeProcess;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
@@ -23,6 +24,18 @@ final class PowerCut implements DiskFault {
     public void strike(Scene scene) throws Exception {
         scene.pauseUpTo(Duration.ofSeconds(8));
         List<NodeProcess> victims = strikesAll ? scene.nodes() : List.of(scene.anyNode());
+        restart(scene, victims);
+        scene.awaitMail(1);
+        for (NodeProcess node : victims) {
+            scene.awaitCaughtUp(node);
+            if (Files.exists(node.data().resolve("aside"))) {
+                scene.blame("node " + node.id() + " has set its data aside");
+            }
+        }
+    }
+
+    /** Takes the power from these machines at once, and starts them again. */
+    static void restart(Scene scene, List<NodeProcess> victims) throws IOException {
         for (NodeProcess node : victims) {
             node.signal("KILL");
         }
@@ -34,13 +47,6 @@ final class PowerCut implements DiskFault {
         scene.mark();
         for (NodeProcess node : victims) {
             node.start();
-        }
-        scene.awaitMail(1);
-        for (NodeProcess node : victims) {
-            scene.awaitCaughtUp(node);
-            if (Files.exists(node.data().resolve("aside"))) {
-                scene.blame("node " + node.id() + " has set its data aside");
-            }
         }
     }
 

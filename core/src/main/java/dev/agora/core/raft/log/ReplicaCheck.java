@@ -7,6 +7,7 @@ import dev.agora.core.raft.directory.Identity;
 import dev.agora.core.raft.directory.LogMark;
 import dev.agora.core.raft.formation.Founder;
 import dev.agora.core.raft.formation.Founding;
+import dev.agora.core.runtime.PosixProcess;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -41,6 +42,8 @@ public record ReplicaCheck(LogInspection.Finding log, Optional<String> doubt) {
                 .or(() -> lacksVoters ? Optional.of("its log has lost the names of the voters") : Optional.empty());
         if (doubt.isPresent()) {
             LOG.warn("the replica in {} may lack entries that it acknowledged: {}", directory.path(), doubt.get());
+            // A fresh copy may be in memory only, and the cluster may go on from it.
+            PosixProcess.syncFileSystem(directory.path());
         } else {
             LogMark.open(directory.path(), identity.data()).begins(boot);
             LogRepair.run(directory.group(replica.get()), finding);
