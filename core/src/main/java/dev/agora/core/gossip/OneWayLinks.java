@@ -3,6 +3,7 @@ package dev.agora.core.gossip;
 import dev.agora.core.model.NodeId;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -38,13 +39,17 @@ final class OneWayLinks {
         lastHeard.put(member, nowNanos);
     }
 
-    boolean isOneWay(NodeId member, long nowNanos) {
-        Long since = deafSince.get(member);
-        return since != null && wasHeard(member, since, nowNanos);
+    boolean answersNoProbe(NodeId member) {
+        return deafSince.containsKey(member);
     }
 
-    boolean stillSends(NodeId member, long askedNanos, long nowNanos) {
-        return wasHeard(member, askedNanos + UNDER_WAY.toNanos(), nowNanos);
+    /** Whether a member was heard since it missed a probe, or since the call that it has not answered. */
+    boolean stillSends(NodeId member, Optional<Long> askedNanos, long nowNanos) {
+        Long deaf = deafSince.get(member);
+        return (deaf != null && wasHeard(member, deaf, nowNanos))
+                || askedNanos
+                        .filter(asked -> wasHeard(member, asked + UNDER_WAY.toNanos(), nowNanos))
+                        .isPresent();
     }
 
     private boolean wasHeard(NodeId member, long sinceNanos, long nowNanos) {

@@ -138,13 +138,13 @@ public final class UdpGossip implements AutoCloseable {
         return pauses.trouble();
     }
 
-    /** Whether a member that answers no probe goes on sending to this node. */
-    public boolean isOneWay(NodeId member) {
-        return links.isOneWay(member, ticker.nanos());
+    /** Whether a member has missed a probe, and not answered since. */
+    public boolean missesProbes(NodeId member) {
+        return links.answersNoProbe(member);
     }
 
-    /** Whether a member goes on sending to this node since it was called, at that time of the ticker. */
-    public boolean stillSends(NodeId member, long askedNanos) {
+    /** Whether a member goes on sending to this node since it missed a probe, or a call at that time of the ticker. */
+    public boolean stillSends(NodeId member, Optional<Long> askedNanos) {
         return links.stillSends(member, askedNanos, ticker.nanos());
     }
 

@@ -119,13 +119,13 @@ public final class GossipMembership implements Membership, AutoCloseable {
     }
 
     /** {@link UdpGossip#stillSends}. */
-    public boolean stillSends(NodeId member, long askedNanos) {
+    public boolean stillSends(NodeId member, Optional<Long> askedNanos) {
         return gossip.stillSends(member, askedNanos);
     }
 
-    /** {@link UdpGossip#isOneWay}. */
-    public boolean isOneWay(NodeId member) {
-        return gossip.isOneWay(member);
+    /** {@link UdpGossip#missesProbes}. */
+    public boolean missesProbes(NodeId member) {
+        return gossip.missesProbes(member);
     }
 
     /** What became of received datagrams. */

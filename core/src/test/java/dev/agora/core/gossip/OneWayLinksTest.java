@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.model.NodeId;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +22,7 @@ class OneWayLinksTest {
         links.heard(PEER, 1);
         links.unanswered(Set.of(PEER), 2);
 
-        assertThat(links.isOneWay(PEER, 2)).isFalse();
+        assertThat(links.stillSends(PEER, Optional.empty(), 2)).isFalse();
     }
 
     @Test
@@ -30,8 +31,8 @@ class OneWayLinksTest {
         links.heard(PEER, 0);
         links.unanswered(Set.of(PEER), 1);
 
-        assertThat(links.isOneWay(PEER, 59)).isTrue();
-        assertThat(links.isOneWay(PEER, 60)).isFalse();
+        assertThat(links.stillSends(PEER, Optional.empty(), 59)).isTrue();
+        assertThat(links.stillSends(PEER, Optional.empty(), 60)).isFalse();
     }
 
     @Test
@@ -39,9 +40,19 @@ class OneWayLinksTest {
         long later = Duration.ofMillis(500).toNanos();
 
         links.heard(PEER, 1);
-        assertThat(links.stillSends(PEER, 0, 2)).isFalse();
+        assertThat(links.stillSends(PEER, Optional.of(0L), 2)).isFalse();
 
         links.heard(PEER, later);
-        assertThat(links.stillSends(PEER, 0, later)).isTrue();
+        assertThat(links.stillSends(PEER, Optional.of(0L), later)).isTrue();
+    }
+
+    @Test
+    void needsNoFurtherDatagramWhenAProbeIsMissedAfterTheCall() {
+        long later = Duration.ofMillis(500).toNanos();
+        links.heard(PEER, later);
+        links.unanswered(Set.of(PEER), later + 1);
+
+        assertThat(links.stillSends(PEER, Optional.of(0L), later + 1)).isTrue();
+        assertThat(links.answersNoProbe(PEER)).isTrue();
     }
 }

@@ -20,7 +20,7 @@ record Diagnosis(String words, boolean showsAtStart) {
             case "task-holder-frozen" -> atOnce("frozen");
             case "slow-follower", "slow-leader" -> atOnce("^processor:");
             case "flapping-cut" -> atOnce("network to it is cut");
-            case "large-packets-lost-follower" -> atOnce("packets to it are lost");
+            case "large-packets-lost-follower", "large-packets-lost-leader" -> atOnce("packets to it are lost");
             case "node-cut", "node-cut-long", "halves-cut" -> atOnce("network to it is cut", "may be cut off itself");
             case "one-way-cut" -> atOnce("packets to it are lost", "its own datagrams arrive");
             case "disk-full" -> atOnce("^space:");

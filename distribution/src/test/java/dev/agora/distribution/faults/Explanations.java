@@ -13,8 +13,9 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
-/** Asks each node again and again what {@code agora cluster explain} asks, and notes when each {@link Diagnosis} is made first. Each node has a thread. */
+/** Asks each node again and again what {@code agora cluster explain} asks, and notes when each {@link Diagnosis} is made first. Each question has a thread, since its answer may take a second. */
 final class Explanations implements AutoCloseable {
     static final String HEAD = """
             | fault | named in runs | counted from | p50 / longest s | in these words | on |
@@ -44,24 +45,29 @@ final class Explanations implements AutoCloseable {
     }
 
     private void watch(NodeProcess node) {
-        long absentNanos = Ticker.system().nanos();
+        AtomicLong absentNanos = new AtomicLong(Ticker.system().nanos());
         try {
             while (!closed.await(PAUSE.toMillis(), TimeUnit.MILLISECONDS)) {
-                JsonNode status = status(node);
-                long now = Ticker.system().nanos();
-                absentNanos = status.isEmpty() ? now : absentNanos;
-                for (JsonNode trouble : status.path("troubles")) {
-                    String words =
-                            trouble.path("reason").asText().replace(node.data().getParent() + "/", "");
-                    Said said = new Said(words, now, absentNanos);
-                    boolean isOwn = trouble.path("node").equals(status.path("node"));
-                    expected.stream()
-                            .filter(diagnosis -> diagnosis.fits(trouble) && (isOwn || !diagnosis.showsAtStart()))
-                            .forEach(diagnosis -> first.putIfAbsent(diagnosis, said));
-                }
+                Thread.startVirtualThread(() -> ask(node, absentNanos));
             }
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
+        }
+    }
+
+    private void ask(NodeProcess node, AtomicLong absentNanos) {
+        long asked = Ticker.system().nanos();
+        JsonNode status = status(node);
+        if (status.isEmpty()) {
+            absentNanos.accumulateAndGet(asked, Math::max);
+        }
+        for (JsonNode trouble : status.path("troubles")) {
+            String words = trouble.path("reason").asText().replace(node.data().getParent() + "/", "");
+            Said said = new Said(words, Ticker.system().nanos(), absentNanos.get());
+            boolean isOwn = trouble.path("node").equals(status.path("node"));
+            expected.stream()
+                    .filter(diagnosis -> diagnosis.fits(trouble) && (isOwn || !diagnosis.showsAtStart()))
+                    .forEach(diagnosis -> first.putIfAbsent(diagnosis, said));
         }
     }
 

@@ -36,6 +36,9 @@ public final class LastAnswers {
     private static final Duration STALE = Duration.ofSeconds(5);
     private static final Duration BRIEFLY = Duration.ofMillis(250);
 
+    /** More than an Ethernet frame holds, so that a link which loses only large packets shows while no mail comes. */
+    private static final int QUESTION_BYTES = 2000;
+
     private final String method;
     private final Supplier<ObjectNode> own;
     private final NodeRpc rpc;
@@ -134,7 +137,7 @@ public final class LastAnswers {
     }
 
     private CompletableFuture<Void> ask(NodeId node) {
-        return rpc.call(node, method, new byte[0], LIMIT)
+        return rpc.call(node, method, new byte[QUESTION_BYTES], LIMIT)
                 .thenAccept(answer -> take(node, answer))
                 .exceptionally(silent -> {
                     log.debug("node {} does not answer {}: {}", node, method, silent.toString());

@@ -67,7 +67,7 @@ record Absence(Member member, Sign sign, Optional<String> evidence, boolean mayB
                 "it runs and sends datagrams, but answers no call: packets to it are lost, or it is overloaded"
                         + (mayBeCutOff
                                 ? CUT_OFF
-                                : "; look at the firewalls and routes to "
+                                : "; look at the firewalls, routes and MTU on the way to "
                                         + member.metadata().rpc() + ", and at its load");
             case ONE_WAY ->
                 "it does not answer although its own datagrams arrive, so packets to it are lost"

@@ -125,14 +125,12 @@ public record NodeStatus(
         Optional<Happenings.Happening> last = happenings
                 .state(member.id())
                 .filter(state -> state.move().isPresent() && member.state() != MemberState.ALIVE);
-        Long asked = silent.get(member.id());
+
         Absence.Sign sign = Absence.Sign.NONE;
         if (last.filter(Happenings.Happening::isCrash).isPresent()) {
             sign = Absence.Sign.CRASH;
-        } else if (membership.isOneWay(member.id())) {
-            sign = Absence.Sign.ONE_WAY;
-        } else if (asked != null && membership.stillSends(member.id(), asked)) {
-            sign = Absence.Sign.RUNS;
+        } else if (membership.stillSends(member.id(), Optional.ofNullable(silent.get(member.id())))) {
+            sign = membership.missesProbes(member.id()) ? Absence.Sign.ONE_WAY : Absence.Sign.RUNS;
         }
         return new Absence(member, sign, last.flatMap(Happenings.Happening::reason), mayBeCutOff, hasLeader);
     }
