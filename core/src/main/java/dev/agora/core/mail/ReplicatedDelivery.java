@@ -123,11 +123,7 @@ public final class ReplicatedDelivery implements DeliveryService {
         if (refusal.isPresent()) {
             return all(recipients, new WriteResult.Refused<>(Reason.NO_SPACE, refusal.get()));
         }
-        // Only a replica that is up to date may refuse; after the first look, most mail need not wait for that.
-        if (message.octets() > Body.MOST_INLINE_BYTES
-                && areFull(sender, recipients, message)
-                && writer.catchUp()
-                && areFull(sender, recipients, message)) {
+        if (areFull(sender, recipients, message)) {
             return recipients.stream().map(ReplicatedDelivery::full).toList();
         }
         return switch (bodies.keep(message)) {
@@ -145,13 +141,16 @@ public final class ReplicatedDelivery implements DeliveryService {
         };
     }
 
-    /** Whether the log would refuse all recipients. A large message is on each voter's disk by then, and stays there for as long as the MTA tries again. */
+    /** Whether the log would refuse all recipients. It acknowledges a repeat whatever the quota. */
     private boolean areFull(String sender, List<Recipient> recipients, Spool message) {
-        return store.read(reads -> recipients.stream()
-                .allMatch(recipient -> reads.account(recipient.account())
-                                .filter(account -> account.storage().refuses(message.octets()))
-                                .isPresent()
-                        && !reads.isRemembered(DeliveryFingerprint.of(sender, recipient.address(), message.digest()))));
+        return new EarlyRefusal(store, writer)
+                .holds(
+                        message.octets(),
+                        reads -> recipients.stream()
+                                .allMatch(recipient ->
+                                        EarlyRefusal.isOverQuota(reads, recipient.account(), message.octets())
+                                                && !reads.isRemembered(DeliveryFingerprint.of(
+                                                        sender, recipient.address(), message.digest()))));
     }
 
     private static WriteResult<Delivered> full(Recipient recipient) {

@@ -379,6 +379,12 @@ public final class ReplicatedMail implements MailService {
         if (refusal.isPresent()) {
             return new WriteResult.Refused<>(Reason.NO_SPACE, refusal.get());
         }
+        long octets =
+                messages.stream().mapToLong(mail -> mail.message().octets()).sum();
+        if (replaced.isEmpty() && new EarlyRefusal(store, writer).isOverQuota(account, octets)) {
+            return new WriteResult.Refused<>(
+                    Reason.OVER_QUOTA, octets + " octets more would exceed the account's quota");
+        }
         List<Command.Append.Arrival> arrivals = new ArrayList<>();
         for (NewMail message : messages) {
             switch (bodies.take(message.message())) {

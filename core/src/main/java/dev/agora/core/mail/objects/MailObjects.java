@@ -1,6 +1,7 @@
 package dev.agora.core.mail.objects;
 
 import dev.agora.core.mail.Bodies;
+import dev.agora.core.mail.EarlyRefusal;
 import dev.agora.core.mail.MessageRead;
 import dev.agora.core.mail.MessageRow;
 import dev.agora.core.mail.ReadAhead;
@@ -112,20 +113,18 @@ public final class MailObjects {
 
     /** Keeps bytes that a client gave, for an hour unless later uploads need their room, and as long as a message names them. The spool stays the caller's. */
     public WriteResult<BlobId> upload(AccountId account, Spool content) {
-        // The log decides, but a large upload that it refuses has reached the disks of the voters by then.
-        if (store.read(reads -> reads.account(account))
-                .filter(found -> found.storage().refuses(content.octets()))
-                .isPresent()) {
-            return new WriteResult.Refused<>(Reason.OVER_QUOTA, "the upload would exceed the account's quota");
-        }
-        return whereIsRoom(() -> switch (bodies.keep(content)) {
+        return whereIsRoom(account, content, () -> switch (bodies.keep(content)) {
             case Bodies.Kept.Failed(String text) -> new WriteResult.Unavailable<>(text);
             case Bodies.Kept.As(var body, var _) ->
                 Writes.answer(writer.write(new Command.Upload(account, body)), _ -> body.blob());
         });
     }
 
-    private <T> WriteResult<T> whereIsRoom(Supplier<WriteResult<T>> write) {
+    private <T> WriteResult<T> whereIsRoom(AccountId account, Spool content, Supplier<WriteResult<T>> write) {
+        if (new EarlyRefusal(store, writer).isOverQuota(account, content.octets())) {
+            return new WriteResult.Refused<>(
+                    Reason.OVER_QUOTA, content.octets() + " octets more would exceed the account's quota");
+        }
         return noSpace.get()
                 .<WriteResult<T>>map(reason -> new WriteResult.Refused<>(Reason.NO_SPACE, reason))
                 .orElseGet(write);
@@ -133,7 +132,7 @@ public final class MailObjects {
 
     /** Stores a new message. The spool stays the caller's. */
     public WriteResult<EmailObject> create(AccountId account, Spool message, Placing placing) {
-        return whereIsRoom(() -> switch (bodies.take(message)) {
+        return whereIsRoom(account, message, () -> switch (bodies.take(message)) {
             case Bodies.Taken.Failed(String text) -> new WriteResult.Unavailable<>(text);
             case Bodies.Taken.As(NewMessage taken) -> append(account, taken, placing);
         });

@@ -1,0 +1,33 @@
+package dev.agora.core.mail;
+
+import dev.agora.core.model.AccountId;
+import dev.agora.core.store.MailReads;
+import dev.agora.core.store.Store;
+import dev.agora.core.store.command.Body;
+import dev.agora.core.store.write.OperationWriter;
+import java.util.function.Predicate;
+
+/**
+ * Refuses large content for a full account before it is copied. The log would refuse it too, but it would then lie on each voter's disk until the next sweep.
+ * Called on a client's thread; may block.
+ */
+public record EarlyRefusal(Store store, OperationWriter writer) {
+    /** Whether so many octets more are refused for the account's quota. If not, the log decides. */
+    public boolean isOverQuota(AccountId account, long octets) {
+        return holds(octets, reads -> isOverQuota(reads, account, octets));
+    }
+
+    static boolean isOverQuota(MailReads reads, AccountId account, long octets) {
+        return reads.account(account)
+                .filter(found -> found.storage().refuses(octets))
+                .isPresent();
+    }
+
+    /** Only a replica that is up to date may refuse. The first look spares most mail the wait for that. */
+    boolean holds(long octets, Predicate<MailReads> reason) {
+        return octets > Body.MOST_INLINE_BYTES
+                && store.read(reason::test)
+                && writer.catchUp()
+                && store.read(reason::test);
+    }
+}
