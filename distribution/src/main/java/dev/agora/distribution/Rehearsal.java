@@ -29,7 +29,7 @@ public final class Rehearsal {
 
     private Rehearsal() {}
 
-    /** Takes a folder for the nodes, and the options of the JVM that records. */
+    /** Takes a folder for the nodes, and the options of the JVMs that record a node and a command. */
     public static void main(String[] arguments) throws IOException, InterruptedException, AdminException {
         Path folder = Path.of(arguments[0]);
         List<Site> sites = Site.loopback(2);
@@ -57,9 +57,16 @@ public final class Rehearsal {
                 recorded.ask(
                         "x:BlockedAddress/block",
                         JsonNodeFactory.instance.objectNode().put("address", "192.0.2.1"));
+                Tool.run(
+                        "env",
+                        "AGORA_JAVA_OPTIONS=" + arguments[2],
+                        Archive.home().resolve("bin/agora").toString(),
+                        "cluster",
+                        "status",
+                        "--data.path=" + recorded.data());
             } catch (IOException | AdminException refused) {
                 // A busy machine may answer "try again"; the record of the start is worth having all the same.
-                System.err.println("warm-start: only a part of the work with mail is recorded: " + refused);
+                System.err.println("warm-start: only a part of the work is recorded: " + refused);
             }
             ProcessHandle process = ProcessHandle.of(recorded.pid()).orElseThrow();
             process.destroy();

@@ -31,9 +31,11 @@ class DebianPackageIT {
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(SETTINGS)))
                     .isEqualTo("rw-r-----");
             assertThat(Tool.run("man", "--where", "agora")).contains("agora.1");
-            assertThat(Files.getPosixFilePermissions(Archive.home().resolve("lib/agora.aot")))
-                    .as("root runs warm-start, and another user the node")
-                    .contains(PosixFilePermission.OTHERS_READ);
+            for (String cache : List.of("lib/agora.aot", "lib/commands.aot")) {
+                assertThat(Files.getPosixFilePermissions(Archive.home().resolve(cache)))
+                        .as("root runs warm-start, and another user the node")
+                        .contains(PosixFilePermission.OTHERS_READ);
+            }
 
             Process node = start(Site.loopback(1).getFirst());
             try {

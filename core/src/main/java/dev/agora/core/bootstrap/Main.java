@@ -52,7 +52,7 @@ public final class Main {
             return new Serving(environment, starter)
                     .run(args.length > 0 && args[0].equals("serve") ? settings.subList(1, settings.size()) : settings);
         }
-        CommandLine commandLine = new CommandLine(new AgoraCommand(environment));
+        CommandLine commandLine = new AgoraCommand(environment).parser(args[0]);
         for (Object command : more) {
             commandLine.addSubcommand(command);
         }

@@ -5,6 +5,9 @@ import dev.agora.core.bootstrap.terminal.Environment;
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.bootstrap.terminal.OutputClosedException;
 import dev.agora.core.model.Release;
+import java.util.List;
+import java.util.Set;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ScopeType;
@@ -17,8 +20,9 @@ import picocli.CommandLine.ScopeType;
         version = "agora " + Release.VERSION,
         synopsisSubcommandLabel = "[COMMAND]",
         description = "A clustered mail core. Without a command it serves, and each setting is an option:%n"
-                + "  agora --cluster.key=env:KEY --cluster.seed-nodes=10.0.0.2 --cluster.advertise-addr=10.0.0.1",
-        subcommands = {
+                + "  agora --cluster.key=env:KEY --cluster.seed-nodes=10.0.0.2 --cluster.advertise-addr=10.0.0.1")
+public record AgoraCommand(Environment environment) implements Runnable {
+    private static final List<Class<?>> COMMANDS = List.of(
             ServeCommand.class,
             AccountCommand.class,
             AddressCommand.class,
@@ -35,9 +39,24 @@ import picocli.CommandLine.ScopeType;
             WaitCommand.class,
             CompletionCommand.class,
             ManCommand.class,
-            ApiCommand.class
-        })
-public record AgoraCommand(Environment environment) implements Runnable {
+            ApiCommand.class);
+
+    /** The commands that tell of all others. */
+    private static final Set<Class<?>> SURVEYS = Set.of(CompletionCommand.class, ManCommand.class);
+
+    /** The parser for a line that begins with this word. Where that names a command, it knows only that one: picocli takes long to read them all. */
+    public CommandLine parser(String firstWord) {
+        List<Class<?>> named = COMMANDS.stream()
+                .filter(command -> !SURVEYS.contains(command))
+                .filter(command -> command.getAnnotation(Command.class).name().equals(firstWord))
+                .toList();
+        CommandLine parser = new CommandLine(this);
+        for (Class<?> command : named.isEmpty() ? COMMANDS : named) {
+            parser.addSubcommand(command);
+        }
+        return parser;
+    }
+
     static AgoraCommand of(CommandSpec below) {
         return (AgoraCommand) below.root().userObject();
     }
