@@ -29,7 +29,7 @@ import org.slf4j.LoggerFactory;
 public final class DiskGuard implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(DiskGuard.class);
     private static final int LOOKS_PER_SECOND = 4;
-    /** A node that has just started has better things to write. */
+    /** A node that has just started has better things to write, and so has a disk that has just failed. */
     private static final Duration BALLAST_DELAY = Duration.ofSeconds(20);
 
     private static final Duration HAND_OVER_PAUSE = Duration.ofSeconds(5);
@@ -37,7 +37,7 @@ public final class DiskGuard implements AutoCloseable {
     private final Parts parts;
     private final OptionalLong minFree;
     private final Ticker ticker;
-    private final long started;
+
     private final Lane lane = new Lane("disk");
     private final AtomicBoolean isHandingOver = new AtomicBoolean();
     /** The members at the last look; null before the first. */
@@ -47,6 +47,7 @@ public final class DiskGuard implements AutoCloseable {
     private boolean isShort;
     private boolean isUnreadable;
     private long handedOverAt;
+    private long ballastPutOffAt;
     private volatile Optional<String> refusal = Optional.empty();
 
     /** The dependencies of the guard. */
@@ -56,8 +57,8 @@ public final class DiskGuard implements AutoCloseable {
         this.parts = parts;
         this.minFree = minFree;
         this.ticker = ticker;
-        this.started = ticker.nanos();
-        this.handedOverAt = started;
+        this.handedOverAt = ticker.nanos();
+        this.ballastPutOffAt = handedOverAt;
     }
 
     /** Begins to watch, with {@code data.min-free}. */
@@ -113,15 +114,15 @@ public final class DiskGuard implements AutoCloseable {
             isShort = nowShort;
             changed(space, reserve);
         }
-        if (!isHeld && !isShort && reserve.hasRoomForBallast(space.freeBytes()) && age().compareTo(BALLAST_DELAY) > 0) {
+        if (!isHeld && !isShort && reserve.hasRoomForBallast(space.freeBytes()) && isBallastDue()) {
             makeBallast(reserve.ballastBytes());
         }
         judge(space, reserve);
         spareLooks = isShort || refusal.isPresent() ? 0 : reserve.spareLooks(space.freeBytes(), LOOKS_PER_SECOND);
     }
 
-    private Duration age() {
-        return Duration.ofNanos(ticker.nanos() - started);
+    private boolean isBallastDue() {
+        return ticker.nanos() - ballastPutOffAt > BALLAST_DELAY.toNanos();
     }
 
     private void changed(DiskSpace space, Reserve reserve) {
@@ -153,6 +154,7 @@ public final class DiskGuard implements AutoCloseable {
             parts.ballast.make(bytes);
             log.info("{} are held as ballast, to be given up when the disk runs full", DiskSpace.words(bytes));
         } catch (IOException failed) {
+            ballastPutOffAt = ticker.nanos();
             log.warn("the ballast cannot be made, it is tried again: {}", failed.toString());
         }
     }
