@@ -1,5 +1,9 @@
 package dev.agora.distribution.faults;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.agora.core.admin.AdminClient;
+import dev.agora.core.admin.AdminException;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.distribution.Imap;
 import dev.agora.distribution.NodeProcess;
@@ -45,7 +49,7 @@ record Mixed(String name, int nodes, List<String> nonVoters) implements DiskFaul
                 watchers.judge(scene.nodes());
                 Patience.await(
                         "the coordinator can be switched", () -> NemesisHarm.switches(scene.leader(), "Default"));
-                Patience.await("the replicas are alike", () -> areAlike(scene.leader()));
+                Patience.await("the replicas are alike", () -> areAlike(scene));
                 Patience.await(
                         "each node finds all mail", () -> scene.nodes().stream().allMatch(Mixed::findsAll));
             } finally {
@@ -73,13 +77,16 @@ record Mixed(String name, int nodes, List<String> nonVoters) implements DiskFaul
         }
     }
 
-    /** A replica may still be damaged: the comparison lets it find that out. */
-    private static boolean areAlike(NodeProcess node) {
+    /** A replica may still be damaged: the comparison lets it find that out. Tables that can be read must never differ. */
+    private static boolean areAlike(Scene scene) {
         try {
-            node.run("cluster", "verify");
-            return true;
-        } catch (IOException differ) {
-            System.out.println("faults: " + differ.getMessage());
+            JsonNode verdict = new AdminClient(scene.leader().data(), READ_LIMIT)
+                    .stream("x:Cluster/verify", JsonNodeFactory.instance.objectNode(), _ -> {});
+            if (!verdict.findValues("differingTables").stream().allMatch(JsonNode::isEmpty)) {
+                scene.blame("the replicas differ: " + verdict);
+            }
+            return verdict.path("state").asText().equals("same");
+        } catch (AdminException notNow) {
             return false;
         }
     }
