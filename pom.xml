@@ -34,7 +34,7 @@
     <jmh.version>1.37</jmh.version>
     <testcontainers.version>2.0.5</testcontainers.version>
     <jdkFlags>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</jdkFlags>
-    <testJvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC</testJvm>
+    <testJvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:InitialRAMPercentage=5 -Dkeystore.pkcs12.keyPbeIterationCount=1</testJvm>
     <!-- Every other warning of Error Prone fails the build. These are off:
          AddressSelection: tests name 127.0.0.1 on purpose. ArrayRecordComponent: records carry bytes without copying them.
          EnumOrdinal: StoredOrdinalsTest holds the orders that are stored. ImmutableEnumChecker, InlineMeSuggester, StringSplitter: their remedies need Guava

@@ -35,6 +35,7 @@ import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.command.Operation;
 import dev.agora.core.store.command.OperationResult;
 import dev.agora.core.store.rocks.RocksStore;
+import dev.agora.core.store.row.StoredAccount;
 import dev.agora.core.store.write.JobKeeper;
 import dev.agora.core.store.write.OperationWriter;
 import java.nio.ByteBuffer;
@@ -43,8 +44,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.IntFunction;
@@ -53,6 +56,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Mail, deliveries and accounts of one node, over a store on disk and a log that applies at once. */
 public final class SingleNodeMail implements AutoCloseable {
+    /** By password. A hash takes longer than most tests. */
+    private static final Map<String, String> HASHES = new ConcurrentHashMap<>();
+
     /** The replica. */
     public final RocksStore store;
 
@@ -151,6 +157,19 @@ public final class SingleNodeMail implements AutoCloseable {
                         .found());
         accounts = new ReplicatedAccounts(counted, writer, RandomSource.secure(), ReplicatedAccounts.Policy.STANDARD);
         jobs = new JobKeeper(log, store, writer);
+    }
+
+    /** Adds an account that can log in; its address is in lower case. */
+    public AccountId addAccount(String address, String password) {
+        String known = HASHES.get(password);
+        if (known == null) {
+            accounts.add(address, password);
+        } else {
+            write(new Command.CreateAccount(address, known));
+        }
+        StoredAccount account = store.read(reads -> reads.account(address)).orElseThrow();
+        HASHES.put(password, account.passwordHash());
+        return account.id();
     }
 
     /** Switches the log to the latest format, as a cluster does once all its nodes can. */

@@ -43,7 +43,7 @@ class AccountAdminTest {
     void start(@TempDir Path folder) {
         node = new SingleNodeMail(folder);
         node.useLatestFormat();
-        node.accounts.add(ADA, "a good password");
+        node.addAccount(ADA, "a good password");
     }
 
     @AfterEach
@@ -76,7 +76,7 @@ class AccountAdminTest {
     @Test
     void carriesOutCallsWithThePresentStateOrNone() throws AdminException {
         ObjectNode first = read();
-        node.accounts.add("bob@example.org", "a good password");
+        node.addAccount("bob@example.org", "a good password");
 
         call("setAlias", first);
         call("setRole", read().put("address", "Ada@example.org"));

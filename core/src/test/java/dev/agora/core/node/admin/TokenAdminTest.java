@@ -36,7 +36,7 @@ final class TokenAdminTest {
     @BeforeEach
     void start(@TempDir Path folder) {
         node = new SingleNodeMail(folder);
-        node.accounts.add(ADA, "a good password");
+        node.addAccount(ADA, "a good password");
         KeyRing ring = KeyRing.of(TestKeys.named("a key of these tests"));
         tokens = new AccessTokens(
                 new SecretSealer(ring, RandomSource.secure()::bytes), node.accounts, WallClock.system());

@@ -36,7 +36,7 @@ final class GuessingTest {
     @BeforeEach
     void start(@TempDir Path folder) {
         node = new SingleNodeMail(folder);
-        node.accounts.add(ANN, "her own");
+        node.addAccount(ANN, "her own");
         Duration day = Duration.ofDays(1);
         security = new SecurityNode(
                 1,
