@@ -152,7 +152,9 @@ public final class AdminServer implements AutoCloseable {
     private ObjectNode answer(JsonNode request, Work work) {
         String command = request.path("command").asText();
         ObjectNode reply = answer(command, work);
-        Optional<String> refusal = Optional.ofNullable(reply.get("error")).map(JsonNode::asText);
+        Optional<String> refusal = Optional.ofNullable(reply.get("error"))
+                .map(JsonNode::asText)
+                .or(() -> AdminTrail.refusalIn(reply.path("result")));
         trail.called("the command line", command, arguments(request), refusal);
         return reply;
     }

@@ -119,7 +119,7 @@ public final class AdminApi {
             }
             try {
                 JsonNode result = work.stream(arguments.json(), NOBODY);
-                tell(arguments, context, Optional.empty());
+                tell(arguments, context, AdminTrail.refusalIn(result));
                 if (result instanceof ObjectNode object) {
                     return object;
                 }

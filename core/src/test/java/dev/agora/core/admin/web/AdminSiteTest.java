@@ -77,7 +77,7 @@ final class AdminSiteTest {
     @BeforeEach
     void start(@TempDir Path folder) {
         node = new SingleNodeMail(folder);
-        Stream.of(ADMIN, VIEWER, NOBODY).forEach(address -> node.accounts.add(address, PASSWORD));
+        Stream.of(ADMIN, VIEWER, NOBODY).forEach(address -> node.addAccount(address, PASSWORD));
         node.accounts.edit(ADMIN).setRole(AdminRole.ADMIN);
         node.accounts.edit(VIEWER).setRole(AdminRole.VIEWER);
         KeyRing ring = KeyRing.of(TestKeys.named("a key of the administration's tests"));
@@ -90,6 +90,12 @@ final class AdminSiteTest {
         handlers.put("x:Account/add", _ -> {
             throw new AdminException("the account exists already");
         });
+        handlers.put(
+                "x:Coordinator/set",
+                _ -> JsonNodeFactory.instance
+                        .objectNode()
+                        .put("outcome", "rolled back")
+                        .set("reasons", JsonNodeFactory.instance.objectNode().put("3", "no plug-in")));
         handlers.put("x:Cluster/verify", _ -> {
             duringVerify.run();
             return JsonNodeFactory.instance.objectNode();
@@ -179,6 +185,13 @@ final class AdminSiteTest {
                 .containsExactly(
                         ADMIN + " x:BlockedAddress/block",
                         ADMIN + " x:Account/add refused: the account exists already");
+    }
+
+    @Test
+    void recordsWhyASwitchWasRolledBack() throws Exception {
+        send("POST", "/api", calling("x:Coordinator/set"), "Cookie", signIn(ADMIN), "Origin", site);
+
+        assertThat(calls).containsExactly(ADMIN + " x:Coordinator/set refused: it was rolled back; node 3: no plug-in");
     }
 
     @Test
