@@ -16,6 +16,9 @@ final class WalTracking {
         Properties names = new Properties(); // The Java API has no setters for these.
         names.setProperty("track_and_verify_wals_in_manifest", "true");
         names.setProperty("track_and_verify_wals", "true");
-        return DBOptions.getDBOptionsFromProps(names).setAvoidFlushDuringRecovery(true); // That flush is not tracked.
+        return DBOptions.getDBOptionsFromProps(names)
+                .setAvoidFlushDuringRecovery(true) // That flush is not tracked.
+                .setAtomicFlush(
+                        true); // RocksDB does not sync the WAL of the last run before it flushes a table from it.
     }
 }

@@ -16,9 +16,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.rocksdb.ColumnFamilyDescriptor;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.DBOptions;
+import org.rocksdb.FlushOptions;
+import org.rocksdb.Options;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
 
 /** A database that has lost the end of a file opens as it once was, or says that it is damaged. */
 class WalTrackingTest {
@@ -30,14 +38,8 @@ class WalTrackingTest {
     void leavesNoGapAmongTheWrites(String steps, @TempDir Path folder) throws IOException {
         Path whole = folder.resolve("whole");
         int written = play(steps, whole);
-        String name = Files.readString(whole.resolve("CURRENT")).strip();
-        byte[] manifest = Files.readAllBytes(whole.resolve(name));
 
-        for (int length = manifest.length; length > manifest.length / 2; length -= 100) {
-            Path copy = copy(whole, "cut-" + length);
-            Files.write(copy.resolve(name), Arrays.copyOf(manifest, length));
-            assertNoGap(copy);
-        }
+        assertNoGapWhereverTheManifestEnds(whole);
         assertThat(writesIn(whole)).isEqualTo(written);
     }
 
@@ -46,14 +48,56 @@ class WalTrackingTest {
     void leavesNoGapWhenAWriteAheadLogIsLost(String steps, @TempDir Path folder) throws IOException {
         Path whole = folder.resolve("whole");
         var _ = play(steps, whole);
-        Path oldest = DurableFiles.entries(whole).stream()
-                .filter(file -> file.toString().endsWith(".log"))
-                .findFirst()
-                .orElseThrow();
 
-        Files.write(oldest, new byte[0]);
+        Files.write(logs(whole).getFirst(), new byte[0]);
 
         assertNoGap(whole);
+    }
+
+    /** The power fails while a start flushes what the last run had not synced. */
+    @Test
+    void leavesNoGapWhenAFlushIsBrokenOffAndItsWriteAheadLogIsLost(@TempDir Path folder) throws Exception {
+        Path whole = folder.resolve("whole");
+        var _ = play("w", whole);
+        Path unsynced = logs(whole).getFirst();
+        flushAndKeepAllFiles(whole);
+        Files.write(unsynced, new byte[0]);
+
+        assertNoGapWhereverTheManifestEnds(whole);
+    }
+
+    private static void assertNoGapWhereverTheManifestEnds(Path whole) throws IOException {
+        String name = Files.readString(whole.resolve("CURRENT")).strip();
+        byte[] manifest = Files.readAllBytes(whole.resolve(name));
+
+        for (int length = manifest.length; length > manifest.length / 2; length -= 100) {
+            Path copy = copy(whole, "cut-" + length);
+            Files.write(copy.resolve(name), Arrays.copyOf(manifest, length));
+            assertNoGap(copy);
+        }
+    }
+
+    private static void flushAndKeepAllFiles(Path database) throws RocksDBException {
+        List<ColumnFamilyHandle> handles = new ArrayList<>();
+        try (Options plain = new Options();
+                DBOptions options = WalTracking.options();
+                FlushOptions waiting = new FlushOptions();
+                RocksDB db = RocksDB.open(
+                        options,
+                        database.toString(),
+                        RocksDB.listColumnFamilies(plain, database.toString()).stream()
+                                .map(ColumnFamilyDescriptor::new)
+                                .toList(),
+                        handles)) {
+            db.disableFileDeletions();
+            db.flush(waiting, handles);
+        }
+    }
+
+    private static List<Path> logs(Path database) throws IOException {
+        return DurableFiles.entries(database).stream()
+                .filter(file -> file.toString().endsWith(".log"))
+                .toList();
     }
 
     private static Path copy(Path database, String name) throws IOException {
