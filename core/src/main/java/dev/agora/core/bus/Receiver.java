@@ -14,6 +14,7 @@ import dev.agora.core.event.EventCodec;
 import dev.agora.core.model.BootId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.runtime.Repeats;
+import dev.agora.core.runtime.UncaughtFailures;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -158,11 +159,8 @@ final class Receiver {
         try {
             listener.event(place, event);
         } catch (RuntimeException | Error failure) {
-            log.error(
-                    "bus: a listener failed at event {} of node {}",
-                    event.getClass().getSimpleName(),
-                    place.origin(),
-                    failure);
+            UncaughtFailures.report(
+                    "the bus at event " + event.getClass().getSimpleName() + " of node " + place.origin(), failure);
         }
     }
 
@@ -171,7 +169,7 @@ final class Receiver {
             try {
                 call.accept(listener);
             } catch (RuntimeException | Error failure) {
-                log.error("bus: a listener failed at {} of node {}", what, origin, failure);
+                UncaughtFailures.report("the bus at " + what + " of node " + origin, failure);
             }
         }
     }
