@@ -34,6 +34,34 @@ final class DamagedReplica {
         return damage().flatMap(this::resolution);
     }
 
+    /**
+     * Why the cluster must not go on from this replica yet. The others would set their sound data aside, and a damaged store cannot be copied to them.
+     * Empty when no other node has sound data.
+     */
+    Optional<String> objectionToEpoch() {
+        Optional<String> check = Optional.of("reads its whole store before the cluster goes on from it")
+                .filter(_ -> applier.isCheckDue() && hasSoundPeer());
+        return unfitness().or(() -> check);
+    }
+
+    /** That this replica is damaged while another one is not, with the remedies. */
+    Optional<String> unfitness() {
+        return applier.damage()
+                .filter(_ -> hasSoundPeer())
+                .map(damage ->
+                        "has a damaged store, so the cluster does not go on from it; if it is a copy, copy it again, or choose another node by 'agora cluster recover': "
+                                + damage);
+    }
+
+    private boolean hasSoundPeer() {
+        Optional<ClusterId> own = replica.standing().cluster();
+        return standings.recent().stream()
+                .filter(heard -> !heard.isDamaged())
+                .map(Resolver.Heard::standing)
+                .anyMatch(
+                        other -> other.cluster().equals(own) && !other.voters().isEmpty());
+    }
+
     /** What is damaged now. To be asked at each beat: an error of the disk may pass and come again, and earlier answers do not count then. */
     Optional<String> damage() {
         Optional<String> damage = applier.damage();
@@ -57,11 +85,16 @@ final class DamagedReplica {
             return Optional.empty();
         }
         Resolution usual = Resolver.decide(own, applier.lastApplied().index(), List.of(), standings.recent());
+        String forOthers =
+                "waits until the others can give it their data; where there are none, move data.path away and run 'agora restore': "
+                        + damage;
         return Optional.of(
-                usual instanceof Resolution.SetAside
-                        ? usual
-                        : new Resolution.Wait(
-                                "waits until the others can give it their data; where there are none, move data.path away and run 'agora restore': "
-                                        + damage));
+                switch (usual) {
+                    case Resolution.SetAside _ -> usual;
+                    case Resolution.BeginEpoch _ ->
+                        new Resolution.Wait(unfitness().orElse(forOthers));
+                    case Resolution.Use _, Resolution.Wait _, Resolution.TwoClusters _ ->
+                        new Resolution.Wait(forOthers);
+                });
     }
 }

@@ -312,8 +312,15 @@ final class NodeDriver implements Joining.Hears {
             waits("goes on from its own data in " + Math.max(1, EPOCH_BEATS - epochBeats) + " heartbeats: " + reason);
             return;
         }
-        log.warn("the cluster goes on from the data of this node: {}", reason);
-        beginEpoch(epoch);
+        damaged.objectionToEpoch().ifPresentOrElse(this::waits, () -> {
+            log.warn("the cluster goes on from the data of this node: {}", reason);
+            beginEpoch(epoch);
+        });
+    }
+
+    /** See {@link DamagedReplica#unfitness}. */
+    Optional<String> unfitness() {
+        return damaged.unfitness();
     }
 
     /** Goes on from this replica alone. Returns whether that was possible; the reason is logged. */

@@ -125,6 +125,10 @@ public final class Recovery {
         if (isLed(self)) {
             return "its cluster has a leader";
         }
+        Optional<String> unfit = driver.unfitness();
+        if (unfit.isPresent()) {
+            return "it " + unfit.get();
+        }
         // A replica gives way only to a higher epoch than its own.
         return driver.beginEpoch(Standing.nextEpoch(driver.highestEpoch(), founder.node())) ? "" : "its log says why";
     }

@@ -31,6 +31,8 @@ final class ListApplier implements LogApplier {
     private volatile CompletableFuture<Void> hold = CompletableFuture.completedFuture(null);
     private volatile Optional<String> damage = Optional.empty();
 
+    volatile boolean isCheckDue;
+
     /** How many files that never change a checkpoint has beside the list. They are checked when one is installed. */
     private final int furtherFiles;
 
@@ -82,6 +84,11 @@ final class ListApplier implements LogApplier {
     /** From now on its file counts as unreadable. */
     void damage(String reason) {
         damage = Optional.of(reason);
+    }
+
+    @Override
+    public boolean isCheckDue() {
+        return isCheckDue;
     }
 
     @Override

@@ -247,6 +247,54 @@ class RecoveryIT {
     }
 
     @Test
+    void setsNoSoundCopyAsideForADamagedOne() throws IOException {
+        try (TestCluster cluster = three()) {
+            cluster.commit("one");
+            cluster.awaitEntries("one");
+            int longest = leader(cluster);
+            int sound = longest % 3 + 1;
+            int wiped = 6 - longest - sound;
+            cluster.stop(sound);
+            cluster.commit("two");
+            cluster.stop(wiped);
+            cluster.stop(longest);
+            for (int id : List.of(longest, sound)) {
+                copy(home.resolve("n" + id), home.resolve("moved-" + id));
+                cluster.start(id, "moved-" + id, SEEDS);
+            }
+            node(cluster, longest).applier().isCheckDue = true;
+            cluster.start(wiped, "wiped", SEEDS);
+
+            awaitWords(cluster, longest, "reads its whole store");
+            node(cluster, longest).applier().damage("a table is cut short");
+            awaitWords(cluster, longest, "copy it again");
+
+            assertThatThrownBy(() -> node(cluster, sound).node().recovery().choose(new NodeId(longest)))
+                    .hasMessageContaining("a table is cut short");
+            choose(cluster, sound);
+            awaitVoters(cluster, 3);
+            cluster.awaitEntries("one");
+        }
+    }
+
+    @Test
+    void goesOnAloneWhenTheFileOfItsMembersIsDamaged() throws IOException {
+        try (TestCluster cluster = new TestCluster(home, 1000)) {
+            cluster.start(1, "n1", List.of());
+            cluster.commit("one");
+            DataDirectory data = directory(cluster, 1);
+            cluster.stop(1);
+            Files.writeString(
+                    data.group(data.identity().replica().orElseThrow()).resolve("current/raft-meta.conf"), "no record");
+
+            cluster.start(1, "n1", List.of());
+
+            cluster.commit("two");
+            cluster.awaitEntries("one", "two");
+        }
+    }
+
+    @Test
     void goesOnFromTheReplicaThatAnOperatorChooses() throws Exception {
         try (TestCluster cluster = three()) {
             cluster.commit("one");
@@ -304,6 +352,13 @@ class RecoveryIT {
             cluster.awaitEntries("one", "two");
             assertThat(node(cluster, 2).applier().epoch()).isPositive();
         }
+    }
+
+    private static void awaitWords(TestCluster cluster, int id, String words) {
+        await().atMost(LONG)
+                .untilAsserted(() -> assertThat(
+                                node(cluster, id).node().readiness().now().hindrances())
+                        .anyMatch(hindrance -> hindrance.reason().contains(words)));
     }
 
     /** The choice is refused while any node still knows a leader. */

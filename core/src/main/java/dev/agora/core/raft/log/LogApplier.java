@@ -25,6 +25,11 @@ public interface LogApplier {
         return Optional.empty();
     }
 
+    /** Whether a check of all that is stored has yet to end, so that {@link #damage} may not know of some. Asked by any thread. */
+    default boolean isCheckDue() {
+        return false;
+    }
+
     /** Why it stores nothing more until the node starts again, though the disk may work by now; empty while it does. Asked by any thread. */
     default Optional<String> writeFailure() {
         return Optional.empty();

@@ -45,6 +45,7 @@ public final class LogInspection {
     private Optional<Tail> tail = Optional.empty();
     private List<Founder> voters = List.of();
     private List<Path> stale = List.of();
+    private Optional<String> configurationDamage = Optional.empty();
 
     private LogInspection(Path group, Consumer<LogEntryProto> reader) {
         this.group = group;
@@ -81,7 +82,9 @@ public final class LogInspection {
         TermIndex snapshot = snapshot(group);
         Optional<String> damage = inspection.readSegments(snapshot);
         TermIndex last = snapshot.getIndex() > inspection.last.getIndex() ? snapshot : inspection.last;
-        return new Finding(last, inspection.voters, damage, inspection.tail, inspection.stale);
+        Optional<Tail> tail = inspection.tail.filter(_ -> inspection.configurationDamage.isEmpty());
+        return new Finding(
+                last, inspection.voters, inspection.configurationDamage.or(() -> damage), tail, inspection.stale);
     }
 
     private static TermIndex snapshot(Path group) throws IOException {
@@ -102,10 +105,7 @@ public final class LogInspection {
             try {
                 noteVoters(LogEntryProto.parseFrom(Files.readAllBytes(file)));
             } catch (InvalidProtocolBufferException damaged) {
-                throw new IOException(
-                        file
-                                + " is damaged: remove it if this node is alone; else move its data.path away, and it copies the others' data",
-                        damaged);
+                configurationDamage = Optional.of(file.getFileName() + " cannot be read: " + damaged.getMessage());
             }
         }
     }

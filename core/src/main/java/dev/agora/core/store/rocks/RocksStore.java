@@ -224,8 +224,8 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
         database.reviewDamage();
     }
 
-    /** Whether the state is new or was repaired since its last check. */
-    boolean isCheckDue() {
+    @Override
+    public boolean isCheckDue() {
         return !database.isChecked() && damage().isEmpty();
     }
 
