@@ -4,15 +4,27 @@
  *     CALLS ERRNO PERCENT PATH        such as: write,sync 5 100 /data/store/
  *
  * CALLS are of open, read, write, sync, rename and unlink. They fail for files whose path contains PATH. With ERRNO 0 they succeed after half a second.
+ * With a negative one the process dies before the call: by a power cut that keeps ext4's journal (-1) or loses it (-2), or by a kill (-3).
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <errno.h>
+#include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/ioctl.h>
 #include <sys/random.h>
 #include <unistd.h>
+
+#define EXT4_IOC_SHUTDOWN 0x8004587D
+#define KILL_ONLY 3
+
+static void crash(const char *directory, unsigned how) {
+    FILE *disk = fopen(directory, "re");
+    if (disk && how != KILL_ONLY) ioctl(fileno(disk), EXT4_IOC_SHUTDOWN, &how);
+    kill(getpid(), SIGKILL);
+}
 
 /* The file is given by its name, or else by its descriptor. */
 static int fails(const char *call, const char *name, int descriptor) {
@@ -28,6 +40,7 @@ static int fails(const char *call, const char *name, int descriptor) {
     if (!name && readlink(link, target, sizeof target - 1) < 0) return 0;
     unsigned short chance;
     if (!strstr(name ? name : target, part) || getrandom(&chance, sizeof chance, 0) < 0 || chance % 100 >= percent) return 0;
+    if (error < 0) crash(part, -error);
     if (error == 0) usleep(500000);
     errno = error;
     return error != 0;

@@ -1,5 +1,6 @@
 package dev.agora.distribution.faults;
 
+import dev.agora.core.runtime.DurableFiles;
 import dev.agora.distribution.Tool;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,6 +27,7 @@ final class Disks {
 
     /** Keeps a copy beside a directory, for {@link #restore}. */
     static void save(Path directory) throws IOException {
+        DurableFiles.deleteTree(saved(directory));
         copy(directory.resolve("."), saved(directory));
     }
 

@@ -49,7 +49,7 @@ record Mixed(String name, int nodes, List<String> nonVoters) implements DiskFaul
                 watchers.judge(scene.nodes());
                 Patience.await(
                         "the coordinator can be switched", () -> NemesisHarm.switches(scene.leader(), "Default"));
-                Patience.await("the replicas are alike", () -> areAlike(scene));
+                awaitAlike(scene);
                 Patience.await(
                         "each node finds all mail", () -> scene.nodes().stream().allMatch(Mixed::findsAll));
             } finally {
@@ -75,6 +75,11 @@ record Mixed(String name, int nodes, List<String> nonVoters) implements DiskFaul
         } catch (IOException notNow) {
             return false;
         }
+    }
+
+    /** Waits until {@code cluster verify} has checked all replicas. */
+    static void awaitAlike(Scene scene) {
+        Patience.await("the replicas are alike", () -> areAlike(scene));
     }
 
     /** A replica may still be damaged: the comparison lets it find that out. Tables that can be read must never differ. */
