@@ -45,6 +45,7 @@ public final class ApplierStateMachine extends BaseStateMachine {
     private final CheckpointStorage storage = new CheckpointStorage();
     private volatile RaftServer.@Nullable Division division; // Set when Ratis begins to open the group.
     private volatile long appliedIndex;
+private volatile long replayedIndex; // How far Ratis has come; behind the other one after a start.
     private volatile @Nullable String failure; // Set by the updater thread, published to all.
     private volatile @Nullable String divergence; // Set by Ratis' threads, read by the raft lane.
     private volatile boolean postponesSnapshots; // Set by the lane of LogCompaction, read by the updater thread.
@@ -104,6 +105,7 @@ public final class ApplierStateMachine extends BaseStateMachine {
                     stored.index());
         }
         appliedIndex = stored.index();
+replayedIndex = snapshot.map(TermIndex::getIndex).orElse(0L);
         if (stored.index() > 0) {
             setLastAppliedTermIndex(TermIndex.valueOf(stored.term(), stored.index()));
         }
@@ -149,7 +151,8 @@ public final class ApplierStateMachine extends BaseStateMachine {
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
         LogEntryProto entry = transaction.getLogEntry();
         AppliedEntry at = new AppliedEntry(entry.getTerm(), entry.getIndex());
-        if (at.index() <= appliedIndex) {
+        replayedIndex = at.index();
+if (at.index() <= appliedIndex) {
             requireApplied(at);
             return CompletableFuture.completedFuture(Message.EMPTY);
         }
@@ -176,7 +179,8 @@ public final class ApplierStateMachine extends BaseStateMachine {
 
     @Override
     public void notifyTermIndexUpdated(long term, long index) {
-        if (index > appliedIndex) {
+        replayedIndex = index;
+if (index > appliedIndex) {
             AppliedEntry at = new AppliedEntry(term, index);
             applier.skip(at);
             advance(at);
@@ -282,7 +286,8 @@ public final class ApplierStateMachine extends BaseStateMachine {
 
     @Override
     public long takeSnapshot() throws IOException {
-        if (postponesSnapshots) {
+        // Ratis refuses a snapshot with entries that it has not replayed yet.
+if (postponesSnapshots || replayedIndex < appliedIndex) {
             return RaftLog.INVALID_LOG_INDEX; // Ratis asks again after the next entry.
         }
         Path scratch = storage.scratch();
