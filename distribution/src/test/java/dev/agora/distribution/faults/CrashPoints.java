@@ -1,5 +1,7 @@
 package dev.agora.distribution.faults;
 
+import java.time.Duration;
+import java.util.SplittableRandom;
 import dev.agora.distribution.NodeProcess;
 import dev.agora.distribution.Patience;
 import java.io.IOException;
@@ -18,7 +20,10 @@ record CrashPoints(String name, int nodes) implements DiskFault {
     private static final int MAILS = 20;
     private static final int CRASHES_A_NODE = 4;
 
-    /** A start makes about a hundred such calls. */
+    /** Without it, few nodes would live to take a copy of the store. */
+private static final Duration LONGEST_RESPITE = Duration.ofSeconds(10);
+
+/** A start makes about a hundred such calls. */
     private static final int PERCENT = 1;
 
     /** What the nodes have to recover from, besides their crashes. */
@@ -84,7 +89,8 @@ record CrashPoints(String name, int nodes) implements DiskFault {
         List<Occasion> possible = Stream.of(Occasion.values())
                 .filter(each -> nodes > 1 || each != Occasion.ONE_WIPED)
                 .toList();
-        Occasion occasion = possible.get(Math.floorMod(scene.random().nextLong(), possible.size()));
+        // The first choice of Random is the same for neighbouring seeds.
+Occasion occasion = possible.get(new SplittableRandom(scene.random().nextLong()).nextInt(possible.size()));
         switch (occasion) {
             case RESTART -> {}
             case ALL_COPIED -> {
@@ -101,8 +107,11 @@ record CrashPoints(String name, int nodes) implements DiskFault {
 
     private static Crash startDoomed(Scene scene, NodeProcess node) throws IOException {
         Crash crash = Crash.values()[scene.random().nextInt(Crash.values().length)];
-        IoErrors.begin(node, "sync,rename,unlink " + crash.code + " " + PERCENT);
         node.start();
+if (scene.random().nextInt(3) == 0) {
+scene.pauseUpTo(LONGEST_RESPITE);
+}
+IoErrors.begin(node, "sync,rename,unlink " + crash.code + " " + PERCENT);
         return crash;
     }
 
