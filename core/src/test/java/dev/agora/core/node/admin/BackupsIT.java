@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code agora backup} and {@code agora restore}, from the command line to the store and back. */
-class BackupsTest {
+class BackupsIT {
     private static final String ANN = BackupNode.ANN;
     private static final String KEY = "a key that many nodes have";
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backup, restore and the removal of a peer, on a node whose disk has flipped a bit. */
-class DamagedBackupTest {
+class DamagedBackupIT {
     private static final String KEY = "a key that many nodes have";
     private static final String SOURCE = "--data.path=data/source";
 

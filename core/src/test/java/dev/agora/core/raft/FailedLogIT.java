@@ -52,7 +52,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The only voter of a group, on a real Ratis, cannot go on as it is: its log cannot be written, as on a full disk, or a change of the group broke off. */
-class FailedLogTest {
+class FailedLogIT {
     private static final Duration LONG = Duration.ofSeconds(60);
     private static final RandomSource RANDOM = RandomSource.secure();
 

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** Nodes that switch from one backend to another: under load, without a plug-in, with a node down, with a wrong value, with an override. */
-class LiveSwitchTest {
+class LiveSwitchIT {
     private final TestCluster cluster = new TestCluster();
 
     @AfterEach

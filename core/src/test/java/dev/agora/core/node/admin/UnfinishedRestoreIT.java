@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a cluster answers while a restore has brought Ann back, and Bob not yet. */
-class UnfinishedRestoreTest {
+class UnfinishedRestoreIT {
     private static final String ANN = "ann@example.org";
     private static final String BOB = "bob@example.org";
     private static final ClusterId FORMER = new ClusterId(0, 1);

@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Which certificate a node shows: the operator's files, the stored one, its own. */
-class ClientCertificatesTest {
+class ClientCertificatesIT {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
     @SuppressWarnings("TimeInStaticInitializer") // The JDK checks certificates by the real clock.
