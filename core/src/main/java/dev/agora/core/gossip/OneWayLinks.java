@@ -39,7 +39,7 @@ final class OneWayLinks {
         lastHeard.put(member, nowNanos);
     }
 
-    boolean answersNoProbe(NodeId member) {
+    boolean missesProbes(NodeId member) {
         return deafSince.containsKey(member);
     }
 

@@ -140,7 +140,7 @@ public final class UdpGossip implements AutoCloseable {
 
     /** Whether a member has missed a probe, and not answered since. */
     public boolean missesProbes(NodeId member) {
-        return links.answersNoProbe(member);
+        return links.missesProbes(member);
     }
 
     /** Whether a member goes on sending to this node since it missed a probe, or a call at that time of the ticker. */

@@ -1,10 +1,12 @@
 package dev.agora.core.mail;
 
 import dev.agora.core.model.AccountId;
+import dev.agora.core.model.Reason;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.command.Body;
 import dev.agora.core.store.write.OperationWriter;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
@@ -12,9 +14,12 @@ import java.util.function.Predicate;
  * Called on a client's thread; may block.
  */
 public record EarlyRefusal(Store store, OperationWriter writer) {
-    /** Whether so many octets more are refused for the account's quota. If not, the log decides. */
-    public boolean isOverQuota(AccountId account, long octets) {
-        return holds(octets, reads -> isOverQuota(reads, account, octets));
+    /** The refusal of so many octets more for an account; empty when the log is to decide. */
+    public <T> Optional<WriteResult<T>> of(AccountId account, long octets) {
+        return holds(octets, reads -> isOverQuota(reads, account, octets))
+                ? Optional.of(new WriteResult.Refused<>(
+                        Reason.OVER_QUOTA, octets + " octets more would exceed the account's quota"))
+                : Optional.empty();
     }
 
     static boolean isOverQuota(MailReads reads, AccountId account, long octets) {

@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
@@ -143,14 +144,11 @@ public final class ReplicatedDelivery implements DeliveryService {
 
     /** Whether the log would refuse all recipients. It acknowledges a repeat whatever the quota. */
     private boolean areFull(String sender, List<Recipient> recipients, Spool message) {
-        return new EarlyRefusal(store, writer)
-                .holds(
-                        message.octets(),
-                        reads -> recipients.stream()
-                                .allMatch(recipient ->
-                                        EarlyRefusal.isOverQuota(reads, recipient.account(), message.octets())
-                                                && !reads.isRemembered(DeliveryFingerprint.of(
-                                                        sender, recipient.address(), message.digest()))));
+        long octets = message.octets();
+        Predicate<MailReads> refusesAll = reads -> recipients.stream()
+                .allMatch(recipient -> EarlyRefusal.isOverQuota(reads, recipient.account(), octets)
+                        && !reads.isRemembered(DeliveryFingerprint.of(sender, recipient.address(), message.digest())));
+        return new EarlyRefusal(store, writer).holds(octets, refusesAll);
     }
 
     private static WriteResult<Delivered> full(Recipient recipient) {

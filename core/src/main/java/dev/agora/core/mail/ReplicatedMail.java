@@ -364,7 +364,11 @@ public final class ReplicatedMail implements MailService {
 
     @Override
     public WriteResult<AppendedUids> append(AccountId account, MailboxId mailbox, List<NewMail> messages) {
-        return append(account, mailbox, messages, Optional.empty());
+        long octets =
+                messages.stream().mapToLong(mail -> mail.message().octets()).sum();
+        return new EarlyRefusal(store, writer)
+                .<AppendedUids>of(account, octets)
+                .orElseGet(() -> append(account, mailbox, messages, Optional.empty()));
     }
 
     @Override
@@ -379,12 +383,7 @@ public final class ReplicatedMail implements MailService {
         if (refusal.isPresent()) {
             return new WriteResult.Refused<>(Reason.NO_SPACE, refusal.get());
         }
-        long octets =
-                messages.stream().mapToLong(mail -> mail.message().octets()).sum();
-        if (replaced.isEmpty() && new EarlyRefusal(store, writer).isOverQuota(account, octets)) {
-            return new WriteResult.Refused<>(
-                    Reason.OVER_QUOTA, octets + " octets more would exceed the account's quota");
-        }
+
         List<Command.Append.Arrival> arrivals = new ArrayList<>();
         for (NewMail message : messages) {
             switch (bodies.take(message.message())) {

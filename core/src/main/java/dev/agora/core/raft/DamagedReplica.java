@@ -88,13 +88,9 @@ final class DamagedReplica {
         String forOthers =
                 "waits until the others can give it their data; where there are none, move data.path away and run 'agora restore': "
                         + damage;
-        return Optional.of(
-                switch (usual) {
-                    case Resolution.SetAside _ -> usual;
-                    case Resolution.BeginEpoch _ ->
-                        new Resolution.Wait(unfitness().orElse(forOthers));
-                    case Resolution.Use _, Resolution.Wait _, Resolution.TwoClusters _ ->
-                        new Resolution.Wait(forOthers);
-                });
+        if (usual instanceof Resolution.BeginEpoch) {
+            return Optional.of(new Resolution.Wait(unfitness().orElse(forOthers)));
+        }
+        return Optional.of(usual instanceof Resolution.SetAside ? usual : new Resolution.Wait(forOthers));
     }
 }

@@ -53,6 +53,6 @@ class OneWayLinksTest {
         links.unanswered(Set.of(PEER), later + 1);
 
         assertThat(links.stillSends(PEER, Optional.of(0L), later + 1)).isTrue();
-        assertThat(links.answersNoProbe(PEER)).isTrue();
+        assertThat(links.missesProbes(PEER)).isTrue();
     }
 }

@@ -1,14 +1,14 @@
 package dev.agora.distribution.faults;
 
-import java.time.Duration;
-import java.util.SplittableRandom;
 import dev.agora.distribution.NodeProcess;
 import dev.agora.distribution.Patience;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SplittableRandom;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -21,9 +21,9 @@ record CrashPoints(String name, int nodes) implements DiskFault {
     private static final int CRASHES_A_NODE = 4;
 
     /** Without it, few nodes would live to take a copy of the store. */
-private static final Duration LONGEST_RESPITE = Duration.ofSeconds(10);
+    private static final Duration LONGEST_RESPITE = Duration.ofSeconds(10);
 
-/** A start makes about a hundred such calls. */
+    /** A start makes about a hundred such calls. */
     private static final int PERCENT = 1;
 
     /** What the nodes have to recover from, besides their crashes. */
@@ -90,7 +90,7 @@ private static final Duration LONGEST_RESPITE = Duration.ofSeconds(10);
                 .filter(each -> nodes > 1 || each != Occasion.ONE_WIPED)
                 .toList();
         // The first choice of Random is the same for neighbouring seeds.
-Occasion occasion = possible.get(new SplittableRandom(scene.random().nextLong()).nextInt(possible.size()));
+        Occasion occasion = possible.get(new SplittableRandom(scene.random().nextLong()).nextInt(possible.size()));
         switch (occasion) {
             case RESTART -> {}
             case ALL_COPIED -> {
@@ -108,10 +108,10 @@ Occasion occasion = possible.get(new SplittableRandom(scene.random().nextLong())
     private static Crash startDoomed(Scene scene, NodeProcess node) throws IOException {
         Crash crash = Crash.values()[scene.random().nextInt(Crash.values().length)];
         node.start();
-if (scene.random().nextInt(3) == 0) {
-scene.pauseUpTo(LONGEST_RESPITE);
-}
-IoErrors.begin(node, "sync,rename,unlink " + crash.code + " " + PERCENT);
+        if (scene.random().nextInt(3) == 0) {
+            scene.pauseUpTo(LONGEST_RESPITE);
+        }
+        IoErrors.begin(node, "sync,rename,unlink " + crash.code + " " + PERCENT);
         return crash;
     }
 

@@ -121,12 +121,9 @@ public final class MailObjects {
     }
 
     private <T> WriteResult<T> whereIsRoom(AccountId account, Spool content, Supplier<WriteResult<T>> write) {
-        if (new EarlyRefusal(store, writer).isOverQuota(account, content.octets())) {
-            return new WriteResult.Refused<>(
-                    Reason.OVER_QUOTA, content.octets() + " octets more would exceed the account's quota");
-        }
         return noSpace.get()
                 .<WriteResult<T>>map(reason -> new WriteResult.Refused<>(Reason.NO_SPACE, reason))
+                .or(() -> new EarlyRefusal(store, writer).of(account, content.octets()))
                 .orElseGet(write);
     }
 

@@ -37,7 +37,6 @@ public final class DiskGuard implements AutoCloseable {
     private final Parts parts;
     private final OptionalLong minFree;
     private final Ticker ticker;
-
     private final Lane lane = new Lane("disk");
     private final AtomicBoolean isHandingOver = new AtomicBoolean();
     /** The members at the last look; null before the first. */

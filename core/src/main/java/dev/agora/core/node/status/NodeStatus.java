@@ -125,7 +125,6 @@ public record NodeStatus(
         Optional<Happenings.Happening> last = happenings
                 .state(member.id())
                 .filter(state -> state.move().isPresent() && member.state() != MemberState.ALIVE);
-
         Absence.Sign sign = Absence.Sign.NONE;
         if (last.filter(Happenings.Happening::isCrash).isPresent()) {
             sign = Absence.Sign.CRASH;

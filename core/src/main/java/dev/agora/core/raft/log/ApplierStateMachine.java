@@ -45,7 +45,7 @@ public final class ApplierStateMachine extends BaseStateMachine {
     private final CheckpointStorage storage = new CheckpointStorage();
     private volatile RaftServer.@Nullable Division division; // Set when Ratis begins to open the group.
     private volatile long appliedIndex;
-private volatile long replayedIndex; // How far Ratis has come; behind the other one after a start.
+    private volatile long replayedIndex; // How far Ratis has come; behind the other one after a start.
     private volatile @Nullable String failure; // Set by the updater thread, published to all.
     private volatile @Nullable String divergence; // Set by Ratis' threads, read by the raft lane.
     private volatile boolean postponesSnapshots; // Set by the lane of LogCompaction, read by the updater thread.
@@ -105,7 +105,7 @@ private volatile long replayedIndex; // How far Ratis has come; behind the other
                     stored.index());
         }
         appliedIndex = stored.index();
-replayedIndex = snapshot.map(TermIndex::getIndex).orElse(0L);
+        replayedIndex = snapshot.map(TermIndex::getIndex).orElse(0L);
         if (stored.index() > 0) {
             setLastAppliedTermIndex(TermIndex.valueOf(stored.term(), stored.index()));
         }
@@ -152,7 +152,7 @@ replayedIndex = snapshot.map(TermIndex::getIndex).orElse(0L);
         LogEntryProto entry = transaction.getLogEntry();
         AppliedEntry at = new AppliedEntry(entry.getTerm(), entry.getIndex());
         replayedIndex = at.index();
-if (at.index() <= appliedIndex) {
+        if (at.index() <= appliedIndex) {
             requireApplied(at);
             return CompletableFuture.completedFuture(Message.EMPTY);
         }
@@ -180,7 +180,7 @@ if (at.index() <= appliedIndex) {
     @Override
     public void notifyTermIndexUpdated(long term, long index) {
         replayedIndex = index;
-if (index > appliedIndex) {
+        if (index > appliedIndex) {
             AppliedEntry at = new AppliedEntry(term, index);
             applier.skip(at);
             advance(at);
@@ -287,7 +287,7 @@ if (index > appliedIndex) {
     @Override
     public long takeSnapshot() throws IOException {
         // Ratis refuses a snapshot with entries that it has not replayed yet.
-if (postponesSnapshots || replayedIndex < appliedIndex) {
+        if (postponesSnapshots || replayedIndex < appliedIndex) {
             return RaftLog.INVALID_LOG_INDEX; // Ratis asks again after the next entry.
         }
         Path scratch = storage.scratch();

@@ -18,7 +18,6 @@ final class WalTracking {
         names.setProperty("track_and_verify_wals", "true");
         return DBOptions.getDBOptionsFromProps(names)
                 .setAvoidFlushDuringRecovery(true) // That flush is not tracked.
-                .setAtomicFlush(
-                        true); // RocksDB does not sync the WAL of the last run before it flushes a table from it.
+                .setAtomicFlush(true); // Nor is that WAL synced before tables are flushed from it (ADR 91).
     }
 }
