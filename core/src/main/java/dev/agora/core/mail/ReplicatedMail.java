@@ -383,7 +383,6 @@ public final class ReplicatedMail implements MailService {
         if (refusal.isPresent()) {
             return new WriteResult.Refused<>(Reason.NO_SPACE, refusal.get());
         }
-
         List<Command.Append.Arrival> arrivals = new ArrayList<>();
         for (NewMail message : messages) {
             switch (bodies.take(message.message())) {

@@ -1,6 +1,9 @@
 package dev.agora.core.node.replica;
 
 import dev.agora.core.config.AgoraConfig;
+import dev.agora.core.membership.Member;
+import dev.agora.core.model.NodeId;
+import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.raft.RaftNode;
 import dev.agora.core.runtime.Closing;
 import dev.agora.core.runtime.Sources;
@@ -12,6 +15,7 @@ import dev.agora.core.store.rocks.StoreCheck;
 import dev.agora.core.store.write.OperationWriter;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 
 /** Starts the large blobs of one node, in {@code blobs} of its data directory, and the repair of the small ones in its store. */
 public final class MessageBlobs {
@@ -32,11 +36,22 @@ public final class MessageBlobs {
         BlobSettings settings = BlobSettings.standard(timeout, timeout.multipliedBy(SILENT_CALLS));
         Blobs blobs = closing.add("blobs", new Blobs(files, replica, settings, sources));
         replication.store().onBlobs(blobs);
-        replication.store().takeCopiesFrom(new PeerCopies(replica, replication.store()::soundCopy, timeout));
+        replication
+                .store()
+                .takeCopiesFrom(new PeerCopies(
+                        raft.rpc(), () -> otherReplicas(replication), replication.store()::soundCopy, timeout));
         blobs.start();
         raft.prepareJoin(blobs::prefetch);
         StoreCheck check = closing.add("store check", StoreCheck.start(replication.store()));
         raft.prepareRemoval(holder -> blobs.needOf(holder).or(() -> check.needOf(holder)));
         return blobs;
+    }
+
+    /** By gossip: a closed log names none, and a copy is repaired before the cluster goes on from it. */
+    private static List<NodeId> otherReplicas(Replication replication) {
+        return replication.membership().view().livePeers().stream()
+                .filter(member -> member.metadata().replica() != ReplicaKind.NONE)
+                .map(Member::id)
+                .toList();
     }
 }

@@ -3,10 +3,13 @@ package dev.agora.core.store.blob;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.Sha256;
+import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.store.MessageCopies;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -15,30 +18,29 @@ public final class PeerCopies implements MessageCopies {
     private static final Logger log = LoggerFactory.getLogger(PeerCopies.class);
     private static final String METHOD = "blob-row";
 
-    private final Blobs.Replica replica;
+    private final NodeRpc rpc;
+    private final Supplier<List<NodeId>> holders;
     private final Duration timeout;
 
-    /** Answers the other nodes from {@code own}, with no bytes for a message that it lacks. */
-    public PeerCopies(Blobs.Replica replica, MessageCopies own, Duration timeout) {
-        this.replica = replica;
+    /** Asks the {@code holders}. Answers the other nodes from {@code own}, with no bytes for a message that it lacks. */
+    public PeerCopies(NodeRpc rpc, Supplier<List<NodeId>> holders, MessageCopies own, Duration timeout) {
+        this.rpc = rpc;
+        this.holders = holders;
         this.timeout = timeout;
-        replica.rpc().serve(METHOD, (_, digest) -> own.find(BlobId.of(digest)).orElse(new byte[0]));
+        rpc.serve(METHOD, (_, digest) -> own.find(BlobId.of(digest)).orElse(new byte[0]));
     }
 
     @Override
     public Optional<byte[]> find(BlobId blob) {
         CompletableFuture<Optional<byte[]>> first = new CompletableFuture<>();
-        CompletableFuture<?>[] calls = replica.log().status().replicas().stream()
-                .filter(node -> !node.equals(replica.self()))
-                .map(node -> ask(node, blob, first))
-                .toArray(CompletableFuture<?>[]::new);
+        CompletableFuture<?>[] calls =
+                holders.get().stream().map(node -> ask(node, blob, first)).toArray(CompletableFuture<?>[]::new);
         var _ = CompletableFuture.allOf(calls).whenComplete((_, _) -> first.complete(Optional.empty()));
         return first.join();
     }
 
     private CompletableFuture<byte[]> ask(NodeId node, BlobId blob, CompletableFuture<Optional<byte[]>> first) {
-        return replica.rpc()
-                .call(node, METHOD, blob.toByteArray(), timeout)
+        return rpc.call(node, METHOD, blob.toByteArray(), timeout)
                 .whenComplete((bytes, failed) -> {
                     if (failed != null) {
                         log.debug("node {} did not give message {}: {}", node, blob, failed.toString());

@@ -299,6 +299,7 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
 
     @Override
     public void beginEpoch(long epoch, Instant now) {
+        repairFrom(copies); // The others are about to set their copies aside.
         readState(state -> {
             WriteSet writes = new WriteSet(state);
             if (epochOf(state) != epoch) {

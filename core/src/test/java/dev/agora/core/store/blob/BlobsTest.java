@@ -109,9 +109,10 @@ class BlobsTest {
     void takesASmallMessageFromTheNodeWhoseCopyFitsItsDigest() {
         byte[] small = {1, 2, 3};
         BlobId blob = BlobId.of(Sha256.of(small));
-        MessageCopies others = new PeerCopies(nodes.get(0).replica, MessageCopies.NONE, PATIENCE);
-        var _ = new PeerCopies(nodes.get(1).replica, _ -> Optional.of(new byte[] {1, 2, 4}), PATIENCE);
-        var _ = new PeerCopies(nodes.get(2).replica, _ -> Optional.of(small), PATIENCE);
+        List<NodeId> peers = List.of(new NodeId(2), new NodeId(3));
+        MessageCopies others = new PeerCopies(nodes.get(0).replica.rpc(), () -> peers, MessageCopies.NONE, PATIENCE);
+        var _ = new PeerCopies(nodes.get(1).replica.rpc(), List::of, _ -> Optional.of(new byte[] {1, 2, 4}), PATIENCE);
+        var _ = new PeerCopies(nodes.get(2).replica.rpc(), List::of, _ -> Optional.of(small), PATIENCE);
 
         assertThat(others.find(blob))
                 .hasValueSatisfying(found -> assertThat(found).isEqualTo(small));
