@@ -62,7 +62,7 @@ public final class Erasure implements AutoCloseable {
         long day = LocalDate.ofInstant(clock.instant(), ZoneOffset.UTC).toEpochDay();
         String turn = Long.toString(Math.floorDiv(day + node.value(), intervalDays));
         try {
-            boolean isFirst = !Files.exists(file) && !store.wantsRewrite();
+            boolean isFirst = !Files.exists(file);
             if (isFirst || (isDue(turn) && erase(index))) {
                 DurableFiles.replace(file, turn.getBytes(StandardCharsets.US_ASCII));
             }

@@ -61,7 +61,7 @@ class AbsenceTest {
     @Test
     void namesThePortOfARunningNodeThatTakesNoCall() {
         assertThat(words(member(ReplicaKind.VOTER, MemberState.SUSPECT), Sign.RUNS, true))
-                .contains("routes to 10.0.0.3:7911")
+                .contains("MTU on the way to 10.0.0.3:7911")
                 .doesNotContain("frozen");
     }
 
