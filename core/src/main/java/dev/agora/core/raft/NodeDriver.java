@@ -27,10 +27,12 @@ import dev.agora.core.raft.recovery.Resolver;
 import dev.agora.core.raft.recovery.Standing;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.Repeats;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.runtime.WallClock;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -71,6 +73,7 @@ final class NodeDriver implements Joining.Hears {
     private final WallClock clock;
     private final CompletableFuture<String> restart = new CompletableFuture<>();
     private final OtherReplicas replicas;
+    private final Repeats openFailures = new Repeats(Duration.ofMinutes(1));
     private volatile boolean leaving; // Set by the thread that carries out the command, read by the lane.
     private volatile boolean stopping; // Set by the thread that closes the node, read by the lane.
     private volatile Registration changes = () -> {}; // Set when the node begins, ended by the thread that closes it.
@@ -258,19 +261,23 @@ final class NodeDriver implements Joining.Hears {
         try {
             replica.open(membership.view().self().boot());
         } catch (IOException failure) {
-            if (stopping) {
-                log.info("the replica was not started any more, the node stops");
-                return false;
-            }
-            log.error(
-                    "the replica does not start, it is tried again; when its files are damaged, move {} away and restart: the node"
-                            + " then copies the others' data, and a lone one is ready for 'agora restore'",
-                    directory.path(),
-                    failure);
+            waits(notOpened(failure));
             return false;
         }
         identity.cluster().ifPresent(cluster -> membership.describe(metadata -> metadata.withCluster(cluster)));
         return true;
+    }
+
+    /** Logs that the replica did not open; returns what the node waits for. */
+    private String notOpened(IOException failure) {
+        if (!stopping && openFailures.next() > 0) {
+            log.error(
+                    "the replica does not open, it is tried again; when its files are damaged, move {} away and restart: the node"
+                            + " then copies the others' data, and a lone one is ready for 'agora restore'",
+                    directory.path(),
+                    failure);
+        }
+        return "waits for its replica, which does not open: " + failure.getMessage();
     }
 
     private void abstains(String reason) {
@@ -417,13 +424,8 @@ final class NodeDriver implements Joining.Hears {
                         .orElse("waits for its replica to be open again"));
             }
         } catch (IOException failure) {
-            if (stopping) {
-                log.info("the replica is not opened again, the node stops");
-            } else {
-                log.error("the replica does not open again, it is tried again", failure);
-            }
             arrival.outside();
-            return Optional.of("waits for its replica, which does not open: " + failure.getMessage());
+            return Optional.of(notOpened(failure));
         }
         RaftServer.Division division = ratis.division();
         if (division == null) {

@@ -44,6 +44,7 @@ public final class ApplierStateMachine extends BaseStateMachine {
     private final Consumer<Throwable> onLogFailed;
     private final CheckpointStorage storage = new CheckpointStorage();
     private volatile RaftServer.@Nullable Division division; // Set when Ratis begins to open the group.
+    private volatile @Nullable LogDirectory logDirectory; // Likewise.
     private volatile long appliedIndex;
     private volatile long replayedIndex; // How far Ratis has come; behind the other one after a start.
     private volatile @Nullable String failure; // Set by the updater thread, published to all.
@@ -80,6 +81,7 @@ public final class ApplierStateMachine extends BaseStateMachine {
         RaftServer.Division own = server.getDivision(group);
         division = own;
         RaftMeta.requireMembersRead(raftStorage, own.getRaftConf());
+        logDirectory = new LogDirectory(raftStorage);
         getLifeCycle()
                 .startAndTransition(
                         () -> {
@@ -216,6 +218,17 @@ public final class ApplierStateMachine extends BaseStateMachine {
             return CompletableFuture.completedFuture(null);
         } catch (IOException failure) {
             return CompletableFuture.failedFuture(failure);
+        }
+    }
+
+    /** Called by the log's thread with each flush, which fails when this does. */
+    @Override
+    public CompletableFuture<Void> flush(long index) {
+        try {
+            Objects.requireNonNull(logDirectory).syncIfSegmentIsNew();
+            return CompletableFuture.completedFuture(null);
+        } catch (IOException failed) {
+            return CompletableFuture.failedFuture(failed);
         }
     }
 

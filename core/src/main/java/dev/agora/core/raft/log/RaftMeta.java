@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -19,6 +20,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.LogProtoUtils;
 import org.apache.ratis.server.storage.RaftStorage;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
+import org.apache.ratis.util.AtomicFileOutputStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,7 +43,7 @@ public final class RaftMeta {
     private RaftMeta() {}
 
     /**
-     * Writes {@code raft-meta} anew when it is lost while there is a log; to be called before Ratis opens the group. The vote that was in it
+     * Brings {@code raft-meta} up to the last vote; to be called before Ratis opens the group. When the file is lost while there is a log, the vote that was in it
      * may count, so the node goes on in a term in which nobody has voted yet: the time in milliseconds, and far beyond the log's last term.
      *
      * A node that is only joining has given no vote, and the leader would not follow it into a later term.
@@ -52,23 +54,31 @@ public final class RaftMeta {
     public static void mendVote(Path group, Identity identity, WallClock clock) {
         Path file = group.resolve(CURRENT).resolve(VOTE);
         try {
-            boolean isLost = DurableFiles.exists(file) ? !isVoteReadable(file) : hasOtherFiles(file);
+            boolean isLost = DurableFiles.exists(file) ? term(file).isEmpty() : hasOtherFiles(file);
             if (isLost) {
                 long term = nextTerm(group, identity, clock);
                 write(group, term);
                 log.warn("{} was empty or damaged, as a full disk leaves it; the node goes on in term {}", file, term);
+            } else {
+                finishVote(file);
             }
         } catch (IOException failed) {
             throw new UncheckedIOException(file + " is lost and cannot be written anew: " + failed, failed);
         }
     }
 
+    /** Ratis syncs a vote under a temporary name, and gives it without syncing the rename. After a power failure it would delete that file, and could vote again (ADR 92). */
+    private static void finishVote(Path file) throws IOException {
+        Path given = AtomicFileOutputStream.getTemporaryFile(file.toFile()).toPath();
+        OptionalLong stored = term(file);
+        if (stored.isPresent() && term(given).orElse(-1) >= stored.getAsLong()) {
+            DurableFiles.replace(file, Files.readAllBytes(given));
+        }
+    }
+
     /** Raises the stored term to that of the log's last entry. After one failed write of it, Ratis takes entries of the new term without another. */
     static void raiseTerm(Path group, long logged) throws IOException {
-        Path file = group.resolve(CURRENT).resolve(VOTE);
-        Matcher stored =
-                READABLE.matcher(DurableFiles.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "");
-        if (stored.matches() && Long.parseLong(stored.group(1)) < logged) {
+        if (term(group.resolve(CURRENT).resolve(VOTE)).orElse(logged) < logged) {
             write(group, logged);
         }
     }
@@ -80,9 +90,11 @@ public final class RaftMeta {
                 current.resolve(VOTE), ("term=" + term + "\nvotedFor=\n").getBytes(StandardCharsets.UTF_8));
     }
 
-    private static boolean isVoteReadable(Path file) throws IOException {
-        return READABLE.matcher(Files.readString(file, StandardCharsets.ISO_8859_1))
-                .matches();
+    /** Empty when the file is absent or holds no vote. */
+    private static OptionalLong term(Path file) throws IOException {
+        Matcher stored =
+                READABLE.matcher(DurableFiles.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "");
+        return stored.matches() ? OptionalLong.of(Long.parseLong(stored.group(1))) : OptionalLong.empty();
     }
 
     private static boolean hasOtherFiles(Path file) throws IOException {

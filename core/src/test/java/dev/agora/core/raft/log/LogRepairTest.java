@@ -83,7 +83,25 @@ class LogRepairTest {
     }
 
     @Test
-    void opensASegmentThatWasShortenedAndNotRenamed() throws IOException {
+    void closesASegmentWhoseRenameWasLostWithThePower() throws IOException {
+        Files.write(segment("log_inprogress_0", 0, 3), new byte[BYTES], StandardOpenOption.APPEND);
+        Path last = segment("log_inprogress_4", 4, 5);
+
+        repair();
+
+        assertThat(DurableFiles.entries(current)).containsExactly(current.resolve("log_0-3"), last);
+        assertThat(LogInspection.of(group).damage()).isEmpty();
+    }
+
+    @Test void deletesTheReplacedSnapshotThatAKillHasLeft() throws IOException {
+Files.createDirectories(group.resolve("sm.tmp20261230-091500_000/snapshot.1_3"));
+Files.createDirectories(group.resolve("sm/snapshot.2_7"));
+
+repair();
+
+assertThat(DurableFiles.entries(group)).containsExactly(current, group.resolve("sm")); }
+
+@Test void opensASegmentThatWasShortenedAndNotRenamed() throws IOException {
         segment("log_0-9", 0, 3);
 
         repair();

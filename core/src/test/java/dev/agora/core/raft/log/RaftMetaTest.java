@@ -17,6 +17,8 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The file with the vote, which Ratis leaves empty when the disk is full. */
 class RaftMetaTest {
@@ -80,5 +82,26 @@ class RaftMetaTest {
 
         assertThat(vote).doesNotExist();
         assertThat(group.resolve("absent")).doesNotExist();
+    }
+
+    @Test
+    void keepsAVoteWhoseRenameWasLostWithThePower() throws IOException {
+        Files.writeString(vote, "term=7\nvotedFor=\n");
+        Files.writeString(vote.resolveSibling("raft-meta.tmp"), "term=7\nvotedFor=2_ab\n");
+
+        RaftMeta.mendVote(group, FOUNDER, CLOCK);
+
+        assertThat(vote).hasContent("term=7\nvotedFor=2_ab\n");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "term=8", "term=6\nvotedFor=3_cd\n"})
+    void passesOverATemporaryVoteThatIsTornOrOlder(String temporary) throws IOException {
+        Files.writeString(vote, "term=7\nvotedFor=2_ab\n");
+        Files.writeString(vote.resolveSibling("raft-meta.tmp"), temporary);
+
+        RaftMeta.mendVote(group, FOUNDER, CLOCK);
+
+        assertThat(vote).hasContent("term=7\nvotedFor=2_ab\n");
     }
 }
