@@ -136,21 +136,11 @@ public final class BlobFiles {
         return root.resolve(name.substring(0, PREFIX)).resolve(name.substring(PREFIX));
     }
 
-    /** Whether the blob is here; a file of another length is damaged and is removed. */
+    /** Whether the blob is here. A file of another length stays until a sound one replaces it: it may be the last, or an operator may be copying it. */
     boolean has(BlobId blob, long octets) {
         Path path = path(blob);
         try {
-            long size = Files.size(path);
-            if (size == octets) {
-                return true;
-            }
-            log.warn(
-                    "blob {} has {} octets, not {}: it is damaged and removed, another node has it",
-                    blob,
-                    size,
-                    octets);
-            Files.deleteIfExists(path);
-            return false;
+            return Files.size(path) == octets;
         } catch (NoSuchFileException absent) {
             return false;
         } catch (IOException failed) {

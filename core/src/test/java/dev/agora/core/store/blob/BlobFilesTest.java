@@ -8,6 +8,7 @@ import dev.agora.core.model.NodeId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,12 +46,14 @@ class BlobFilesTest {
     }
 
     @Test
-    void removesAFileOfAnotherLength() throws IOException {
+    void leavesAFileThatIsStillBeingCopiedAndFindsItOnceItIsWhole() throws IOException {
         BlobId blob = place("hello");
         Files.writeString(files.path(blob), "hell");
-
         assertThat(files.has(blob, 5)).isFalse();
-        assertThat(files.path(blob)).doesNotExist();
+
+        Files.writeString(files.path(blob), "o", StandardOpenOption.APPEND);
+
+        assertThat(files.has(blob, 5)).isTrue();
     }
 
     @Test
