@@ -58,8 +58,8 @@ public final class AdminClient {
             LineReader reader = new LineReader(channel, MAX_REPLY_BYTES);
             while (true) {
                 JsonNode line = parse(awaitLine(channel, reader)
-                        .orElseThrow(() -> new AdminException(
-                                "the node in " + dataPath + " ended before it finished '" + command + "'")));
+                        .orElseThrow(() -> new AdminException("the node in " + dataPath + " ended before it finished '"
+                                + command + "'; whether it was done is not known")));
                 if (!line.has("item")) {
                     return result(line);
                 }

@@ -104,8 +104,15 @@ public record KeyRing(List<ClusterKey> keys, int inUse, int accepted) {
         return new KeyRing(keys, place, accepted);
     }
 
-    /** The same without that key and those before it. @throws IllegalArgumentException when it is unknown or in use; says what to do */
+    /**
+     * The same without that key and those before it; unchanged when that was done before.
+     *
+     * @throws IllegalArgumentException when it is unknown or in use; says what to do
+     */
     public KeyRing remove(KeyFingerprint fingerprint) {
+        if (removed().stream().anyMatch(key -> key.fingerprint().equals(fingerprint))) {
+            return this;
+        }
         int place = keys.indexOf(require(fingerprint));
         if (place == inUse) {
             throw new IllegalArgumentException("the key " + fingerprint
@@ -119,7 +126,7 @@ public record KeyRing(List<ClusterKey> keys, int inUse, int accepted) {
     private ClusterKey require(KeyFingerprint fingerprint) {
         return find(fingerprint)
                 .orElseThrow(() -> new IllegalArgumentException("this node has no key " + fingerprint
-                        + ": 'agora cluster key list' shows what there is, 'agora cluster key add' gives it one"));
+                        + ": 'agora cluster key list' shows which nodes have it; run this command on one of them"));
     }
 
     /** The same with {@code key} in use, when it comes after the one in use: what another node shows by sealing with it. */

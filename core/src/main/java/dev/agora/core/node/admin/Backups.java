@@ -222,8 +222,8 @@ final class Backups {
             boolean isWhole = parts.imports.mayRestore(theirs);
             if (!isWhole && !theirs.equals(cluster) && !arguments.path("merge").asBoolean()) {
                 throw new AdminException("the backup is of cluster " + theirs + ", and this is cluster " + cluster
-                        + ", which has accounts of its own; restore into an empty cluster, or add --merge to import accounts and"
-                        + " mail beside those that are here");
+                        + ", which has accounts. If a restore of this backup brought them, that has ended. Otherwise restore into an"
+                        + " empty cluster, or add --merge to import accounts and mail beside those that are here");
             }
             client.send(JSON.objectNode().put("ready", true));
             Files.createDirectories(scratch);

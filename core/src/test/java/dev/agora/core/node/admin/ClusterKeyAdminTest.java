@@ -117,6 +117,15 @@ class ClusterKeyAdminTest {
     }
 
     @Test
+    void takesARemovalAgainWhoseAnswerWasLost() throws Exception {
+        keychain.change(_ -> ADDED.use(NEW.fingerprint()).remove(OLD.fingerprint()));
+        say(2, MemberState.ALIVE, keychain.ring());
+        say(3, MemberState.ALIVE, keychain.ring());
+
+        assertThat(ask("remove", "fingerprint", OLD_NAME).path("having")).isEmpty();
+    }
+
+    @Test
     void countsAReplicaThatNobodyHasSeenAsLackingTheKey() throws Exception {
         members.remove(3);
         say(2, MemberState.ALIVE, ADDED.use(NEW.fingerprint()));
