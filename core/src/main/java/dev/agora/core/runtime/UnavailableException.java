@@ -1,7 +1,9 @@
 package dev.agora.core.runtime;
 
+import org.jspecify.annotations.Nullable;
+
 /**
- * Something that this node depends on is away. That is no fault of the code, and the node's health says it already: a client is told to try again, and work in
+ * Something that this node depends on is away. That is no fault of the code, and the node's health or log says it already: a client is told to try again, and work in
  * the background is dropped.
  */
 public class UnavailableException extends IllegalStateException {
@@ -10,5 +12,10 @@ public class UnavailableException extends IllegalStateException {
     /** Says what is away. */
     protected UnavailableException(String message) {
         super(message);
+    }
+
+    /** The same with what has failed. */
+    protected UnavailableException(String message, @Nullable Throwable cause) {
+        super(message, cause);
     }
 }

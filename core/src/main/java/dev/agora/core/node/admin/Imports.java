@@ -17,8 +17,8 @@ import dev.agora.core.raft.log.ReplicatedLog;
 import dev.agora.core.raft.log.UnusedReplica;
 import dev.agora.core.raft.recovery.History;
 import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.store.MailReads;
-import dev.agora.core.store.StoreClosedException;
 import dev.agora.core.store.command.Applied;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.rocks.RocksStore;
@@ -100,7 +100,7 @@ final class Imports implements AutoCloseable {
             }
             told = "";
             return Optional.empty();
-        } catch (IOException | StoreException | StoreClosedException failed) {
+        } catch (IOException | UnavailableException failed) {
             return failure(failed);
         }
     }
@@ -221,7 +221,7 @@ final class Imports implements AutoCloseable {
                     .put("directory", folder)
                     .put("summary", summary)
                     .put("leftOut", work.leftOut());
-        } catch (IOException | StoreException | StoreClosedException failed) {
+        } catch (IOException | UnavailableException failed) {
             throw new AdminException(String.valueOf(failed.getMessage()), failed);
         }
     }

@@ -6,10 +6,9 @@ import dev.agora.core.event.ClusterEvent;
 import dev.agora.core.event.ClusterEvent.CredentialRevoked;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.security.ReplicatedAccounts;
 import dev.agora.core.session.Sessions;
-import dev.agora.core.store.remote.StoreUnreachableException;
-import dev.agora.core.store.rocks.StoreException;
 import java.time.Duration;
 import java.util.SortedSet;
 import java.util.concurrent.locks.LockSupport;
@@ -76,7 +75,7 @@ record Revocations(ReplicatedAccounts accounts, Sessions sessions) implements Bu
                     who -> !concerned.test(who.account()) || accounts.isCurrent(who.account(), who.credential()),
                     Sessions.REVOKED);
             return true;
-        } catch (StoreUnreachableException | StoreException unreadable) {
+        } catch (UnavailableException unreadable) {
             return false;
         }
     }

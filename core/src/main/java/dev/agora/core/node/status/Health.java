@@ -11,11 +11,10 @@ import dev.agora.core.raft.RaftNode;
 import dev.agora.core.raft.readiness.Hindrance;
 import dev.agora.core.raft.readiness.Readiness;
 import dev.agora.core.role.Roles;
+import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.store.MailReads;
-import dev.agora.core.store.StoreClosedException;
 import dev.agora.core.store.blob.Blobs;
-import dev.agora.core.store.rocks.StoreException;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -103,7 +102,7 @@ public record Health(Signs signs, WallClock clock) implements Supplier<List<Heal
             return replication.rows().remote().isEmpty()
                     && !replication.raft().readiness().now().has(Hindrance.Kind.STALLED)
                     && replication.store().read(MailReads::isRestoring);
-        } catch (StoreException | StoreClosedException toldByOtherChecks) {
+        } catch (UnavailableException toldByOtherChecks) {
             return false;
         }
     }

@@ -2,6 +2,7 @@ package dev.agora.core.store.rocks;
 
 import dev.agora.core.model.BlobId;
 import dev.agora.core.runtime.OpenFiles;
+import dev.agora.core.runtime.Repeats;
 import dev.agora.core.store.MessageCopies;
 import dev.agora.core.store.StateReader;
 import dev.agora.core.store.apply.WriteSet;
@@ -10,6 +11,7 @@ import dev.agora.core.store.row.Table;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -81,6 +83,7 @@ final class RocksDatabase {
     private final Lock writing = new ReentrantLock();
     private final MessageRepair repair;
     private final Upkeep upkeep;
+    private final Repeats failures = new Repeats(Duration.ofSeconds(10));
     /** Users plus one while open; {@link #CLOSED} when ended. */
     private final AtomicInteger users = new AtomicInteger(1);
 
@@ -427,6 +430,8 @@ final class RocksDatabase {
         if (failure.isDamaged() && damage == null) {
             damage = failure.getMessage();
             log.error("{}", failure.getMessage());
+        } else if (failures.next() > 0) {
+            log.warn("{}", failure.getMessage());
         }
         return failure;
     }

@@ -1,6 +1,7 @@
 package dev.agora.core.store.rocks;
 
 import dev.agora.core.runtime.BadSectors;
+import dev.agora.core.runtime.UnavailableException;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -11,7 +12,7 @@ import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
 /** The store cannot be opened, read or written; the message names the directory and the remedy. */
-public final class StoreException extends RuntimeException {
+public final class StoreException extends UnavailableException {
     private static final long serialVersionUID = 1L;
 
     /** RocksDB calls a bad sector and a lost file errors of I/O, as it does those that pass. */

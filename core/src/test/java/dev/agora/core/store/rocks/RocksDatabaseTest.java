@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.store.MemoryState;
 import dev.agora.core.store.apply.WriteSet;
 import dev.agora.core.store.row.Keys;
@@ -121,7 +122,9 @@ class RocksDatabaseTest {
         try {
             database.put(Table.META, Keys.number(1), new byte[0]);
             Path away = Files.move(place, folder.resolve("away"));
-            assertThatThrownBy(database::flush).isInstanceOf(StoreException.class);
+            assertThatThrownBy(database::flush)
+                    .as("clients are told to try again")
+                    .isInstanceOf(UnavailableException.class);
             Files.move(away, place);
 
             assertThatThrownBy(() -> database.write(new WriteSet(new MemoryState())))
