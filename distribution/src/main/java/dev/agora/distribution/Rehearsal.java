@@ -48,6 +48,13 @@ public final class Rehearsal {
             cluster.awaitVoters();
             cluster.addAccount(ProcessCluster.ADDRESS);
             try {
+                Tool.run(
+                        "env",
+                        "AGORA_JAVA_OPTIONS=" + arguments[2],
+                        Archive.home().resolve("bin/agora").toString(),
+                        "cluster",
+                        "status",
+                        "--data.path=" + recorded.data());
                 deliver(recorded, "following");
                 founder.stop(); // It hands its office over.
                 founder.start();
@@ -57,13 +64,6 @@ public final class Rehearsal {
                 recorded.ask(
                         "x:BlockedAddress/block",
                         JsonNodeFactory.instance.objectNode().put("address", "192.0.2.1"));
-                Tool.run(
-                        "env",
-                        "AGORA_JAVA_OPTIONS=" + arguments[2],
-                        Archive.home().resolve("bin/agora").toString(),
-                        "cluster",
-                        "status",
-                        "--data.path=" + recorded.data());
             } catch (IOException | AdminException refused) {
                 // A busy machine may answer "try again"; the record of the start is worth having all the same.
                 System.err.println("warm-start: only a part of the work is recorded: " + refused);

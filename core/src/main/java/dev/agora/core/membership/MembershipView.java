@@ -2,6 +2,7 @@ package dev.agora.core.membership;
 
 import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.model.ReplicaKind;
 import java.util.List;
 import java.util.Optional;
 
@@ -42,6 +43,14 @@ public record MembershipView(Member self, List<Member> members, List<Member> inS
     /** The live members except this node. */
     public List<Member> livePeers() {
         return live().stream().filter(member -> !member.id().equals(self.id())).toList();
+    }
+
+    /** The live peers that keep a replica. Gossip knows them also while this node's log is closed. */
+    public List<NodeId> otherReplicas() {
+        return livePeers().stream()
+                .filter(member -> member.metadata().replica() != ReplicaKind.NONE)
+                .map(Member::id)
+                .toList();
     }
 
     /** The same with the nodes of other clusters as members, for those who must reach them or tell clusters apart. */

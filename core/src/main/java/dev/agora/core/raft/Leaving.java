@@ -1,9 +1,7 @@
 package dev.agora.core.raft;
 
-import dev.agora.core.membership.Member;
 import dev.agora.core.membership.Membership;
 import dev.agora.core.model.NodeId;
-import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.Ticker;
@@ -51,10 +49,7 @@ record Leaving(Supplier<LogStatus> status, Membership membership, NodeRpc rpc, D
 
     /** A node that is out of the group already hears of no leader, so it asks the other replicas in turn. */
     private Optional<NodeId> whom(int turn) {
-        List<NodeId> others = membership.view().livePeers().stream()
-                .filter(member -> member.metadata().replica() != ReplicaKind.NONE)
-                .map(Member::id)
-                .toList();
+        List<NodeId> others = membership.view().otherReplicas();
         return status.get()
                 .leader()
                 .or(() -> others.isEmpty() ? Optional.empty() : Optional.of(others.get(turn % others.size())));

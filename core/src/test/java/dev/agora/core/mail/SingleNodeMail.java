@@ -160,7 +160,7 @@ public final class SingleNodeMail implements AutoCloseable {
     }
 
     /** Adds an account that can log in; its address is in lower case. */
-    public AccountId addAccount(String address, String password) {
+    public void addAccount(String address, String password) {
         String known = HASHES.get(password);
         if (known == null) {
             accounts.add(address, password);
@@ -169,7 +169,6 @@ public final class SingleNodeMail implements AutoCloseable {
         }
         StoredAccount account = store.read(reads -> reads.account(address)).orElseThrow();
         HASHES.put(password, account.passwordHash());
-        return account.id();
     }
 
     /** Switches the log to the latest format, as a cluster does once all its nodes can. */

@@ -1,9 +1,6 @@
 package dev.agora.core.node.replica;
 
 import dev.agora.core.config.AgoraConfig;
-import dev.agora.core.membership.Member;
-import dev.agora.core.model.NodeId;
-import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.raft.RaftNode;
 import dev.agora.core.runtime.Closing;
 import dev.agora.core.runtime.Sources;
@@ -15,7 +12,6 @@ import dev.agora.core.store.rocks.StoreCheck;
 import dev.agora.core.store.write.OperationWriter;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 
 /** Starts the large blobs of one node, in {@code blobs} of its data directory, and the repair of the small ones in its store. */
 public final class MessageBlobs {
@@ -39,19 +35,14 @@ public final class MessageBlobs {
         replication
                 .store()
                 .takeCopiesFrom(new PeerCopies(
-                        raft.rpc(), () -> otherReplicas(replication), replication.store()::soundCopy, timeout));
+                        raft.rpc(),
+                        () -> replication.membership().view().otherReplicas(),
+                        replication.store()::soundCopy,
+                        timeout));
         blobs.start();
         raft.prepareJoin(blobs::prefetch);
         StoreCheck check = closing.add("store check", StoreCheck.start(replication.store()));
         raft.prepareRemoval(holder -> blobs.needOf(holder).or(() -> check.needOf(holder)));
         return blobs;
-    }
-
-    /** By gossip: a closed log names none, and a copy is repaired before the cluster goes on from it. */
-    private static List<NodeId> otherReplicas(Replication replication) {
-        return replication.membership().view().livePeers().stream()
-                .filter(member -> member.metadata().replica() != ReplicaKind.NONE)
-                .map(Member::id)
-                .toList();
     }
 }
