@@ -1,5 +1,6 @@
 package dev.agora.core.store.rocks;
 
+import dev.agora.core.disk.Reserve;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.runtime.OpenFiles;
 import dev.agora.core.runtime.Repeats;
@@ -182,7 +183,7 @@ final class RocksDatabase {
                     }
                 }
             }
-            space.run(() -> db.write(unsynced, batch));
+            space.run(() -> db.write(unsynced, batch), this::hasRoom);
         } catch (RocksDBException failed) {
             StoreException failure = failure("written", failed);
             writeFailure = failure.isFull() ? null : failure.getMessage();
@@ -195,10 +196,14 @@ final class RocksDatabase {
     /** Writes one row. */
     void put(Table table, byte[] key, byte[] value) {
         try {
-            space.run(() -> db.put(handle(table), key, value));
+            space.run(() -> db.put(handle(table), key, value), this::hasRoom);
         } catch (RocksDBException failed) {
             throw failure("written", failed);
         }
+    }
+
+    private boolean hasRoom() {
+        return path.toFile().getUsableSpace() > UNFLUSHED_BYTES + Reserve.LEAST_BYTES;
     }
 
     /** Writes into tables what only memory and RocksDB's own log hold. */

@@ -2,6 +2,7 @@ package dev.agora.core.store.rocks;
 
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 import org.slf4j.Logger;
@@ -9,14 +10,28 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Repeats a write that found no space on the disk until there is some. The log's thread waits meanwhile: no entry is lost, and reads go on.
- * RocksDB takes writes again by itself some seconds after space returned. The wait is seen and ended by all threads.
+ * Mostly RocksDB takes writes again some seconds after space returned. It never does when it could not begin a write-ahead log; then the write fails, and the
+ * node opens the store again. The wait is seen and ended by all threads.
  */
 final class SpaceWait {
     private static final Logger log = LoggerFactory.getLogger(SpaceWait.class);
-    private static final Duration PAUSE = Duration.ofMillis(100);
+
+    /** RocksDB looks for room every 5 s, and then flushes. */
+    private static final int MOST_TRIES_WITH_ROOM = 200;
+
+    private final Duration pause;
 
     private volatile boolean isWaiting;
     private volatile boolean isAllowed = true;
+
+    SpaceWait() {
+        this(Duration.ofMillis(100));
+    }
+
+    /** With that pause between two tries. */
+    SpaceWait(Duration pause) {
+        this.pause = pause;
+    }
 
     /** One write of RocksDB; repeated as a whole. */
     @FunctionalInterface
@@ -35,8 +50,14 @@ final class SpaceWait {
         isAllowed = may;
     }
 
-    /** Does the write. @throws RocksDBException when it fails for another reason than space, or may not wait */
-    void run(Write write) throws RocksDBException {
+    /**
+     * Does the write.
+     *
+     * @param hasRoom whether the disk shows enough space to open the store again
+     * @throws RocksDBException when it fails for another reason than space, may not wait, or goes on failing although there is room
+     */
+    void run(Write write, BooleanSupplier hasRoom) throws RocksDBException {
+        int triesWithRoom = 0;
         while (true) {
             try {
                 write.run();
@@ -50,13 +71,19 @@ final class SpaceWait {
                     isWaiting = false;
                     throw failed;
                 }
+                triesWithRoom = hasRoom.getAsBoolean() ? triesWithRoom + 1 : 0;
+                if (triesWithRoom == MOST_TRIES_WITH_ROOM) {
+                    isWaiting = false;
+                    throw new RocksDBException(
+                            failed.getMessage() + ", although the disk shows room; inodes may have run out");
+                }
                 if (!isWaiting) {
                     isWaiting = true;
                     log.error(
                             "the store finds no space and waits for it; make room on the disk: {}",
                             failed.getMessage());
                 }
-                LockSupport.parkNanos(PAUSE.toNanos());
+                LockSupport.parkNanos(pause.toNanos());
             }
         }
     }

@@ -3,6 +3,7 @@ package dev.agora.core.store.rocks;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.time.Duration;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -12,7 +13,7 @@ import org.rocksdb.Status;
 
 /** Writes that find no space. */
 class SpaceWaitTest {
-    private final SpaceWait wait = new SpaceWait();
+    private final SpaceWait wait = new SpaceWait(Duration.ZERO);
     private final AtomicInteger tries = new AtomicInteger();
 
     @BeforeAll
@@ -22,7 +23,7 @@ class SpaceWaitTest {
 
     @Test
     void repeatsAWriteUntilThereIsSpace() throws RocksDBException {
-        wait.run(() -> {
+        onFullDisk(() -> {
             assertThat(wait.isWaiting()).isEqualTo(tries.get() > 0);
             if (tries.incrementAndGet() < 3) {
                 throw failure(Status.SubCode.NoSpace);
@@ -35,7 +36,7 @@ class SpaceWaitTest {
 
     @Test
     void failsAtOnceForAnotherReason() {
-        assertThatThrownBy(() -> wait.run(() -> {
+        assertThatThrownBy(() -> onFullDisk(() -> {
                     tries.incrementAndGet();
                     throw failure(Status.SubCode.StaleFile);
                 }))
@@ -45,7 +46,7 @@ class SpaceWaitTest {
 
     @Test
     void failsWhenItMayNotWaitAnyMore() {
-        assertThatThrownBy(() -> wait.run(() -> {
+        assertThatThrownBy(() -> onFullDisk(() -> {
                     if (tries.incrementAndGet() == 2) {
                         wait.allow(false);
                     }
@@ -54,6 +55,28 @@ class SpaceWaitTest {
                 .isInstanceOf(RocksDBException.class);
         assertThat(tries).hasValue(2);
         assertThat(wait.isWaiting()).isFalse();
+    }
+
+    @Test
+    void givesUpOnlyWhenTheDiskHasHadRoomForLong() {
+        SpaceWait.Write stuck = () -> {
+            tries.incrementAndGet();
+            throw failure(Status.SubCode.NoSpace);
+        };
+
+        assertThatThrownBy(() -> wait.run(stuck, () -> tries.get() < 100 || tries.get() > 1_000))
+                .isInstanceOfSatisfying(
+                        RocksDBException.class,
+                        failed -> assertThat(SpaceWait.isNoSpace(failed))
+                                .as("a failure that passes by itself")
+                                .isFalse());
+
+        assertThat(tries).hasValue(1_200);
+        assertThat(wait.isWaiting()).isFalse();
+    }
+
+    private void onFullDisk(SpaceWait.Write write) throws RocksDBException {
+        wait.run(write, () -> false);
     }
 
     private static RocksDBException failure(Status.SubCode code) {
