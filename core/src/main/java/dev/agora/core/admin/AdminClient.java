@@ -110,7 +110,9 @@ public final class AdminClient {
                     failure);
         }
         return new AdminException(
-                "no node answers in " + dataPath + "; start it, or name another one by --data.path", failure);
+                "no node answers in " + dataPath
+                        + "; start it, or name another one by --data.path. If it runs, its log says what its start waits for",
+                failure);
     }
 
     private String owner() {

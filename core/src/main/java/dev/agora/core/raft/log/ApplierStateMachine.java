@@ -49,7 +49,7 @@ public final class ApplierStateMachine extends BaseStateMachine {
     private volatile long replayedIndex; // How far Ratis has come; behind the other one after a start.
     private volatile @Nullable String failure; // Set by the updater thread, published to all.
     private volatile @Nullable String divergence; // Set by Ratis' threads, read by the raft lane.
-    private volatile boolean postponesSnapshots; // Set by the lane of LogCompaction, read by the updater thread.
+    private volatile boolean postponesSnapshots; // Set by the lane of LogCompaction and the updater thread.
     private final AtomicBoolean logFailed = new AtomicBoolean();
     private volatile boolean isClosing; // Set by the thread that closes the replica, read by the updater thread.
 
@@ -303,13 +303,14 @@ public final class ApplierStateMachine extends BaseStateMachine {
         if (postponesSnapshots || replayedIndex < appliedIndex) {
             return RaftLog.INVALID_LOG_INDEX; // Ratis asks again after the next entry.
         }
-        Path scratch = storage.scratch();
         try {
+            Path scratch = storage.scratch();
             AppliedEntry at = applier.checkpoint(scratch);
             storage.publish(scratch, TermIndex.valueOf(at.term(), at.index()));
             log.info("snapshot taken at index {}", at.index());
             return at.index();
-        } catch (RuntimeException failed) {
+        } catch (IOException | RuntimeException failed) {
+            postponesSnapshots = true; // Until LogCompaction looks again.
             storage.scratch(); // Removes what was written of it: it may hold the space that lacked.
             throw new IOException("no snapshot was taken, it is tried again: " + failed.getMessage(), failed);
         }

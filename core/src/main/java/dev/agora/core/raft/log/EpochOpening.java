@@ -52,7 +52,10 @@ public final class EpochOpening {
         directory.change(identity -> identity.alone(begun));
         if (!isWhole) {
             Path kept = SetAside.damaged(directory.path(), old, now);
-            log.warn("the log cannot be read behind entry {}; its files are kept in {}", last.index(), kept); } else if (DurableFiles.exists(old)) { DurableFiles.deleteTree(Files.move(old, group.resolve(LogRepair.DISCARDED))); }
+            log.warn("the log cannot be read behind entry {}; its files are kept in {}", last.index(), kept);
+        } else if (DurableFiles.exists(old)) {
+            DurableFiles.deleteTree(Files.move(old, group.resolve(LogRepair.DISCARDED)));
+        }
         log.warn(
                 "cluster {} goes on from this node's data alone, behind entry {}: epoch {}",
                 begun.cluster(),

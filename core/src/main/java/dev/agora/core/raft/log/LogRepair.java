@@ -10,9 +10,9 @@ import java.util.Optional;
 /** Mends what a kill or a failed write has left of a log, before Ratis opens it. Called by {@link ReplicaCheck}; blocks. See ADR 89. */
 final class LogRepair {
     /** What is being deleted from a group's directory has a name that begins so. Ratis gives such a name to the snapshot that it replaces. */
-static final String DISCARDED = "sm.tmp";
+    static final String DISCARDED = "sm.tmp";
 
-private LogRepair() {}
+    private LogRepair() {}
 
     /** Mends a log that has all that it acknowledged. @throws IOException when the disk fails */
     static void run(Path group, LogInspection.Finding finding) throws IOException {
@@ -25,12 +25,18 @@ private LogRepair() {}
             cut(tail.get(), finding.damage().isPresent());
         }
         closeAllButLast(LogInspection.segments(group));
-        RaftMeta.raiseTerm(group, finding.last().getTerm()); deleteDiscarded(group); }
+        RaftMeta.raiseTerm(group, finding.last().getTerm());
+        deleteDiscarded(group);
+    }
 
-/** A snapshot is as large as the store, and holds mail that was deleted since. */
-private static void deleteDiscarded(Path group) throws IOException {
-for (Path entry : DurableFiles.exists(group) ? DurableFiles.entries(group) : List.<Path>of()) {
-if (entry.getFileName().toString().startsWith(DISCARDED)) { DurableFiles.deleteTree(entry); } } }
+    /** A snapshot is as large as the store, and holds mail that was deleted since. */
+    private static void deleteDiscarded(Path group) throws IOException {
+        for (Path entry : DurableFiles.exists(group) ? DurableFiles.entries(group) : List.<Path>of()) {
+            if (entry.getFileName().toString().startsWith(DISCARDED)) {
+                DurableFiles.deleteTree(entry);
+            }
+        }
+    }
 
     /** A power failure may undo the rename that closed a segment. Ratis refuses a log with two open ones. */
     private static void closeAllButLast(List<LogInspection.Segment> segments) throws IOException {

@@ -6,6 +6,7 @@ import dev.agora.core.model.BlobId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.LaneTimer;
+import dev.agora.core.runtime.Repeats;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.store.row.LargeBlob;
 import java.io.IOException;
@@ -65,6 +66,7 @@ final class BlobFetcher {
     private final BlobSettings settings;
     private final ExecutorService threads;
     private final Lane lane;
+    private final Repeats ownFailures = new Repeats(Duration.ofSeconds(10));
     private final Semaphore fetches = new Semaphore(2 * MOST_UNASKED, true);
 
     /** Blobs whose next try is due and that nobody waits for. Confined to the lane, as is the number of their tries under way. */
@@ -99,9 +101,22 @@ final class BlobFetcher {
                 .count();
     }
 
-    /** Number of blobs that all nodes in reach were asked for in vain, several times. */
-    long unobtainable() {
-        return missing.values().stream().filter(Missing::isUnobtainable).count();
+    /** That blobs were tried in vain several times, with the cause and its remedy; empty when there are none. */
+    Optional<String> trouble() {
+        List<Missing> lacking =
+                missing.values().stream().filter(Missing::isUnobtainable).toList();
+        if (lacking.isEmpty()) {
+            return Optional.empty();
+        }
+        String cause = lacking.stream()
+                .flatMap(wanted -> wanted.ownFailure.stream())
+                .findAny()
+                .map(failure -> "this node cannot write their files: " + lacking.size()
+                        + ". Look at its disk, free inodes and permissions (" + failure + ")")
+                .orElse(
+                        "no node in reach has their files: " + lacking.size()
+                                + ". Start the nodes that are down, or copy the files from blobs/ of a backup; 'agora cluster verify' names them");
+        return Optional.of("large messages that cannot be read, because " + cause);
     }
 
     /** Notes a blob that is not here, and begins to fetch it after a pause. */
@@ -217,7 +232,7 @@ final class BlobFetcher {
         } else if (isComing) {
             later(wanted, FIRST_PAUSE_MILLIS);
         } else {
-            if (wanted.isFirstFailure()) {
+            if (wanted.isFirstFailure() && wanted.ownFailure.isEmpty()) {
                 log.warn(
                         "blob {} is missing here and on every node that answers; tried again until one has it",
                         wanted.blob.blob());
@@ -252,8 +267,12 @@ final class BlobFetcher {
                     return true;
                 }
             }
+            wanted.ownFailure = Optional.empty();
         } catch (IOException | RuntimeException failed) {
-            log.warn("blob {} could not be fetched: {}; tried again", wanted.blob.blob(), failed.toString());
+            wanted.ownFailure = Optional.of(failed.toString());
+            if (ownFailures.next() > 0) {
+                log.warn("blob {} could not be fetched: {}; tried again", wanted.blob.blob(), failed.toString());
+            }
         } finally {
             fetches.release();
         }
@@ -379,6 +398,9 @@ final class BlobFetcher {
 
         /** Nodes that have answered, and had no sound file. */
         private final Set<NodeId> lackedBy = ConcurrentHashMap.newKeySet();
+
+        /** Why the last try failed on this node itself; published to all threads. */
+        private volatile Optional<String> ownFailure = Optional.empty();
 
         private boolean isRunning;
         private int failures;

@@ -168,14 +168,9 @@ public final class Blobs implements BlobListener, AutoCloseable {
                 : Optional.of("still fetches " + missing + " large messages, which only node " + holder + " may have");
     }
 
-    /** That files are missing here which no node gives, with the remedy; empty when there are none. Does not block. */
+    /** That files are missing here and do not come, with the remedy; empty when there are none. Does not block. */
     public Optional<String> trouble() {
-        long lacking = fetcher.unobtainable();
-        return lacking == 0
-                ? Optional.empty()
-                : Optional.of(
-                        "large messages that cannot be read, because no node in reach has their files: " + lacking
-                                + ". Start the nodes that are down, or copy the files from blobs/ of a backup; 'agora cluster verify' names them");
+        return fetcher.trouble();
     }
 
     @Override

@@ -93,15 +93,18 @@ class LogRepairTest {
         assertThat(LogInspection.of(group).damage()).isEmpty();
     }
 
-    @Test void deletesTheReplacedSnapshotThatAKillHasLeft() throws IOException {
-Files.createDirectories(group.resolve("sm.tmp20261230-091500_000/snapshot.1_3"));
-Files.createDirectories(group.resolve("sm/snapshot.2_7"));
+    @Test
+    void deletesTheReplacedSnapshotThatAKillHasLeft() throws IOException {
+        Files.createDirectories(group.resolve("sm.tmp20261230-091500_000/snapshot.1_3"));
+        Files.createDirectories(group.resolve("sm/snapshot.2_7"));
 
-repair();
+        repair();
 
-assertThat(DurableFiles.entries(group)).containsExactly(current, group.resolve("sm")); }
+        assertThat(DurableFiles.entries(group)).containsExactly(current, group.resolve("sm"));
+    }
 
-@Test void opensASegmentThatWasShortenedAndNotRenamed() throws IOException {
+    @Test
+    void opensASegmentThatWasShortenedAndNotRenamed() throws IOException {
         segment("log_0-9", 0, 3);
 
         repair();

@@ -3,31 +3,15 @@ package dev.agora.core.store.blob;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BlobId;
-import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.Sha256;
-import dev.agora.core.raft.log.LogApplier;
-import dev.agora.core.raft.log.LogStatus;
-import dev.agora.core.raft.log.ReplicatedLog;
 import dev.agora.core.rpc.InProcessNodes;
 import dev.agora.core.runtime.RandomSource;
-import dev.agora.core.runtime.Sources;
-import dev.agora.core.runtime.Ticker;
-import dev.agora.core.runtime.WallClock;
 import dev.agora.core.store.MessageCopies;
 import dev.agora.core.store.blob.BlobCodec.Chunk;
 import dev.agora.core.store.blob.BlobCodec.WriteState;
-import dev.agora.core.store.command.Body;
-import dev.agora.core.store.command.Command;
-import dev.agora.core.store.command.CommandCodec;
-import dev.agora.core.store.command.Entry;
-import dev.agora.core.store.command.NewMessage;
-import dev.agora.core.store.command.Operation;
-import dev.agora.core.store.rocks.RocksStore;
 import dev.agora.core.store.row.LargeBlob;
-import dev.agora.core.store.write.OperationWriter;
 import dev.agora.spi.tck.LogLines;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -35,7 +19,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,7 +42,7 @@ class BlobsTest {
     Path directory;
 
     private final InProcessNodes wire = new InProcessNodes();
-    private final List<Node> nodes = new ArrayList<>();
+    private final List<BlobNode> nodes = new ArrayList<>();
     private final byte[] bytes = RandomSource.seeded(5).bytes(OCTETS);
 
     @BeforeEach
@@ -69,14 +52,14 @@ class BlobsTest {
 
     private void open(Duration callTimeout, Duration silence) throws IOException {
         for (int number = 1; number <= 3; number++) {
-            nodes.add(new Node(new NodeId(number), callTimeout, silence));
+            nodes.add(new BlobNode(directory, wire, new NodeId(number), callTimeout, silence));
         }
     }
 
     @AfterEach
     void close() {
         wire.stop();
-        nodes.forEach(Node::close);
+        nodes.forEach(BlobNode::close);
     }
 
     @Test
@@ -92,7 +75,7 @@ class BlobsTest {
 
     @Test
     void sendsAndFetchesOverALinkOnWhichAChunkTakesLongerThanACallMay() throws IOException {
-        nodes.forEach(Node::close);
+        nodes.forEach(BlobNode::close);
         nodes.clear();
         open(Duration.ofMillis(300), Duration.ofSeconds(10));
         wire.eachKibibyte = Duration.ofMillis(2);
@@ -158,7 +141,7 @@ class BlobsTest {
             nodes.get(0).files.place(directory.resolve("content"), all.getLast().blob());
         }
         wire.eachKibibyte = Duration.ofMillis(200);
-        Node late = nodes.get(2);
+        BlobNode late = nodes.get(2);
         all.forEach(late::name);
         await().atMost(PATIENCE).until(() -> late.files.has(all.get(10).blob(), 1034));
 
@@ -233,6 +216,18 @@ class BlobsTest {
         assertThat(nodes.get(1).blobs.trouble()).isEmpty();
     }
 
+    @Test
+    void blamesItsOwnDiskForABlobThatItCannotWrite() throws IOException {
+        BlobNode node = nodes.getFirst();
+        Files.delete(directory.resolve("blobs-1/tmp"));
+
+        node.name(blob(bytes));
+
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(node.blobs.trouble().orElse(""))
+                        .contains("this node cannot write their files: 1.", "NoSuchFile"));
+    }
+
     private static void awaitNeed(Blobs blobs, int holder) {
         await().atMost(PATIENCE)
                 .untilAsserted(() ->
@@ -272,7 +267,7 @@ class BlobsTest {
     @Test
     void keepsADamagedFileThatIsTheLastOne() throws IOException {
         LargeBlob blob = everywhere();
-        for (Node node : nodes) {
+        for (BlobNode node : nodes) {
             damage(node, blob);
         }
 
@@ -301,7 +296,7 @@ class BlobsTest {
     @Test
     void fetchesInAScrubAFileThatIsGone() throws IOException {
         LargeBlob blob = everywhere();
-        Node node = nodes.get(1);
+        BlobNode node = nodes.get(1);
         Files.delete(node.files.path(blob.blob()));
 
         node.blobs.scrub(blob);
@@ -329,7 +324,7 @@ class BlobsTest {
         return blob;
     }
 
-    private void damage(Node node, LargeBlob blob) throws IOException {
+    private void damage(BlobNode node, LargeBlob blob) throws IOException {
         byte[] damaged = bytes.clone();
         damaged[OCTETS / 2]++;
         Files.setLastModifiedTime(Files.write(node.files.path(blob.blob()), damaged), FileTime.fromMillis(0));
@@ -406,93 +401,6 @@ class BlobsTest {
             return new LargeBlob(BlobFiles.digest(file), content.length);
         } catch (IOException failed) {
             throw new java.io.UncheckedIOException(failed);
-        }
-    }
-
-    /** One node: its store, its files, and a log that only says who votes. */
-    private final class Node implements ReplicatedLog {
-        private final RocksStore store;
-        private final BlobFiles files;
-        private final OperationWriter writer;
-        private final Blobs.Replica replica;
-        private final Blobs blobs;
-
-        Node(NodeId self, Duration callTimeout, Duration silence) throws IOException {
-            this.store = RocksStore.open(directory.resolve("store-" + self), (account, types, position) -> {});
-            this.files = BlobFiles.open(directory.resolve("blobs-" + self), Ticker.system());
-            Sources sources = Sources.system();
-            OperationWriter.Times times = new OperationWriter.Times(Duration.ofSeconds(1), Duration.ofSeconds(1));
-            this.writer = new OperationWriter(this, wire.of(self), self, store, times, sources);
-            BlobSettings settings = new BlobSettings(
-                    callTimeout,
-                    silence,
-                    self.value() == 1 ? Duration.ofMillis(100) : Duration.ofSeconds(20),
-                    Duration.ofHours(1),
-                    Duration.ofHours(1),
-                    Duration.ofHours(1));
-            this.replica = new Blobs.Replica(self, store, store, this, wire.of(self), writer);
-            this.blobs = new Blobs(
-                    files,
-                    replica,
-                    settings,
-                    new Sources(WallClock.system(), Ticker.system(), RandomSource.seeded(self.value())));
-            store.onBlobs(blobs);
-            blobs.start();
-            apply(new Command.CreateAccount("u", "hash"));
-        }
-
-        boolean keep(byte[] content) throws IOException {
-            Path file = blobs.newTemporary();
-            Files.write(file, content);
-            BlobId digest = BlobFiles.digest(file);
-            try {
-                return blobs.keep(file, digest, content.length);
-            } finally {
-                Files.deleteIfExists(file);
-            }
-        }
-
-        /** Applies an entry that names a blob. */
-        void name(LargeBlob blob) {
-            var target = new Command.Deliver.Target(new AccountId(1), Optional.empty(), new byte[0], new byte[0]);
-            NewMessage message = new NewMessage(new Body.Stored(blob.blob(), blob.octets()), new byte[0], List.of());
-            apply(new Command.Deliver(message, List.of(target)));
-        }
-
-        private void apply(Command command) {
-            Operation operation = new Operation(RandomSource.secure().operationId(), Instant.EPOCH, command);
-            store.apply(
-                    new LogApplier.AppliedEntry(1, store.lastApplied().index() + 1),
-                    CommandCodec.encode(new Entry(Instant.EPOCH, List.of(operation))));
-        }
-
-        void close() {
-            blobs.close();
-            writer.close();
-            store.close();
-        }
-
-        @Override
-        public CompletionStage<CommitOutcome<byte[]>> submit(byte[] entry) {
-            return CompletableFuture.completedFuture(new CommitOutcome.NotLeader<>(Optional.empty()));
-        }
-
-        @Override
-        public CompletionStage<CommitOutcome<Long>> readIndex() {
-            return CompletableFuture.completedFuture(new CommitOutcome.NotLeader<>(Optional.empty()));
-        }
-
-        @Override
-        public LogStatus status() {
-            List<NodeId> voters = List.of(new NodeId(1), new NodeId(2), new NodeId(3));
-            return new LogStatus(
-                    Optional.empty(),
-                    LogStatus.Role.FOLLOWER,
-                    Optional.empty(),
-                    1,
-                    store.appliedIndex(),
-                    voters,
-                    List.of());
         }
     }
 }
