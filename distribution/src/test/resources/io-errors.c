@@ -4,7 +4,7 @@
  *     CALLS ERRNO PERCENT PATH        such as: write,sync 5 100 /data/store/
  *
  * CALLS are of open, read, write, sync, rename and unlink. They fail for files whose path contains PATH. With ERRNO 0 they succeed after half a second.
- * With a negative one the process dies before the call: by a power cut that keeps ext4's journal (-1) or loses it (-2), or by a kill (-3).
+ * With a negative one the process dies before the call: by a power cut that keeps the file system's journal (-1) or loses it (-2), or by a kill (-3).
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
@@ -20,8 +20,9 @@
 #define EXT4_IOC_SHUTDOWN 0x8004587D
 #define KILL_ONLY 3
 
-static void crash(const char *directory, unsigned how) {
-    FILE *disk = fopen(directory, "re");
+static void crash(char *path, unsigned how) {
+    *strrchr(path, '/') = 0;
+    FILE *disk = fopen(path, "re");
     if (disk && how != KILL_ONLY) ioctl(fileno(disk), EXT4_IOC_SHUTDOWN, &how);
     kill(getpid(), SIGKILL);
 }

@@ -5,14 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** The unpacked archive whose programs are run. System property {@code agora.home} names it: {@code bin/agora} sets that, and the build for its tests. */
-final class Archive {
+public final class Archive {
     /** The processes of a trial live for a minute: the second compiler would cost more than it gives. */
     private static final String SHORT_LIFE = "-XX:TieredStopAtLevel=1 ";
 
     private Archive() {}
 
     /** The folder that it was unpacked to. */
-    static Path home() {
+    public static Path home() {
         String home = System.getProperty("agora.home", "");
         if (home.isEmpty()) {
             throw new IllegalStateException("system property agora.home must name the unpacked archive");

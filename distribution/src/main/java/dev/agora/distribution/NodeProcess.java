@@ -171,11 +171,16 @@ public final class NodeProcess {
 
     /** Runs a command of {@code bin/agora} for this node; returns what it printed. */
     public String run(String... command) throws IOException {
+        return feed("", command);
+    }
+
+    /** The same for a command that may read {@code input}. */
+    public String feed(String input, String... command) throws IOException {
         List<String> line =
                 new ArrayList<>(List.of(Archive.home().resolve("bin/agora").toString()));
         line.addAll(List.of(command));
         line.add("--data.path=" + data);
-        return Tool.run(line.toArray(String[]::new));
+        return Tool.feed(input, line.toArray(String[]::new));
     }
 
     /** Sends a command to the node's socket. */

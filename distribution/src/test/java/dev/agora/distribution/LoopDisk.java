@@ -4,11 +4,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** An ext4 file system of 400 MiB on a directory, kept in a file beside it. Needs Linux and root. Confined to the test's thread. */
+/** A file system of 400 MiB on a directory, kept in a file beside it. Needs Linux and root. Confined to the test's thread. */
 public record LoopDisk(Path directory) {
+    /** The system property that names the file system of all such disks: {@code ext4}, which is the default, {@code xfs} or {@code btrfs}. */
+    public static final String FILE_SYSTEM = "agora.file-system";
+
     static final int MEBIBYTES = 400;
 
-    /** {@code EXT4_IOC_SHUTDOWN} with {@code EXT4_GOING_FLAGS_NOLOGFLUSH}, as the crash tests of xfstests use it. */
+    /** {@code EXT4_IOC_SHUTDOWN} with {@code EXT4_GOING_FLAGS_NOLOGFLUSH}, as the crash tests of xfstests use it. XFS and recent Btrfs take the same numbers. */
     private static final String SHUT_DOWN =
             "import fcntl, os, struct, sys; fcntl.ioctl(os.open(sys.argv[1], os.O_RDONLY), 0x8004587D, struct.pack('I', 2))";
 
@@ -16,13 +19,15 @@ public record LoopDisk(Path directory) {
     public void create() throws IOException {
         Files.createDirectories(directory);
         Tool.run("truncate", "-s", MEBIBYTES + "M", image());
-        Tool.run("mkfs.ext4", "-q", "-m", "0", image());
+        Tool.run("mkfs." + fileSystem(), "-q", fileSystem().equals("ext4") ? "-m0" : "-f", image());
         mount();
     }
 
     /** Loses all that was not synced, as a power failure does. From then on reads and writes fail, until {@link #remount}. */
     public void fail() throws IOException {
-        Tool.run("python3", "-c", SHUT_DOWN, directory.toString());
+        if (Files.isDirectory(directory)) { // An XFS that has failed does not even say that.
+            Tool.run("python3", "-c", SHUT_DOWN, directory.toString());
+        }
     }
 
     /** Comes up again with what reached the disk. Its users are to be dead. */
@@ -52,9 +57,19 @@ public record LoopDisk(Path directory) {
         }
     }
 
-    /** By itself ext4 commits its journal every 5 s, which would make up for a missing sync. */
+    /** A journal that commits by itself every few seconds would make up for a missing sync. XFS has no such option, and refuses a copy while the original is mounted. */
     private void mount() throws IOException {
-        Tool.run("mount", "-o", "loop,commit=600", image(), directory.toString());
+        Tool.run(
+                "mount",
+                "-o",
+                fileSystem().equals("xfs") ? "loop,nouuid" : "loop,commit=600",
+                image(),
+                directory.toString());
+    }
+
+    /** What {@link #FILE_SYSTEM} names. */
+    public static String fileSystem() {
+        return System.getProperty(FILE_SYSTEM, "ext4");
     }
 
     private String image() {

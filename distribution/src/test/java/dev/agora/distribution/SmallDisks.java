@@ -15,6 +15,9 @@ import java.util.List;
  */
 public final class SmallDisks implements AutoCloseable {
     private static final int MEBIBYTES = LoopDisk.MEBIBYTES;
+    /** XFS refuses a write while it still shows some room. */
+    private static final int KEPT_BACK_BYTES = 1024 * 1024;
+
     private static final int BLOCK_BYTES = 64 * 1024;
 
     private final Path folder;
@@ -80,7 +83,7 @@ public final class SmallDisks implements AutoCloseable {
                 try {
                     out.write(block);
                 } catch (IOException full) {
-                    if (store.getUsableSpace() <= BLOCK_BYTES) {
+                    if (store.getUsableSpace() <= KEPT_BACK_BYTES) {
                         return;
                     }
                     last = full;

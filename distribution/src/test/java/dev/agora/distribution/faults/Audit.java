@@ -29,17 +29,19 @@ record Audit(Set<String> lost, Set<String> duplicated, Set<String> changed, Set<
 
     /** Reads all accounts on all these nodes. */
     static Audit of(Ledger ledger, List<NodeProcess> nodes, List<String> accounts) {
+        return of(ledger, ledger.promises(), nodes, accounts);
+    }
+
+    /** The same for nodes that owe only what was promised earlier. */
+    static Audit of(Ledger ledger, Ledger.Promises owed, List<NodeProcess> nodes, List<String> accounts) {
         Audit found = new Audit(new HashSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>(), new ArrayList<>());
         for (NodeProcess node : nodes) {
-            found.read(node, ledger, accounts);
+            found.read(node, ledger, owed, accounts);
         }
         return found;
     }
 
-    private void read(NodeProcess node, Ledger ledger, List<String> accounts) {
-        Map<String, LedgerMail> owed = ledger.acknowledged();
-        Set<String> flagged = ledger.flagged();
-        Set<String> deleted = ledger.deleted();
+    private void read(NodeProcess node, Ledger ledger, Ledger.Promises owed, List<String> accounts) {
         Map<String, Imap.Message> shown = new HashMap<>();
         for (String account : accounts) {
             try (Imap session = new Imap(node, account, READ_LIMIT)) {
@@ -53,15 +55,16 @@ record Audit(Set<String> lost, Set<String> duplicated, Set<String> changed, Set<
                 return;
             }
         }
-        for (LedgerMail mail : owed.values()) {
+        for (LedgerMail mail : owed.acknowledged().values()) {
             Imap.Message message = shown.get(mail.messageId());
             if (message == null) {
                 if (!ledger.isDeletionBegun(mail.messageId())) {
                     lost.add(mail.messageId());
                 }
-            } else if (deleted.contains(mail.messageId())) {
+            } else if (owed.deleted().contains(mail.messageId())) {
                 undone.add("deletion of " + mail.messageId());
-            } else if (flagged.contains(mail.messageId()) && !message.flags().contains("\\Flagged")) {
+            } else if (owed.flagged().contains(mail.messageId())
+                    && !message.flags().contains("\\Flagged")) {
                 undone.add("flag of " + mail.messageId());
             } else if (!isAsSent(mail, message)) {
                 changed.add(mail.messageId());

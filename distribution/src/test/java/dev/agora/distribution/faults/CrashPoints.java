@@ -82,7 +82,7 @@ record CrashPoints(String name, int nodes) implements DiskFault {
         }
         scene.mark();
         scene.awaitVoters(nodes);
-        Mixed.awaitAlike(scene);
+        scene.awaitAlike();
     }
 
     private Occasion bringAboutOccasion(Scene scene) throws IOException {

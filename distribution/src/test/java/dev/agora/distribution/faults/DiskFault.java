@@ -30,4 +30,9 @@ interface DiskFault extends Fault {
             disk(node).unmount();
         }
     }
+
+    @Override
+    default String title() {
+        return LoopDisk.fileSystem().equals("ext4") ? name() : name() + " on " + LoopDisk.fileSystem();
+    }
 }

@@ -2,6 +2,7 @@ package dev.agora.distribution.faults;
 
 import dev.agora.distribution.NodeProcess;
 import dev.agora.distribution.SmallDisks;
+import dev.agora.distribution.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,6 +50,8 @@ final class DiskFull implements DiskFault {
 
     static void free(NodeProcess node) throws IOException {
         Files.delete(filler(node));
+        // Btrfs shows the room only after a commit, and these disks put theirs off.
+        Tool.run("sync", "--file-system", node.data().toString());
     }
 
     private static Path filler(NodeProcess node) {

@@ -7,8 +7,13 @@ import java.util.regex.Pattern;
 
 /** One kind of harm that is done to a cluster of real processes while mail comes in. Holds no state between runs. */
 interface Fault {
-    /** How it is named on the command line and in the table: words parted by hyphens. */
+    /** How it is named on the command line: words parted by hyphens. */
     String name();
+
+    /** How its outcomes are named. */
+    default String title() {
+        return name();
+    }
 
     /** Does the harm and takes it away again. Returns once nothing stands in the cluster's way any more. */
     void strike(Scene scene) throws Exception;

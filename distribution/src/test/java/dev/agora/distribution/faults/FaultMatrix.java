@@ -2,6 +2,7 @@ package dev.agora.distribution.faults;
 
 import dev.agora.core.admin.AdminException;
 import dev.agora.core.runtime.WallClock;
+import dev.agora.distribution.LoopDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,7 +15,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs faults many times over: {@code [--runs N] [--seed N] [--explain] [--record DOCUMENT] [FAULT ...] [down-on-all]}. Without names it runs all. Exits with 1
+ * Runs faults many times over: {@code [--runs N] [--seed N] [--file-system NAME] [--explain] [--record DOCUMENT] [FAULT ...] [down-on-all]}. Without names it runs all. Exits with 1
  * when a cluster did not keep what it had acknowledged, or a fault could not be done on this machine.
  */
 public final class FaultMatrix {
@@ -49,6 +50,7 @@ public final class FaultMatrix {
         int runs = Integer.parseInt(option(names, "--runs", "0"));
         long seed = Long.parseLong(option(names, "--seed", Integer.toString(new Random().nextInt(1, 1_000_000))));
         String document = option(names, "--record", "");
+        System.setProperty(LoopDisk.FILE_SYSTEM, option(names, "--file-system", LoopDisk.fileSystem()));
         boolean explains = names.remove("--explain");
         boolean measuresDown = names.remove(DOWN_ON_ALL) || names.isEmpty();
         List<Fault> faults = names.isEmpty() && !List.of(arguments).contains(DOWN_ON_ALL)

@@ -22,11 +22,17 @@ record IoErrors(boolean isIntermittent) implements Fault {
     /** No call fails, but each sync takes half a second. */
     static final String SLOW = "sync 0 100";
 
+    static final String NO_INODES = "open 28 100";
+    static final String POWER_CUT_AT_OPEN = "open -2 100";
+
     private static final List<String> CALLS =
             List.of("write", "sync", "open", "read,sync", "write,rename,unlink", "open,read,write,sync,rename,unlink");
     private static final Duration FAILING = Duration.ofSeconds(15);
 
     private static final int EIO = 5;
+
+    /** Comes although the disk shows room when inodes, Btrfs' metadata or a thin volume's pool have run out. */
+    private static final int ENOSPC = 28;
 
     @Override
     public String name() {
@@ -79,22 +85,29 @@ record IoErrors(boolean isIntermittent) implements Fault {
 
     /** Which calls fail, how and how often, as {@code io-errors.c} reads it. */
     static String choose(Random random, boolean isIntermittent) {
-        return isIntermittent
-                ? CALLS.getLast() + " " + EIO + " " + random.nextInt(1, 6)
-                : CALLS.get(random.nextInt(CALLS.size())) + " " + EIO + " 100";
+        String calls = isIntermittent ? CALLS.getLast() : CALLS.get(random.nextInt(CALLS.size()));
+        int percent = isIntermittent ? random.nextInt(1, 6) : 100;
+        return random.nextBoolean()
+                ? calls + " " + EIO + " " + percent
+                : calls.replace("read,", "") + " " + ENOSPC + " " + percent;
     }
 
     static void begin(NodeProcess node, String errors) throws IOException {
-        Files.writeString(order(node), errors + " " + node.data() + "/");
+        begin(node, errors, node.data() + "/");
+    }
+
+    /** The same for the files whose path begins so. */
+    static void begin(NodeProcess node, String errors, String prefix) throws IOException {
+        Files.writeString(order(node), errors + " " + prefix);
     }
 
     static void end(NodeProcess node) throws IOException {
-        Files.delete(order(node));
+        Files.deleteIfExists(order(node));
     }
 
     @Override
     public Pattern words() {
-        return Pattern.compile("Input/output error");
+        return Pattern.compile("Input/output error|No space left");
     }
 
     private static Path order(NodeProcess node) {

@@ -95,18 +95,15 @@ final class Ledger {
         return offered.containsKey(messageId);
     }
 
-    /** Message-IDs whose flag was confirmed. */
-    Set<String> flagged() {
-        return Set.copyOf(flagged);
+    /** What was acknowledged and confirmed up to one moment, by Message-ID. */
+    record Promises(Map<String, LedgerMail> acknowledged, Set<String> flagged, Set<String> deleted) {}
+
+    Promises promises() {
+        return new Promises(acknowledged(), Set.copyOf(flagged), Set.copyOf(deleted));
     }
 
     boolean isDeletionBegun(String messageId) {
         return deletionBegun.contains(messageId);
-    }
-
-    /** Message-IDs whose deletion was confirmed. */
-    Set<String> deleted() {
-        return Set.copyOf(deleted);
     }
 
     /** Each answer that denied a user who exists, with what was asked. */

@@ -1,10 +1,13 @@
 package dev.agora.distribution.faults;
 
+import dev.agora.core.runtime.WallClock;
 import dev.agora.distribution.NodeProcess;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
@@ -46,5 +49,14 @@ final class LogWords {
             log.readFully(rest);
             return new String(rest, StandardCharsets.UTF_8);
         }
+    }
+
+    /** Adds a line about a node to a log of the test, beside the nodes' own. */
+    static void note(String log, NodeProcess node, String what) throws IOException {
+        Files.writeString(
+                node.log().resolveSibling(log),
+                WallClock.system().instant() + " node-" + node.id() + " " + what + "\n",
+                StandardOpenOption.CREATE,
+                StandardOpenOption.APPEND);
     }
 }

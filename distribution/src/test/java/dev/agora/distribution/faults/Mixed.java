@@ -1,9 +1,5 @@
 package dev.agora.distribution.faults;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.agora.core.admin.AdminClient;
-import dev.agora.core.admin.AdminException;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.distribution.Imap;
 import dev.agora.distribution.NodeProcess;
@@ -17,22 +13,11 @@ import java.util.List;
  * Lets a {@link Nemesis} harm the nodes for a minute. Afterwards the cluster must become healthy without an operator, its replicas must be alike, and what clients
  * saw meanwhile must be linearizable.
  */
-record Mixed(String name, int nodes, List<String> nonVoters) implements DiskFault {
+record Mixed(String name, int nodes, List<String> nonVoters) implements NemesisFault {
 
     private static final Duration LONGEST_STEP = Duration.ofSeconds(5);
     private static final Duration READ_LIMIT = Duration.ofSeconds(30);
     private static final int CLIENTS = 2;
-
-    @Override
-    public boolean isDear() {
-        return true;
-    }
-
-    @Override
-    public void prepare(List<NodeProcess> processes) throws IOException {
-        DiskFault.super.prepare(processes);
-        Nemesis.prepare(processes);
-    }
 
     @Override
     public void strike(Scene scene) throws IOException, InterruptedException {
@@ -49,7 +34,7 @@ record Mixed(String name, int nodes, List<String> nonVoters) implements DiskFaul
                 watchers.judge(scene.nodes());
                 Patience.await(
                         "the coordinator can be switched", () -> NemesisHarm.switches(scene.leader(), "Default"));
-                awaitAlike(scene);
+                scene.awaitAlike();
                 Patience.await(
                         "each node finds all mail", () -> scene.nodes().stream().allMatch(Mixed::findsAll));
             } finally {
@@ -73,25 +58,6 @@ record Mixed(String name, int nodes, List<String> nonVoters) implements DiskFaul
             return session.command("SEARCH RETURN (COUNT) BODY Entry").stream()
                     .anyMatch(answer -> answer.endsWith(" COUNT " + session.exists()));
         } catch (IOException notNow) {
-            return false;
-        }
-    }
-
-    /** Waits until {@code cluster verify} has checked all replicas. */
-    static void awaitAlike(Scene scene) {
-        Patience.await("the replicas are alike", () -> areAlike(scene));
-    }
-
-    /** A replica may still be damaged: the comparison lets it find that out. Tables that can be read must never differ. */
-    private static boolean areAlike(Scene scene) {
-        try {
-            JsonNode verdict = new AdminClient(scene.leader().data(), READ_LIMIT)
-                    .stream("x:Cluster/verify", JsonNodeFactory.instance.objectNode(), _ -> {});
-            if (!verdict.findValues("differingTables").stream().allMatch(JsonNode::isEmpty)) {
-                scene.blame("the replicas differ: " + verdict);
-            }
-            return verdict.path("state").asText().equals("same");
-        } catch (AdminException notNow) {
             return false;
         }
     }

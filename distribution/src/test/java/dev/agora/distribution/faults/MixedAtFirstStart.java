@@ -3,10 +3,9 @@ package dev.agora.distribution.faults;
 import dev.agora.distribution.NodeProcess;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 
 /** Lets a {@link Nemesis} harm three empty nodes while they form their cluster. */
-final class MixedAtFirstStart implements DiskFault {
+final class MixedAtFirstStart implements NemesisFault {
     private static final Duration LONGEST_STEP = Duration.ofMillis(1500);
 
     @Override
@@ -15,19 +14,8 @@ final class MixedAtFirstStart implements DiskFault {
     }
 
     @Override
-    public boolean isDear() {
-        return true;
-    }
-
-    @Override
     public boolean strikesAtFirstStart() {
         return true;
-    }
-
-    @Override
-    public void prepare(List<NodeProcess> nodes) throws IOException {
-        DiskFault.super.prepare(nodes);
-        Nemesis.prepare(nodes);
     }
 
     @Override

@@ -30,10 +30,10 @@ final class Mta implements AutoCloseable {
     /** Each so many mails, one is too large to travel in the log. */
     private static final int LARGE_EACH = 40;
 
-    private static final int LARGE_CHARACTERS = 80 * 1024;
+    static final int LARGE_CHARACTERS = 80 * 1024;
 
     /** Each second mail has the size of most real ones, which the store keeps in other files than the short ones. */
-    private static final int USUAL_CHARACTERS = 5 * 1024;
+    static final int USUAL_CHARACTERS = 5 * 1024;
 
     private final String name;
     private final List<NodeProcess> nodes;

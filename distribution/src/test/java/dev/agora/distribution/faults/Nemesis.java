@@ -1,12 +1,9 @@
 package dev.agora.distribution.faults;
 
-import dev.agora.core.runtime.WallClock;
 import dev.agora.distribution.NodeProcess;
 import dev.agora.distribution.Patience;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,13 +36,6 @@ final class Nemesis {
         this.harms = Stream.of(NemesisHarm.values())
                 .filter(harm -> !isAlone || !(harm.losesData() || harm.layer() == NemesisHarm.Layer.NETWORK))
                 .toList();
-    }
-
-    /** Prepares the machines of nodes that have not started yet. */
-    static void prepare(List<NodeProcess> nodes) throws IOException {
-        IoErrors.preload(nodes);
-        ClockJump.preload(nodes);
-        nodes.forEach(node -> node.environment("AGORA_RAFT_DEAD_VOTER_TIMEOUT", "10s"));
     }
 
     /** Takes its steps with pauses of up to {@code longestPause}, and then ends all harms. */
@@ -107,10 +97,6 @@ final class Nemesis {
     }
 
     private static void note(NodeProcess node, String what) throws IOException {
-        Files.writeString(
-                node.log().resolveSibling("nemesis.log"),
-                WallClock.system().instant() + " node-" + node.id() + " " + what + "\n",
-                StandardOpenOption.CREATE,
-                StandardOpenOption.APPEND);
+        LogWords.note("nemesis.log", node, what);
     }
 }

@@ -36,9 +36,7 @@ final class PowerCut implements DiskFault {
 
     /** Takes the power from these machines at once, and starts them again. */
     static void restart(Scene scene, List<NodeProcess> victims) throws IOException {
-        for (NodeProcess node : victims) {
-            node.signal("KILL");
-        }
+        victims.forEach(node -> ProcessHandle.of(node.pid()).ifPresent(ProcessHandle::destroyForcibly));
         for (NodeProcess node : victims) {
             node.kill();
             DiskFault.disk(node).fail();

@@ -1,5 +1,9 @@
 package dev.agora.distribution.faults;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.agora.core.admin.AdminClient;
+import dev.agora.core.admin.AdminException;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.distribution.NodeProcess;
 import dev.agora.distribution.Patience;
@@ -16,9 +20,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
-/** What a fault works with: a cluster to which mail comes, its network, and the choices of this run. Confined to the test's thread. */
+/** What a fault works with: a cluster to which mail comes, its network, and the choices of this run. Changed only by the test's thread. */
 final class Scene {
     private static final Duration POLL = Duration.ofMillis(20);
+    private static final Duration VERIFY_LIMIT = Duration.ofSeconds(30);
 
     private final ProcessCluster cluster;
     private final Network network;
@@ -36,6 +41,10 @@ final class Scene {
         this.ledger = ledger;
         this.users = users;
         this.random = random;
+    }
+
+    Ledger ledger() {
+        return ledger;
     }
 
     Network network() {
@@ -177,5 +186,24 @@ final class Scene {
     static List<String> seedInRing(Network network, int node, int nodes) {
         Site next = network.site(node % nodes + 1);
         return new ArrayList<>(nodes == 1 ? List.of() : List.of("--seed-nodes=" + next.seed()));
+    }
+
+    /** Waits until {@code cluster verify} has checked all replicas. */
+    void awaitAlike() {
+        Patience.await("the replicas are alike", this::areAlike);
+    }
+
+    /** A replica may still be damaged: the comparison lets it find that out. Tables that can be read must never differ. */
+    private boolean areAlike() {
+        try {
+            JsonNode verdict = new AdminClient(leader().data(), VERIFY_LIMIT)
+                    .stream("x:Cluster/verify", JsonNodeFactory.instance.objectNode(), _ -> {});
+            if (!verdict.findValues("differingTables").stream().allMatch(JsonNode::isEmpty)) {
+                blame("the replicas differ: " + verdict);
+            }
+            return verdict.path("state").asText().equals("same");
+        } catch (AdminException notNow) {
+            return false;
+        }
     }
 }

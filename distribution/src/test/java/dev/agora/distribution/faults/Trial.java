@@ -130,7 +130,7 @@ final class Trial implements AutoCloseable {
         Audit audit = awaitCleanAudit(scene, over);
         long checked = Ticker.system().nanos();
         return new Outcome(
-                fault.name(),
+                fault.title(),
                 seed,
                 ledger.count() - acknowledgedBefore,
                 audit,
