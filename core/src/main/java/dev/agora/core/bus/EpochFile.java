@@ -6,12 +6,16 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Stores the epoch as a decimal number in a file. The file is replaced atomically and synced, even if the thread is
  * interrupted. Confined to the bus lane.
  */
 public final class EpochFile implements EpochStore {
+    private static final Logger log = LoggerFactory.getLogger(EpochFile.class);
+
     private final Path file;
 
     /** The file {@code epoch} of a data directory. */
@@ -28,10 +32,8 @@ public final class EpochFile implements EpochStore {
             return 0;
         }
         if (!text.matches("[0-9]{1,18}")) {
-            throw new IOException(
-                    "file " + file + " must hold one number, the epoch of this node's last start, and holds '"
-                            + text.substring(0, Math.min(40, text.length()))
-                            + "'; remove it, and the peers tell the epoch");
+            log.warn("{} is damaged and is written anew; the other nodes tell the last epoch. Look at this disk", file);
+            return 0;
         }
         return Long.parseLong(text);
     }

@@ -1,7 +1,6 @@
 package dev.agora.core.bus;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.model.BootId;
@@ -40,13 +39,10 @@ class EpochTest {
     }
 
     @Test
-    void namesTheFileThatHoldsNoNumber() throws IOException {
+    void takesADamagedFileForALostOne() throws IOException {
         Files.writeString(directory.resolve("epoch"), "forty");
 
-        assertThatThrownBy(() -> new EpochFile(directory).load())
-                .isInstanceOf(IOException.class)
-                .hasMessageContaining(directory.resolve("epoch").toString())
-                .hasMessageContaining("'forty'");
+        assertThat(new EpochFile(directory).load()).isZero();
     }
 
     @Test

@@ -1,6 +1,8 @@
 package dev.agora.core.node.security;
 
+import dev.agora.core.certificate.WatchedFiles;
 import dev.agora.core.config.AgoraConfig;
+import dev.agora.core.config.EditedFile;
 import dev.agora.core.config.TlsFiles;
 import dev.agora.core.crypto.SelfSigned;
 import dev.agora.core.runtime.DurableFiles;
@@ -10,7 +12,6 @@ import dev.agora.spi.TlsMaterial;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -32,7 +33,7 @@ final class ClientTls {
     private static TlsFiles selfSigned(AgoraConfig config, WallClock clock, RandomSource random) throws IOException {
         TlsFiles files = new TlsFiles(
                 config.dataPath().resolve(CERTIFICATE), config.dataPath().resolve(KEY));
-        if (isMissing(files.certificate()) || isMissing(files.key())) {
+        if (!DurableFiles.exists(files.certificate()) || !DurableFiles.exists(files.key()) || isDamaged(files)) {
             List<String> names = Stream.of(
                             "localhost", "127.0.0.1", config.cluster().advertiseAddr())
                     .distinct()
@@ -60,8 +61,14 @@ final class ClientTls {
         }
     }
 
-    /** Earlier versions did not sync these files, so a power failure may have left them empty. */
-    private static boolean isMissing(Path file) throws IOException {
-        return !DurableFiles.exists(file) || Files.size(file) == 0;
+    /** An error of the disk is thrown: it may pass, and clients remember the certificate. */
+    private static boolean isDamaged(TlsFiles files) throws IOException {
+        try {
+            var _ = new WatchedFiles(files.certificate(), files.key()).changed(_ -> {});
+            return false;
+        } catch (EditedFile.NotUtf8Exception | IllegalArgumentException damaged) {
+            log.warn("{} or its key is damaged, and both are made anew. Look at this disk", files.certificate());
+            return true;
+        }
     }
 }

@@ -12,10 +12,13 @@ import dev.agora.spi.tck.LogLines;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The self-signed certificate from one start to the next. */
 class ClientTlsTest {
@@ -51,11 +54,12 @@ class ClientTlsTest {
         assertThat(start().certificate()).hasContent(first);
     }
 
-    @Test
-    void isMadeAnewWithItsKeyWhenAPowerFailureLeftItEmpty() throws IOException {
+    @ParameterizedTest
+    @ValueSource(strings = {"", "00000000", "c328"})
+    void isMadeAnewWithItsKeyWhenItIsDamaged(String content) throws IOException {
         TlsFiles first = start();
         String key = Files.readString(first.key());
-        Files.write(first.certificate(), new byte[0]);
+        Files.write(first.certificate(), HexFormat.of().parseHex(content));
 
         TlsFiles second = start();
 
