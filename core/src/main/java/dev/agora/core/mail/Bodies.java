@@ -117,7 +117,7 @@ public final class Bodies {
             if (blobs.keep(copy, digest, octets)) {
                 return Optional.of(message(new Body.Stored(digest, octets), mapped));
             }
-            throw new IOException("message " + digest + " did not reach a majority of the voters");
+            throw new IOException("message " + digest + " did not reach a majority of the voters: try again");
         } finally {
             Files.deleteIfExists(copy);
         }

@@ -168,7 +168,7 @@ class NodeDriverTest {
     void blamesNoDataWhenAStopEndsTheOpening() throws IOException {
         List<String> lines = beat(NodeDriver::stops);
 
-        assertThat(lines).singleElement().asString().startsWith("INFO").endsWith("the node stops");
+        assertThat(lines).isEmpty();
     }
 
     @Test
@@ -179,7 +179,7 @@ class NodeDriverTest {
                 .singleElement()
                 .asString()
                 .startsWith("ERROR")
-                .contains("does not start", "move", home.toString());
+                .contains("does not open", "move", home.toString());
     }
 
     @Test

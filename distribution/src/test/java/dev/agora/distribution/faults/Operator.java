@@ -54,6 +54,7 @@ final class Operator {
         });
     }
 
+    /** Whether a command ended with 0, and what it printed. */
     record Answer(boolean isDone, String words) {}
 
     /** Runs a command once, on any of these nodes. */

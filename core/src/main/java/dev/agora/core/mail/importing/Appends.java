@@ -182,7 +182,10 @@ final class Appends implements AutoCloseable {
         if (outcome instanceof CommitOutcome.Committed<Applied>(Applied applied)) {
             return applied.result();
         }
-        throw new IOException("the cluster takes no changes now (" + outcome + "): run the import again");
+        throw new IOException(
+                outcome instanceof CommitOutcome.Rejected<Applied>(String reason)
+                        ? "the cluster refuses a change: " + reason
+                        : "the cluster takes no changes now: try again when 'agora cluster explain' finds nothing wrong");
     }
 
     /** Waits for what is under way and forgets what waits. Idempotent. */

@@ -51,7 +51,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What node 1 does and refuses when an operator leads the cluster to the next key. */
 class ClusterKeyAdminTest {
-    private static final String SECRET = "the key of the second year";
+    private static final String SECRET =
+            ClusterKey.generate(RandomSource.seeded(2).bytes(ClusterKey.BYTES));
     private static final ClusterKey OLD = TestKeys.named("the key of the first year");
     private static final ClusterKey NEW = ClusterKey.ofSecret(SECRET);
     private static final String OLD_NAME = OLD.fingerprint().toString();
