@@ -64,8 +64,7 @@ final class MailboxMaker {
             throw reason == Reason.OVER_QUOTA ? new TooManyException(words) : new IOException(words);
         }
         return find(account, canonical)
-                .orElseThrow(() -> new IOException(
-                        "mailbox '" + name + "' cannot be made now (" + outcome + "): run the import again"));
+                .orElseThrow(() -> new IOException("mailbox '" + name + "' cannot be made now: try again"));
     }
 
     private Optional<StoredMailbox> find(AccountId account, String name) {

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.apache.ratis.server.storage.RaftStorage;
 
 /**
- * Syncs the directory of the log's segments. Ratis renames files there and never does, so a power failure could leave two open segments, or bring back truncated
+ * Syncs the directory of the log's segments. Ratis renames files there without that, so a power failure could leave two open segments, or bring back truncated
  * entries (ADR 92). Confined to the thread that writes the log; blocks.
  */
 final class LogDirectory {

@@ -202,8 +202,10 @@ final class RocksDatabase {
         }
     }
 
-    private boolean hasRoom() {
-        return path.toFile().getUsableSpace() > UNFLUSHED_BYTES + Reserve.LEAST_BYTES;
+    /** Opening flushes what only memory holds now. */
+    private boolean hasRoom() throws RocksDBException {
+        return path.toFile().getUsableSpace()
+                > db.getAggregatedLongProperty("rocksdb.size-all-mem-tables") + Reserve.LEAST_BYTES;
     }
 
     /** Writes into tables what only memory and RocksDB's own log hold. */

@@ -2,7 +2,6 @@ package dev.agora.core.store.rocks;
 
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 import org.slf4j.Logger;
@@ -40,6 +39,13 @@ final class SpaceWait {
         void run() throws RocksDBException;
     }
 
+    /** A look at the disk. */
+    @FunctionalInterface
+    interface Room {
+        /** Whether it shows enough space to open the store again. */
+        boolean suffices() throws RocksDBException;
+    }
+
     /** Whether a write waits for space now. */
     boolean isWaiting() {
         return isWaiting;
@@ -53,10 +59,9 @@ final class SpaceWait {
     /**
      * Does the write.
      *
-     * @param hasRoom whether the disk shows enough space to open the store again
      * @throws RocksDBException when it fails for another reason than space, may not wait, or goes on failing although there is room
      */
-    void run(Write write, BooleanSupplier hasRoom) throws RocksDBException {
+    void run(Write write, Room room) throws RocksDBException {
         int triesWithRoom = 0;
         while (true) {
             try {
@@ -71,11 +76,10 @@ final class SpaceWait {
                     isWaiting = false;
                     throw failed;
                 }
-                triesWithRoom = hasRoom.getAsBoolean() ? triesWithRoom + 1 : 0;
+                triesWithRoom = room.suffices() ? triesWithRoom + 1 : 0;
                 if (triesWithRoom == MOST_TRIES_WITH_ROOM) {
                     isWaiting = false;
-                    throw new RocksDBException(
-                            failed.getMessage() + ", although the disk shows room; inodes may have run out");
+                    throw new RocksDBException(failed.getMessage() + ", although the disk shows room");
                 }
                 if (!isWaiting) {
                     isWaiting = true;
