@@ -69,7 +69,7 @@ final class CopyIncomplete implements Fault {
             leader.start();
         }
         scene.awaitVoters(nodes());
-        Mixed.awaitAlike(scene);
+        scene.awaitAlike();
     }
 
     private static boolean asksForAnotherCopy(NodeProcess node) {
