@@ -83,7 +83,7 @@ public final class DecodedText {
     }
 
     /** Of the characters beyond US-ASCII. */
-    private static boolean isMostlyUnreadable(String text) {
+    static boolean isMostlyUnreadable(String text) {
         return text.indexOf(UNREADABLE) >= 0
                 && 2 * text.chars().filter(letter -> letter == UNREADABLE).count()
                         > text.chars().filter(letter -> letter >= 0x80).count();

@@ -19,10 +19,10 @@ public final class Preview {
     public static String of(MimePart part) {
         MediaType type = part.type();
         if (isText(type, "PLAIN")) {
-            return words(text(part, MOST_OCTETS), true);
+            return words(PartText.of(part, MOST_OCTETS), true);
         }
         if (isText(type, "HTML")) {
-            return words(VisibleText.withoutDescriptions(text(part, MOST_HTML_OCTETS)), false);
+            return words(VisibleText.withoutDescriptions(PartText.of(part, MOST_HTML_OCTETS)), false);
         }
         for (MimePart inner : shownIn(part)) {
             String words = of(inner);
@@ -45,10 +45,6 @@ public final class Preview {
 
     private static boolean isText(MediaType type, String subtype) {
         return type.isType("TEXT") && type.subtype().equalsIgnoreCase(subtype);
-    }
-
-    private static String text(MimePart part, int mostOctets) {
-        return DecodedText.ofBody(part.readable(mostOctets), part.type().parameter("charset"));
     }
 
     /** The first words with one blank between them; where {@code mayQuote}, without lines that begin with {@code >}. */

@@ -20,6 +20,7 @@ public final class VisibleText {
 
     private static final Charset WINDOWS = Charset.forName("windows-1252");
     private static final int LONGEST_REFERENCE = 40;
+    private static final int LONGEST_LEGACY_NAME = 6;
 
     private final String html;
     private final StringBuilder text;
@@ -172,6 +173,10 @@ public final class VisibleText {
             end++;
         }
         String name = html.substring(from + 1, end);
+        if (!name.startsWith("#") && (end == to || html.charAt(end) != ';')) {
+            name = legacyName(name);
+            end = from + 1 + name.length();
+        }
         String meant = name.startsWith("#") ? numbered(name.substring(1)) : Entities.getByName(name);
         if (meant.isEmpty()) {
             out.append('&');
@@ -179,6 +184,15 @@ public final class VisibleText {
         }
         out.append(meant);
         return end < to && html.charAt(end) == ';' ? end + 1 : end;
+    }
+
+    /** The longest beginning that is a reference without a semicolon; empty when none is (WHATWG HTML §13.2.5.73). */
+    private static String legacyName(String letters) {
+        int length = Math.min(letters.length(), LONGEST_LEGACY_NAME);
+        while (length > 0 && !Entities.isBaseNamedEntity(letters.substring(0, length))) {
+            length--;
+        }
+        return letters.substring(0, length);
     }
 
     /** Empty when the number is no character. It throws nothing, because a text may have millions of broken references. */

@@ -5,6 +5,7 @@ import dev.agora.core.mime.DecodedText;
 import dev.agora.core.mime.HeaderField;
 import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.mime.MimePart;
+import dev.agora.core.mime.PartText;
 import dev.agora.core.mime.VisibleText;
 import java.util.ArrayList;
 import java.util.List;
@@ -123,7 +124,7 @@ public record MessageText(String from, String to, String cc, String bcc, String 
     }
 
     private static String text(MimePart part) {
-        String text = DecodedText.ofBody(part.readable(MOST_OCTETS), part.type().parameter("charset"));
+        String text = PartText.of(part, MOST_OCTETS);
         return part.type().subtype().equalsIgnoreCase("HTML") ? VisibleText.of(text) : text;
     }
 }

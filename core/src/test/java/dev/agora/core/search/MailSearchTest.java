@@ -205,9 +205,9 @@ final class MailSearchTest {
         "afes, 4|",
         "at the, |1 2 3",
         "e-mail, |",
-        "o'clock, 1|3",
-        "clock, 1|3",
-        "3.1, 4|"
+        "o'clock, |1 3",
+        "clock, 1 3|",
+        "3.1, |4"
     })
     void knowsWhichMessagesHaveAWordWithoutReadingThem(String text, String found) {
         store("Subject: x\n\nat the cafe, 5 o'clock");

@@ -36,6 +36,7 @@ final class MessageTextTest {
         "'<!-- a > b --><!doctype html>seen', seen",
         "'<a title=\"x > y\" href=z>link</a> <img alt=Port>', link x > y Port",
         "'Stra&szlig;e &#x35;&#53; &amp;c &nosuch; 1&2', Straße 55 &c &nosuch; 1&2",
+        "M&uumlller ?id=1&lang=en&part=2, Müller ?id=1&lang=en&part=2",
         "'&#128; &#0; &#1114112;', '€ \0 &#1114112;'",
         "'1 < 2 and <3', 1 < 2 and <3",
         "'cut <a href=\"x', cut",
@@ -124,5 +125,21 @@ final class MessageTextTest {
 
         assertThat(text.headers().length()).isEqualTo(MOST_CHARACTERS);
         assertThat(text.body().length()).isEqualTo(MOST_CHARACTERS + 1);
+    }
+
+    @Test
+    void joinsAWordThatFlowedTextHasBroken() {
+        byte[] text = "請求 \r\n書 and  \r\nmore".getBytes(StandardCharsets.UTF_8);
+
+        assertThat(body("Content-Type: text/plain; format=flowed; delsp=yes\r\n\r\n", text))
+                .contains("請求書 and more");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"gb2312, GB2312, 中文", "gb2312, UTF-8, 中文", "utf-16, ISO-8859-1, Büro"})
+    void believesTheCharsetInHtmlWhereItCanBeTrue(String named, Charset used, String word) {
+        byte[] html = ("<meta charset=\"" + named + "\">" + word).getBytes(used);
+
+        assertThat(body("Content-Type: text/html\r\n\r\n", html)).contains(word);
     }
 }

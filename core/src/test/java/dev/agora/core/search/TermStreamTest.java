@@ -2,24 +2,17 @@ package dev.agora.core.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.io.StringReader;
-import java.util.ArrayList;
-import java.util.List;
+import dev.agora.core.model.LinearText;
 import java.util.Random;
-import org.apache.lucene.analysis.LowerCaseFilter;
-import org.apache.lucene.analysis.TokenStream;
-import org.apache.lucene.analysis.miscellaneous.ASCIIFoldingFilter;
-import org.apache.lucene.analysis.standard.StandardTokenizer;
-import org.apache.lucene.analysis.tokenattributes.CharTermAttribute;
-import org.apache.lucene.analysis.tokenattributes.OffsetAttribute;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Texts are taken apart as Lucene does it, whichever way they go. */
+/** How texts are taken apart. */
 final class TermStreamTest {
     private static final int TEXTS = 20_000;
     private static final int LONGEST_TEXT = 24;
@@ -33,34 +26,54 @@ final class TermStreamTest {
     @CsvSource({
         "'At the old HARBOUR.', at the old harbour",
         "'Straße, Café; naïve', strasse cafe naive",
-        "'o''clock 3.14 1,000 a.b a,b', o'clock 3.14 1,000 a.b a b",
-        "'adam_smith@example.org', adam_smith example.org",
-        "'Ελλάδα и Москва', ελλαδα и москва",
-        "'数据 x', 数 据 x",
-        "'-- ** __', __"
+        "'l''hôtel, Anna’s invoice_3.pdf', l hotel anna s invoice 3 pdf",
+        "'john.smith@mail.example.org', john smith mail example org",
+        "'Ελλάδα и Ёлка', ελλαδα и елка",
+        "'\u200ERech\u00ADnung\u200C a\u200Bb', rechnung a b",
+        "'שָׁלוֹם हिन्दी', שלום हिन्दी",
+        "'数据x ไทย 서울 サーバーA', 数 据 x ไ ท ย 서 울 サ ー バ ー a",
+        "'Acme™ sale🎉❤\uFE0F', acme sale 🎉 ❤",
+        "'-- ** __', ''"
     })
     void splitsAndFoldsWords(String text, String terms) {
-        assertThat(Terms.of(text).stream().map(Terms.Term::text))
-                .containsExactlyElementsOf(
-                        lucene(text).stream().map(Terms.Term::text).toList());
+        assertThat(joined(text)).isEqualTo(terms);
     }
 
+    /** IMAP reads only the messages that the index names. */
     @Test
-    void findsTheTermsThatLuceneFinds() {
+    void findsTheTermsOfAnyPartWithinThoseOfTheWhole() {
         Random random = new Random(5);
-        for (int text = 0; text < TEXTS; text++) {
-            StringBuilder signs = new StringBuilder();
-            for (int left = random.nextInt(LONGEST_TEXT); left > 0; left--) {
-                signs.append(SIGNS.charAt(random.nextInt(SIGNS.length())));
-            }
-            assertThat(Terms.of(signs.toString()))
-                    .as("text %d: %s", text, signs)
-                    .isEqualTo(lucene(signs.toString()));
+        int[] signs = SIGNS.codePoints().toArray();
+        for (int round = 0; round < TEXTS; round++) {
+            int[] text = random.ints(LONGEST_TEXT, 0, signs.length)
+                    .map(at -> signs[at])
+                    .toArray();
+            int from = random.nextInt(LONGEST_TEXT);
+            String part = new String(text, from, random.nextInt(LONGEST_TEXT - from));
+
+            assertThat(joined(new String(text, 0, LONGEST_TEXT))).contains(joined(part));
         }
     }
 
+    @Test
+    void treatsEachCharacterAsItsSmallForm() {
+        TermStream reader = new TermStream();
+
+        assertThat(IntStream.rangeClosed(0, Character.MAX_CODE_POINT)
+                        .filter(Character::isAlphabetic)
+                        .mapToObj(Character::toString))
+                .allMatch(one -> joined(reader.over(LinearText.composed(one)))
+                        .equals(joined(reader.over(LinearText.folded(one)))));
+    }
+
     @ParameterizedTest
-    @CsvSource({"ΤΗΣ, της", "ΤΗΣ数, της数"})
+    @CsvSource({"plain, 1", "ёлка, 1", "café, 2", "so\u00ADft, 2"})
+    void marksAWordThatOnlySeemsToBeAscii(String word, int terms) {
+        assertThat(Terms.stream(new TermStream(true).over(word))).hasSize(terms);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ΤΗΣ, της", "ΑΘΗΝΑ, Αθήνα", "ΤΗΣ数, της数"})
     void makesOneTermOfAGreekWordInEitherCase(String capitals, String small) {
         assertThat(Terms.of(capitals)).isEqualTo(Terms.of(small));
     }
@@ -74,9 +87,9 @@ final class TermStreamTest {
                 .containsExactly(1, TermStream.LONGEST, TermStream.LONGEST, 5, 1);
     }
 
-    /** Lucene would take minutes for each. */
+    /** Lucene's tokenizer would take minutes for each. */
     @ParameterizedTest
-    @ValueSource(strings = {"_", "\u200D", "\u202F\uFF9E", "\u203F\uDB40\uDC20"})
+    @ValueSource(strings = {"_", "\u200D", "\u202F\u0301", "\u203F\uDB40\uDC20"})
     @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void passesOverALongRunOfWhatOnlyClingsToWords(String clinging) {
         String text = "数 " + clinging.repeat(4_000_000) + " end";
@@ -84,22 +97,11 @@ final class TermStreamTest {
         assertThat(Terms.of(text)).extracting(Terms.Term::text).containsExactly("数", "end");
     }
 
-    private static List<Terms.Term> lucene(String text) {
-        List<Terms.Term> terms = new ArrayList<>();
-        StandardTokenizer words = new StandardTokenizer();
-        words.setMaxTokenLength(TermStream.LONGEST);
-        // Lucene drops a text that ends in half a character, and keeps the two small sigmas apart.
-        words.setReader(new StringReader(text.replace('ς', 'σ') + " "));
-        try (TokenStream stream = new ASCIIFoldingFilter(new LowerCaseFilter(words))) {
-            CharTermAttribute term = stream.addAttribute(CharTermAttribute.class);
-            OffsetAttribute place = stream.addAttribute(OffsetAttribute.class);
-            stream.reset();
-            while (stream.incrementToken()) {
-                terms.add(new Terms.Term(term.toString(), place.startOffset(), place.endOffset()));
-            }
-        } catch (IOException impossible) {
-            throw new AssertionError(impossible);
-        }
-        return terms;
+    private static String joined(String text) {
+        return joined(new TermStream().over(text));
+    }
+
+    private static String joined(TermStream terms) {
+        return Terms.stream(terms).map(Terms.Term::text).collect(Collectors.joining(" "));
     }
 }

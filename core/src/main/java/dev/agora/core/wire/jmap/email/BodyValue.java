@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.mime.DecodedText;
 import dev.agora.core.mime.MimePart;
 import dev.agora.core.mime.PartStructure;
+import dev.agora.core.mime.PartText;
 import dev.agora.core.mime.Slice;
 import dev.agora.core.mime.Utf7;
 import dev.agora.core.wire.jmap.call.Json;
@@ -42,7 +43,7 @@ final class BodyValue {
         boolean isWhole = part.structure().decodedOctets() <= needed;
         Optional<Slice> decoded = part.decoded(needed);
         Slice octets = decoded.orElseGet(() -> part.body().first(needed));
-        String charset = part.type().parameter("charset");
+        String charset = PartText.charset(part.type(), octets);
         // RFC 8621 §9.1: UTF-7 can hide markup from the filter that checked the message.
         boolean isWithheld = Utf7.isNamed(charset) && !part.type().subtype().equalsIgnoreCase("PLAIN");
         String text = DecodedText.ofBody(octets, isWithheld ? "" : charset).replace("\r\n", "\n");
