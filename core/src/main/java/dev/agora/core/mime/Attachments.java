@@ -28,7 +28,10 @@ final class Attachments {
 
     private static boolean isAttachment(PartStructure part, boolean isFirst) {
         String disposition = part.labels().disposition().map(FieldValue::value).orElse("");
-        if (!part.children().isEmpty() || disposition.equalsIgnoreCase("inline")) {
+        // Apple Mail sends documents inline.
+        boolean isDocument =
+                part.type().isType("APPLICATION") && !part.fileName().isEmpty();
+        if (!part.children().isEmpty() || (disposition.equalsIgnoreCase("inline") && !isDocument)) {
             return false;
         }
         return disposition.equalsIgnoreCase("attachment") || !isShown(part, isFirst);

@@ -21,9 +21,13 @@ public final class SentDate {
     private static final String WEEKDAY = "aaa, ";
     private static final String AFTER_DAY = " aaa 0000 00:00:00 +0000";
     private static final Pattern DAY = Pattern.compile("([0-9]{1,2})[\\s-]+([A-Za-z]{3})[a-z]*[\\s-]+([0-9]{2,4})");
-    private static final Pattern TIME =
-            Pattern.compile("(?<hour>[0-9]{1,2})\\s*+:\\s*+(?<minute>[0-9]{2})(?:\\s*+:\\s*+(?<second>[0-9]{2}))?\\s*+"
-                    + "(?:(?<half>[AaPp])[Mm]\\b\\s*+)?(?:(?<offset>[+-][0-9]{4})|(?<zone>[A-Za-z]+))?");
+    private static final Pattern TIME = Pattern.compile(
+            "(?<hour>[0-9]{1,2})\\s*+:\\s*+(?<minute>[0-9]{2})(?:\\s*+:\\s*+(?<second>[0-9]{2}))?\\s*+"
+                    + "(?:(?<half>[AaPp])[Mm]\\b\\s*+)?(?:(?:GMT|UTC)?(?<offset>[+-][0-9]{2}:?[0-9]{2})|(?<zone>[A-Za-z]+))?");
+
+    /** As C's {@code asctime} writes it, and old archives of mailing lists have it: month, day, time, year. */
+    private static final Pattern ASCTIME =
+            Pattern.compile("^\\s*+[A-Za-z]{3} ([A-Za-z]{3}) ++([0-9]{1,2}) ([0-9:]{8}) ([0-9]{4})");
 
     /** Hours behind Greenwich. */
     private static final Map<String, Integer> ZONES =
@@ -33,7 +37,7 @@ public final class SentDate {
 
     /** The day, in the zone it was written in (RFC 9051 §6.4.4). */
     public static Optional<LocalDate> day(String field) {
-        return day(DAY.matcher(withoutComments(field)));
+        return day(DAY.matcher(plain(field)));
     }
 
     private static Optional<LocalDate> day(Matcher matcher) {
@@ -106,7 +110,7 @@ public final class SentDate {
     }
 
     private static Optional<OffsetDateTime> lenient(String field) {
-        String text = withoutComments(field);
+        String text = plain(field);
         Matcher matcher = DAY.matcher(text);
         return day(matcher).map(day -> {
             Matcher time = TIME.matcher(text);
@@ -120,8 +124,10 @@ public final class SentDate {
         });
     }
 
-    private static String withoutComments(String field) {
-        return field.contains("(") ? new FieldReader(field).untilAny("") : field;
+    /** Without comments, and with the day first. */
+    private static String plain(String field) {
+        String text = field.contains("(") ? new FieldReader(field).untilAny("") : field;
+        return ASCTIME.matcher(text).replaceFirst("$2 $1 $4 $3");
     }
 
     private static LocalTime clock(Matcher time) {

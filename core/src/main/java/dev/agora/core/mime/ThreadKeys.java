@@ -8,11 +8,19 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
-/** Makes the keys by which messages find their thread. They are stored: the same ids and subject give the same keys for ever. Pure. */
+/** Makes the keys by which messages find their thread. They are stored, so a reply must always find the keys of earlier versions. Pure. */
 final class ThreadKeys {
     private static final int MOST = 16;
     private static final int BYTES = 16;
+
+    /** What Outlook and others write for "Re:" and "Fwd:" in other languages, with the tags of lists between (RFC 8621 §3). RFC 5256 has no such rule. */
+    private static final Pattern LOCAL_PREFIXES = Pattern.compile(
+            "(?:(?:\\[[^\\[\\]]*+] ?)?(?:re|fwd?|aw|wg|antw|antwort|sv|vs|vb|vl|tr|rv|res|enc|r|i|rif|odp|pd|ynt"
+                    + "|απ|σχετ|ответ|回复|答复|转发|回覆|轉寄|返信|転送|회신|전달)\\h?[:：]\\h*+){1,32}+");
 
     private ThreadKeys() {}
 
@@ -23,10 +31,23 @@ final class ThreadKeys {
         ids.addAll(ids(envelope.inReplyTo()));
         // The nearest first: of a long talk the last ones count.
         ids.addAll(references.reversed());
-        String subject = BaseSubject.of(DecodedText.ofHeader(envelope.subject().orElse("")))
-                .text()
-                .replace(" ", "");
-        return ids.stream().limit(MOST).map(id -> key(id, subject)).toList();
+        String base = BaseSubject.of(DecodedText.ofHeader(envelope.subject().orElse("")))
+                .text();
+        String subject = withoutLocalPrefixes(base);
+        // Earlier versions stored the parent under its subject with these prefixes.
+        Stream<byte[]> former = ids(envelope.inReplyTo()).stream()
+                .limit(subject.equals(base) ? 0 : 1)
+                .map(id -> key(id, base));
+        return Stream.concat(former, ids.stream().map(id -> key(id, subject)))
+                .limit(MOST)
+                .toList();
+    }
+
+    private static String withoutLocalPrefixes(String base) {
+        Matcher prefixes = LOCAL_PREFIXES.matcher(base);
+        return prefixes.lookingAt()
+                ? BaseSubject.of(base.substring(prefixes.end())).text()
+                : base;
     }
 
     private static List<String> ids(Optional<String> field) {
@@ -37,7 +58,7 @@ final class ThreadKeys {
         MessageDigest digest = Sha256.begin();
         digest.update(id.getBytes(StandardCharsets.ISO_8859_1));
         digest.update((byte) 0);
-        digest.update(subject.getBytes(StandardCharsets.UTF_8));
+        digest.update(subject.replace(" ", "").getBytes(StandardCharsets.UTF_8));
         return Arrays.copyOf(digest.digest(), BYTES);
     }
 }

@@ -167,6 +167,28 @@ class SummaryTest {
         assertThat(of(message.toString()).hasAttachment()).isEqualTo(hasAttachment);
     }
 
+    @Test
+    void countsADocumentThatAppleMailSendsInline() {
+        String message = "Content-Type: application/pdf\r\nContent-Disposition: inline; filename=bill.pdf\r\n\r\nx";
+
+        assertThat(of(message).hasAttachment()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "AW: Offer, true",
+        "Re: AW: [list] RE: WG: Offer, true",
+        "=?utf-8?B?5Zue5aSN77ya?=Offer, true",
+        "New: Offer, false"
+    })
+    void findsTheThreadBehindAPrefixInAnotherLanguage(String subject, boolean isReply) {
+        List<String> first = keys("Message-ID: <a@x>\r\nSubject: Offer\r\n\r\n");
+
+        assertThat(keys("In-Reply-To: <a@x>\r\nSubject: " + subject + "\r\n\r\n")
+                        .containsAll(first))
+                .isEqualTo(isReply);
+    }
+
     private static List<String> keys(String message) {
         return of(message).threadKeys().stream().map(HexFormat.of()::formatHex).toList();
     }

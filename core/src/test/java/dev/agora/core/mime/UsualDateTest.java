@@ -2,8 +2,11 @@ package dev.agora.core.mime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.time.Instant;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The usual form of a date is read by a shorter way, with the same result. */
 final class UsualDateTest {
@@ -23,5 +26,11 @@ final class UsualDateTest {
 
             assertThat(SentDate.dateTime(field)).as(field).isEqualTo(SentDate.dateTime(field.replace(" ", "  ")));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"5 Jan 2026 18:00:00 +08:00", "5 Jan 2026 18:00:00 GMT+0800", "Mon Jan  5 10:00:00 2026"})
+    void readsWhatScriptsAndOldArchivesWrite(String field) {
+        assertThat(SentDate.instant(field)).contains(Instant.parse("2026-01-05T10:00:00Z"));
     }
 }
