@@ -398,7 +398,9 @@ final class RocksDatabase {
             family.setMemtableWholeKeyFiltering(true).setMemtablePrefixBloomSizeRatio(MEMORY_FILTER_SHARE);
         }
         if (table == Table.BLOBS) {
-            family.setEnableBlobFiles(true)
+            // With less, all tables are flushed twice: once for this one, and once for the log (ADR 91).
+            family.setWriteBufferSize(UNFLUSHED_BYTES)
+                    .setEnableBlobFiles(true)
                     .setMinBlobSize(BLOB_FILE_FROM_BYTES)
                     .setBlobCompressionType(CompressionType.LZ4_COMPRESSION);
         }
