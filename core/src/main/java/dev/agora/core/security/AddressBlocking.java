@@ -8,7 +8,6 @@ import dev.agora.core.event.ClusterEvent;
 import dev.agora.core.event.ClusterEvent.AddressBlocked;
 import dev.agora.core.event.ClusterEvent.AddressUnblocked;
 import dev.agora.core.event.ClusterEvent.AuthenticationFailures;
-import dev.agora.core.model.LinearText;
 import dev.agora.core.model.Listing;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.runtime.Lane;
@@ -31,6 +30,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -115,9 +115,12 @@ public final class AddressBlocking implements BusListener, AutoCloseable {
     }
 
     private void caughtUp(List<BlockChange> kept) {
+        List<BlockChange> unstored = List.copyOf(writer.waiting()); // First, for they move into the store.
         List<BlockChange> words = new ArrayList<>(store.read(MailReads::blocks));
         words.addAll(kept);
         took(table.takeAll(words));
+        words.addAll(unstored);
+        table.forgetOldBut(words.stream().map(BlockChange::range).collect(Collectors.toSet()));
     }
 
     /** Whether an address may connect now; cheap. */
@@ -210,7 +213,7 @@ public final class AddressBlocking implements BusListener, AutoCloseable {
     }
 
     private static String place(InetAddress peer, String name) {
-        return AddressRange.ofClient(peer) + " " + LinearText.lower(name);
+        return LoginHistory.place(AddressRange.ofClient(peer), name);
     }
 
     /** An address broke a protocol on this node: tells the others, and blocks when the limit is crossed. Never blocks the caller. */
@@ -305,6 +308,7 @@ public final class AddressBlocking implements BusListener, AutoCloseable {
     /** Whether one more automatic block may go to the other nodes and into the log, which attackers with many networks would fill. */
     private boolean maySpread() {
         long now = clock.millis();
+        nextSpread.accumulateAndGet(now + PAUSE_MILLIS, Math::min); // The clock may have been far ahead.
         long earliest = now - (BURST - 1) * PAUSE_MILLIS;
         return nextSpread.getAndUpdate(next -> next <= now ? Math.max(next, earliest) + PAUSE_MILLIS : next) <= now;
     }

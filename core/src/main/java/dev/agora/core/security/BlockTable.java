@@ -64,6 +64,12 @@ final class BlockTable {
         return isNews;
     }
 
+    /** Forgets the words of over a week ago on all ranges but {@code known}. The cluster has forgotten that it lifted them while this node was away. */
+    void forgetOldBut(Set<String> known) {
+        Instant oldest = clock.instant().minus(KEPT);
+        words.values().removeIf(change -> change.saidAt().isBefore(oldest) && !known.contains(change.range()));
+    }
+
     /**
      * A version later than the last word on a range: the clock's time, or one more than that word's where clocks differ. Only words on one range
      * are ever compared, so a clock that is ahead moves the versions of the ranges that it spoke of, and no others.

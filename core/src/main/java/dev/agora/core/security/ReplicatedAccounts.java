@@ -48,8 +48,7 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
 
     private static final Duration REMEMBERED = Duration.ofMinutes(5);
     private static final int MAX_REMEMBERED = 10_000;
-    private static final int MAX_FAMILIAR = 100_000;
-    private static final Duration REFUSED = Duration.ofHours(1);
+    private static final Duration REFUSED = Duration.ofDays(1);
     /** A client is better served by a late answer of a busy cluster than by one that has it try again. A node that knows itself cut off does not wait. */
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
@@ -63,6 +62,7 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
     private final RandomSource random;
     private final Policy policy;
     private final HashingGate gate = new HashingGate();
+    private final LoginHistory history = new LoginHistory();
     private final byte[] secret;
     private final String decoy;
     /** Raised when revocations may have been missed: logins verified before are confirmed by the others again. */
@@ -77,18 +77,8 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
     /** Passwords that did not fit, so that a device with an old one costs nothing and counts as one guess. */
     private final Cache<String, Boolean> refused = Caffeine.newBuilder()
             .maximumSize(MAX_REMEMBERED)
-            .expireAfterWrite(REFUSED)
+            .expireAfterAccess(REFUSED)
             .build();
-
-    /** Where a login failed or could not be confirmed within the last hour, and none succeeded since; false where it only found the queue full. */
-    private final Cache<AddressRange, Boolean> failed = Caffeine.newBuilder()
-            .maximumSize(MAX_FAMILIAR)
-            .expireAfterWrite(REFUSED)
-            .build();
-
-    /** Who logged in from where. */
-    private final Cache<String, Boolean> familiar =
-            Caffeine.newBuilder().maximumSize(MAX_FAMILIAR).build();
 
     /**
      * The operator's settings for logins.
@@ -193,7 +183,7 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
         Optional<Candidate> known = candidate(name, password);
         AddressRange client = AddressRange.ofClient(peer);
         // An answer from memory would tell a guesser the right password, at no cost, while wrong ones are not counted.
-        boolean mayGuess = failed.getIfPresent(client) != null && familiar.getIfPresent(place(client, name)) == null;
+        boolean mayGuess = history.mayGuess(client, name);
         Optional<Long> remembered = known.filter(found -> found.isAppPassword || !mayGuess)
                 .flatMap(found -> remembered(name, password, found.hash));
         if (known.isPresent() && remembered.filter(then -> then == period.get()).isPresent()) {
@@ -208,7 +198,7 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
             return known.get().login;
         }
         if (!mayAccept(freshness)) {
-            failed.put(client, true);
+            history.unconfirmed(client);
             return unconfirmed();
         }
         Optional<Candidate> usable = candidate(name, password);
@@ -220,25 +210,23 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
             return isNewest ? new LoginOutcome.Denied(true) : unconfirmed();
         }
 
-        String place = place(client, name);
         Optional<Boolean> fits = usable.filter(Candidate::isAppPassword).isPresent()
                         || (!mayGuess && verified.getIfPresent(login) != null)
                 ? Optional.of(true)
                 : gate.run(
-                        new HashingGate.Guest(client, standing(client, place)),
+                        new HashingGate.Guest(client, history.standing(client, name)),
                         () -> verified.getIfPresent(login) != null || PasswordHash.fits(password, hash));
         if (fits.isEmpty()) {
-            failed.asMap().putIfAbsent(client, false); // Else a full queue would let it guess at what is remembered.
+            history.turnedAway(client);
             return new LoginOutcome.Unavailable("too many logins are being verified: try again later");
         }
         if (usable.isEmpty() || !fits.get()) {
-            refused.put(login, true);
-            failed.put(client, true);
-            return isNewest ? denied(name) : unconfirmed();
+            boolean isRepeat = refused.asMap().putIfAbsent(login, true) != null; // Of a connection beside this one.
+            history.denied(client, name);
+            return !isNewest ? unconfirmed() : isRepeat ? new LoginOutcome.Denied(true) : denied(name);
         }
         verified.put(login, now);
-        familiar.put(place, true);
-        failed.invalidate(client);
+        history.accepted(client, name);
         return usable.get().login;
     }
 
@@ -246,17 +234,6 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
     LoginOutcome denied(String name) {
         return new LoginOutcome.Denied(store.read(reads -> (reads.isRestoring() || !reads.hasAccounts())
                 && reads.account(lower(name)).isEmpty()));
-    }
-
-    private static String place(AddressRange client, String name) {
-        return client + " " + lower(name);
-    }
-
-    private HashingGate.Standing standing(AddressRange client, String place) {
-        if (familiar.getIfPresent(place) != null) {
-            return HashingGate.Standing.FAMILIAR;
-        }
-        return failed.asMap().getOrDefault(client, false) ? HashingGate.Standing.FAILED : HashingGate.Standing.NEW;
     }
 
     /** Waits, as long as a login may, until this node shows what the cluster had acknowledged. */

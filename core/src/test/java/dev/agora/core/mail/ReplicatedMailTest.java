@@ -29,10 +29,15 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -72,6 +77,17 @@ class ReplicatedMailTest {
         mail = node.mail;
         delivery = node.delivery;
         accounts = node.accounts;
+    }
+
+    @Test
+    void countsAWrongPasswordOnceOverSeveralConnections() throws InterruptedException {
+        Callable<LoginOutcome> login = () -> accounts.verify("ann@example.org", "old");
+
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            assertThat(threads.invokeAll(Collections.nCopies(5, login)))
+                    .map(Future::resultNow)
+                    .containsOnlyOnce(new LoginOutcome.Denied(false));
+        }
     }
 
     @Test

@@ -6,12 +6,14 @@ import dev.agora.core.model.Listing;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.store.row.BlockChange;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -173,6 +175,19 @@ class BlockTableTest {
 
         assertThat(table.size()).isEqualTo(1);
         assertThat(isBlocked(table)).isTrue();
+    }
+
+    @Test
+    void forgetsAnOldBlockThatTheClusterNoLongerHas() {
+        table.take(new BlockChange(RANGE, true, BlockChange.FOREVER, "spam", BlockChange.versionAt(START)));
+        table.forgetOldBut(Set.of());
+        now.set(START.plus(Duration.ofDays(8)));
+        table.forgetOldBut(Set.of(RANGE));
+        assertThat(isBlocked(table)).isTrue();
+
+        table.forgetOldBut(Set.of());
+
+        assertThat(isBlocked(table)).isFalse();
     }
 
     private boolean isBlocked(BlockTable asked) {

@@ -1,0 +1,63 @@
+package dev.agora.core.security;
+
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.agora.core.model.LinearText;
+import java.time.Duration;
+
+/** Remembers who has logged in from where, and where logins fail. That decides a client's place at the {@link HashingGate}. Safe for all threads. */
+final class LoginHistory {
+    private static final int MOST_REMEMBERED = 100_000;
+
+    /** So many wrong passwords end a user's precedence. Else any user could keep the gate busy with guesses at their own password. */
+    private static final int MOST_MISTAKES = 3;
+
+    /** Where a login failed or could not be confirmed within the last hour, and none succeeded since; false where it only found the queue full. */
+    private final Cache<AddressRange, Boolean> failed = Caffeine.newBuilder()
+            .maximumSize(MOST_REMEMBERED)
+            .expireAfterWrite(Duration.ofHours(1))
+            .build();
+
+    /** Who logged in from where, and how many wrong passwords came since. */
+    private final Cache<String, Integer> familiar =
+            Caffeine.newBuilder().maximumSize(MOST_REMEMBERED).build();
+
+    /** Whether the client may be guessing at this user's password. */
+    boolean mayGuess(AddressRange client, String name) {
+        return failed.getIfPresent(client) != null && familiar.getIfPresent(place(client, name)) == null;
+    }
+
+    HashingGate.Standing standing(AddressRange client, String name) {
+        if (familiar.getIfPresent(place(client, name)) != null) {
+            return HashingGate.Standing.FAMILIAR;
+        }
+        return failed.asMap().getOrDefault(client, false) ? HashingGate.Standing.FAILED : HashingGate.Standing.NEW;
+    }
+
+    void accepted(AddressRange client, String name) {
+        familiar.put(place(client, name), 0);
+        failed.invalidate(client);
+    }
+
+    void denied(AddressRange client, String name) {
+        failed.put(client, true);
+        familiar.asMap()
+                .computeIfPresent(
+                        place(client, name),
+                        (_, before) -> before + 1 < MOST_MISTAKES ? Integer.valueOf(before + 1) : null);
+    }
+
+    void unconfirmed(AddressRange client) {
+        failed.put(client, true);
+    }
+
+    /** The queue was full. That must not let the client guess at the passwords that are remembered. */
+    void turnedAway(AddressRange client) {
+        failed.asMap().putIfAbsent(client, false);
+    }
+
+    /** Names one user at one client. */
+    static String place(AddressRange client, String name) {
+        return client + " " + LinearText.lower(name);
+    }
+}
