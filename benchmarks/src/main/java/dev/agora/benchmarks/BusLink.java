@@ -1,6 +1,6 @@
 package dev.agora.benchmarks;
 
-import dev.agora.core.bus.BusCounter;
+import dev.agora.core.bus.engine.BusCounter;
 import dev.agora.core.event.ClusterEvent;
 import dev.agora.core.event.ClusterEvent.StateChanged;
 import dev.agora.core.model.AccountId;

@@ -1,7 +1,5 @@
 package dev.agora.benchmarks;
 
-import dev.agora.core.bus.BusCounter;
-import dev.agora.core.bus.BusCounters;
 import dev.agora.core.bus.BusListener;
 import dev.agora.core.bus.BusSettings;
 import dev.agora.core.bus.ClusterBus;
@@ -9,6 +7,8 @@ import dev.agora.core.bus.CoordinatorLoader;
 import dev.agora.core.bus.CoordinatorLoan;
 import dev.agora.core.bus.CoordinatorThreads;
 import dev.agora.core.bus.EventPlace;
+import dev.agora.core.bus.engine.BusCounter;
+import dev.agora.core.bus.engine.BusCounters;
 import dev.agora.core.crypto.ClusterKey;
 import dev.agora.core.crypto.KeyRing;
 import dev.agora.core.crypto.Plane;

@@ -1,6 +1,6 @@
 package dev.agora.benchmarks.guarantees;
 
-import dev.agora.core.bus.BusCounter;
+import dev.agora.core.bus.engine.BusCounter;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.concurrent.TimeUnit;

@@ -1,7 +1,7 @@
 package dev.agora.benchmarks.guarantees;
 
-import dev.agora.core.bus.BusCounter;
 import dev.agora.core.bus.engine.BusBounds;
+import dev.agora.core.bus.engine.BusCounter;
 import dev.agora.core.model.MemberState;
 import java.time.Duration;
 import java.util.concurrent.Future;

@@ -1,6 +1,6 @@
 package dev.agora.benchmarks.guarantees;
 
-import dev.agora.core.bus.BusCounter;
+import dev.agora.core.bus.engine.BusCounter;
 import dev.agora.core.crypto.ClusterKey;
 import dev.agora.core.crypto.DatagramSealer;
 import dev.agora.core.crypto.KeyRing;

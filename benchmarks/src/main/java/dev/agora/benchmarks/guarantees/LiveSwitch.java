@@ -1,7 +1,7 @@
 package dev.agora.benchmarks.guarantees;
 
-import dev.agora.core.bus.BusCounter;
 import dev.agora.core.bus.CoordinatorLoader;
+import dev.agora.core.bus.engine.BusCounter;
 import dev.agora.core.bus.switching.CoordinatorChange;
 import dev.agora.core.bus.switching.CoordinatorFields;
 import dev.agora.core.bus.switching.CoordinatorMaker;

@@ -2,7 +2,7 @@ package dev.agora.benchmarks.guarantees;
 
 import dev.agora.benchmarks.InProcessCluster;
 import dev.agora.benchmarks.MemoryEpochs;
-import dev.agora.core.bus.BusCounter;
+import dev.agora.core.bus.engine.BusCounter;
 import dev.agora.core.crypto.DatagramSealer;
 import java.time.Duration;
 import java.util.ArrayList;

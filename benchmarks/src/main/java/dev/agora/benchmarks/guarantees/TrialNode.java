@@ -1,7 +1,6 @@
 package dev.agora.benchmarks.guarantees;
 
 import dev.agora.benchmarks.InProcessCluster;
-import dev.agora.core.bus.BusCounter;
 import dev.agora.core.bus.BusSettings;
 import dev.agora.core.bus.ClusterBus;
 import dev.agora.core.bus.CoordinatorLoader;
@@ -9,6 +8,7 @@ import dev.agora.core.bus.CoordinatorLoan;
 import dev.agora.core.bus.CoordinatorThreads;
 import dev.agora.core.bus.EpochStore;
 import dev.agora.core.bus.PeerHealth;
+import dev.agora.core.bus.engine.BusCounter;
 import dev.agora.core.crypto.ClusterKey;
 import dev.agora.core.crypto.DatagramSealer;
 import dev.agora.core.crypto.KeyRing;

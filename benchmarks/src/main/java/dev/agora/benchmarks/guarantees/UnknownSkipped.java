@@ -1,7 +1,7 @@
 package dev.agora.benchmarks.guarantees;
 
 import com.google.protobuf.ByteString;
-import dev.agora.core.bus.BusCounter;
+import dev.agora.core.bus.engine.BusCounter;
 import dev.agora.core.crypto.DatagramSealer;
 import dev.agora.core.wireformat.event.BatchRecord;
 import dev.agora.core.wireformat.event.EnvelopeRecord;

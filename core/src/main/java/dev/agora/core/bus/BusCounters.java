@@ -1,5 +1,6 @@
 package dev.agora.core.bus;
 
+import dev.agora.core.bus.engine.BusCounter;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;

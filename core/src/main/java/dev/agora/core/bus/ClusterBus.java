@@ -1,5 +1,6 @@
 package dev.agora.core.bus;
 
+import dev.agora.core.bus.engine.BusCounter;
 import dev.agora.core.bus.engine.ReceiveEvent;
 import dev.agora.core.crypto.DatagramSealer;
 import dev.agora.core.event.ClusterEvent;

@@ -1,5 +1,6 @@
 package dev.agora.core.bus;
 
+import dev.agora.core.bus.engine.BusCounter;
 import dev.agora.core.runtime.Lane;
 import dev.agora.spi.Payload;
 import java.util.concurrent.atomic.AtomicBoolean;

@@ -1,5 +1,6 @@
 package dev.agora.core.bus;
 
+import dev.agora.core.bus.engine.BusCounter;
 import dev.agora.core.bus.engine.Calm;
 import dev.agora.core.bus.engine.Echoes;
 import dev.agora.core.bus.engine.Journal;

@@ -1,6 +1,7 @@
 package dev.agora.core.bus;
 
 import dev.agora.core.bus.engine.BusBounds;
+import dev.agora.core.bus.engine.BusCounter;
 import dev.agora.core.bus.engine.Echoes;
 import dev.agora.core.bus.engine.Frame;
 import dev.agora.core.bus.engine.PeerView;
@@ -139,7 +140,7 @@ final class Receiver {
                 log.debug(
                         "bus: frames {} to {} of node {} are missing", missing.from(), missing.to(), missing.origin());
             }
-            case ReceiveEffect.Counted counted -> parts.counters().count(counter(counted.what()), counted.more());
+            case ReceiveEffect.Counted counted -> parts.counters().count(counted.what(), counted.more());
         }
     }
 
@@ -172,16 +173,6 @@ final class Receiver {
                 UncaughtFailures.report("the bus at " + what + " of node " + origin, failure);
             }
         }
-    }
-
-    private static BusCounter counter(ReceiveEffect.Count what) {
-        return switch (what) {
-            case RECEIVED -> BusCounter.RECEIVED;
-            case DUPLICATE -> BusCounter.DUPLICATES;
-            case REPAIRED -> BusCounter.REPAIRED;
-            case UNPROVEN -> BusCounter.UNPROVEN;
-            case SKIPPED -> BusCounter.SKIPPED;
-        };
     }
 
     private void noteOwn(Frame frame) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.bus.SteeredCoordinator.Fault;
+import dev.agora.core.bus.engine.BusCounter;
 import dev.agora.core.bus.engine.SendWindow;
 import dev.agora.core.event.ClusterEvent.CredentialRevoked;
 import dev.agora.core.model.AccountId;

@@ -3,6 +3,7 @@ package dev.agora.core.bus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.agora.core.bus.engine.BusCounter;
 import dev.agora.core.runtime.Lane;
 import dev.agora.spi.Payload;
 import java.time.Duration;

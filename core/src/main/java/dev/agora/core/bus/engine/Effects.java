@@ -11,7 +11,7 @@ final class Effects {
         collected.add(effect);
     }
 
-    void count(ReceiveEffect.Count what, long more) {
+    void count(BusCounter what, long more) {
         if (more > 0) {
             collected.add(new ReceiveEffect.Counted(what, more));
         }

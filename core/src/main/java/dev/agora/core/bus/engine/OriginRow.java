@@ -1,7 +1,6 @@
 package dev.agora.core.bus.engine;
 
 import dev.agora.core.bus.engine.MemberFact.Standing;
-import dev.agora.core.bus.engine.ReceiveEffect.Count;
 import dev.agora.core.bus.engine.TrackerEffect.Gap;
 import dev.agora.core.model.BootId;
 import dev.agora.core.model.NodeId;
@@ -22,7 +21,6 @@ final class OriginRow {
     private final NodeId node;
     private final Hellos hellos;
     private final Starts starts = new Starts();
-    private final RowCounts counts = new RowCounts();
     private MemberFact fact;
     private boolean isSeen;
     private OriginTracker tracker;
@@ -32,6 +30,15 @@ final class OriginRow {
     private OptionalLong heardWhileGone = OptionalLong.empty();
     private OptionalLong doubtSinceNanos = OptionalLong.empty();
     private OptionalLong gapSinceNanos = OptionalLong.empty();
+
+    /** When a fetch last brought a frame before the coordinator did. */
+    private OptionalLong lastLossNanos = OptionalLong.empty();
+
+    private OptionalLong lastFrameNanos = OptionalLong.empty();
+    private long repaired;
+    private long resyncs;
+    private long duplicates;
+    private long refused;
 
     OriginRow(ReceivingParts parts, NodeId node) {
         this.parts = parts;
@@ -71,8 +78,8 @@ final class OriginRow {
 
     /** Counts a frame that was refused although its seal fits: it belongs to an earlier start. */
     void refused() {
-        counts.refused();
-        parts.effects().count(Count.UNPROVEN, 1);
+        refused++;
+        parts.effects().count(BusCounter.UNPROVEN, 1);
     }
 
     /** Takes the peer's present membership state. */
@@ -187,7 +194,8 @@ final class OriginRow {
             if (frame.origin().equals(node) && starts.isFollowed(frame.boot())) {
                 found |= frame.sequence() == answer.fetch().from();
                 if (tracker.lacks(frame.sequence())) {
-                    counts.loss(nowNanos); // A gap alone blames nobody: the origin may have skipped the number.
+                    lastLossNanos = OptionalLong.of(
+                            nowNanos); // A gap alone blames nobody: the origin may have skipped the number.
                 }
                 arrived(frame, nowNanos);
             }
@@ -266,12 +274,12 @@ final class OriginRow {
                 Math.max(tracker.highest(), claim.last()),
                 gapSinceNanos,
                 plan.words(),
-                counts.lastFrameNanos(),
+                lastFrameNanos,
                 hellos.answeredNanos(),
                 hellos.roundTripNanos(),
                 hellos.trouble(),
-                counts.lastLossNanos(),
-                counts.view());
+                lastLossNanos,
+                new PeerView.PeerCounts(repaired, resyncs, duplicates, refused));
     }
 
     /** Follows a start that is proven to run, from its position on. What it published or committed before is covered by a Resync. */
@@ -319,8 +327,8 @@ final class OriginRow {
     }
 
     private void arrived(Frame frame, long nowNanos) {
-        counts.frame(nowNanos);
-        parts.effects().count(Count.RECEIVED, 1);
+        lastFrameNanos = OptionalLong.of(nowNanos);
+        parts.effects().count(BusCounter.RECEIVED, 1);
         List<TrackerEffect> effects = tracker.arrived(frame);
         if (!(effects.size() == 1 && effects.getFirst() instanceof TrackerEffect.Duplicate)) {
             parts.rings().add(frame);
@@ -337,16 +345,17 @@ final class OriginRow {
                                     node,
                                     deliver.frame().boot(),
                                     deliver.frame().batch()));
-                    parts.effects().count(Count.SKIPPED, deliver.frame().batch().skipped());
+                    parts.effects()
+                            .count(BusCounter.SKIPPED, deliver.frame().batch().skipped());
                 }
                 case TrackerEffect.Duplicate _ -> {
-                    counts.duplicate();
-                    parts.effects().count(Count.DUPLICATE, 1);
+                    duplicates++;
+                    parts.effects().count(BusCounter.DUPLICATES, 1);
                 }
                 case Gap gap -> parts.effects().add(new ReceiveEffect.Missing(node, gap.from(), gap.to()));
                 case TrackerEffect.Repaired mended -> {
-                    counts.repaired(mended.frames());
-                    parts.effects().count(Count.REPAIRED, mended.frames());
+                    repaired += mended.frames();
+                    parts.effects().count(BusCounter.REPAIRED, mended.frames());
                 }
                 case TrackerEffect.Resync resync -> resync(resync.reason(), nowNanos);
             }
@@ -354,7 +363,7 @@ final class OriginRow {
     }
 
     private void resync(String reason, long nowNanos) {
-        counts.resync();
+        resyncs++;
         parts.resyncs().resync(node, reason, nowNanos);
     }
 

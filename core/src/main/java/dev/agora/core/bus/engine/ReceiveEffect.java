@@ -32,19 +32,5 @@ public sealed interface ReceiveEffect {
     record Missing(NodeId origin, long from, long to) implements ReceiveEffect {}
 
     /** Add to a counter. */
-    record Counted(Count what, long more) implements ReceiveEffect {}
-
-    /** The counters that the engine adds to. */
-    enum Count {
-        /** Frames of a proven start of a member. */
-        RECEIVED,
-        /** Frames that came before, lie before the baseline, or lie in a gap that was given up. */
-        DUPLICATE,
-        /** Frames that were missing and came. */
-        REPAIRED,
-        /** Frames of no member's proven start, dropped. */
-        UNPROVEN,
-        /** Events of unknown kinds. */
-        SKIPPED
-    }
+    record Counted(BusCounter what, long more) implements ReceiveEffect {}
 }

@@ -99,7 +99,7 @@ public final class ReceivingEngine {
         } else if (row != null && row.isPast(frame)) {
             row.refused();
         } else {
-            effects.count(ReceiveEffect.Count.UNPROVEN, unproven.hold(frame, nowNanos));
+            effects.count(BusCounter.UNPROVEN, unproven.hold(frame, nowNanos));
             rowsOf(frame.origin()).forEach(known -> known.inDoubt(nowNanos));
         }
     }
@@ -141,7 +141,7 @@ public final class ReceivingEngine {
         }
         rows.values().forEach(row -> row.tick(position, rows.size(), nowNanos));
         resyncs.tick(nowNanos);
-        effects.count(ReceiveEffect.Count.UNPROVEN, unproven.expire(nowNanos - UNPROVEN_HEARTBEATS * heartbeatNanos));
+        effects.count(BusCounter.UNPROVEN, unproven.expire(nowNanos - UNPROVEN_HEARTBEATS * heartbeatNanos));
     }
 
     private List<NodeId> candidates(NodeId origin) {

@@ -237,7 +237,7 @@ final class SwitchPlan {
                 reasons.put(
                         entry.getKey(),
                         "said nothing about it within " + PREPARE_LIMIT.toSeconds()
-                                + " s; is it overloaded, cut off, or of an earlier version?");
+                                + " s; is it still joining, overloaded, cut off, or of an earlier version?");
             } else if (said.stage() != Stage.READY && !said.reason().isEmpty()) {
                 reasons.put(entry.getKey(), said.reason());
             } else if (said.stage() != Stage.READY

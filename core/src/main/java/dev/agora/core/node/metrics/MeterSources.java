@@ -1,8 +1,8 @@
 package dev.agora.core.node.metrics;
 
-import dev.agora.core.bus.BusCounter;
 import dev.agora.core.bus.BusHealth;
 import dev.agora.core.bus.PeerHealth;
+import dev.agora.core.bus.engine.BusCounter;
 import dev.agora.core.disk.DiskGauge;
 import dev.agora.core.gossip.GossipCounters;
 import dev.agora.core.membership.MembershipView;

@@ -1,6 +1,6 @@
 package dev.agora.core.node.metrics;
 
-import dev.agora.core.bus.BusCounter;
+import dev.agora.core.bus.engine.BusCounter;
 import dev.agora.core.disk.DiskSpace;
 import dev.agora.core.gossip.GossipCounters;
 import dev.agora.core.membership.Member;

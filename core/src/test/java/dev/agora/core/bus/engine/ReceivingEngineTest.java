@@ -3,7 +3,6 @@ package dev.agora.core.bus.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.bus.engine.MemberFact.Standing;
-import dev.agora.core.bus.engine.ReceiveEffect.Count;
 import dev.agora.core.bus.engine.ReceiveEffect.Counted;
 import dev.agora.core.bus.engine.ReceiveEffect.Deliver;
 import dev.agora.core.bus.engine.ReceiveEffect.Fetch;
@@ -320,7 +319,7 @@ class ReceivingEngineTest {
         Hello hello = only(Hello.class, step(new ReceiveEvent.Tick(position)));
 
         assertThat(answer(hello, NEXT_BOOT, 2, 0)).contains(new Resync(ONE, "node 1 restarted"));
-        assertThat(give(frame(BOOT, 1))).containsExactly(new ReceiveEffect.Counted(ReceiveEffect.Count.UNPROVEN, 1));
+        assertThat(give(frame(BOOT, 1))).containsExactly(new ReceiveEffect.Counted(BusCounter.UNPROVEN, 1));
         assertThat(give(frame(NEXT_BOOT, 1))).anyMatch(Deliver.class::isInstance);
         assertThat(engine.epochBeside(ONE, NEXT_BOOT)).isEqualTo(1);
         assertThat(engine.epochBeside(ONE, new BootId(1, 3))).isEqualTo(2);
@@ -417,7 +416,7 @@ class ReceivingEngineTest {
         follow();
         ReceiveEvent.Came ahead =
                 new ReceiveEvent.Came(new Frame(ONE, BOOT, new EventBatch(2, 1, List.of(), 1, 0), new byte[10]));
-        Counted skipped = new Counted(Count.SKIPPED, 1);
+        Counted skipped = new Counted(BusCounter.SKIPPED, 1);
 
         assertThat(give(ahead)).doesNotContain(skipped);
         assertThat(give(frame(BOOT, 1))).containsOnlyOnce(skipped);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import dev.agora.core.bus.BusCounter;
+import dev.agora.core.bus.engine.BusCounter;
 import dev.agora.core.crypto.SecretSealer;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.runtime.RandomSource;

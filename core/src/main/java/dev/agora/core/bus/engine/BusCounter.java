@@ -1,4 +1,4 @@
-package dev.agora.core.bus;
+package dev.agora.core.bus.engine;
 
 /** The counters of the bus. Each counts from the start of the process. */
 public enum BusCounter {
