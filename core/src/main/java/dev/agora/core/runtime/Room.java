@@ -23,7 +23,7 @@ public final class Room {
     /** For all clients that have not logged in. */
     public static final Room STRANGERS = ofStrangers(SMALL_OCTETS);
 
-    /** For the answers to administrators, who must be served while users fill their room. */
+    /** For the requests and answers of administrators, who must be served while users fill their room. */
     public static final Room ADMINISTRATORS = ofUsers(HEAP / 8);
 
     /** A holder has little while it has no more than the whole divided by this. */

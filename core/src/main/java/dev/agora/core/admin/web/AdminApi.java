@@ -29,6 +29,7 @@ import java.util.Optional;
 /** Carries out the commands of the administration as methods of JMAP. Safe for all threads; blocks. */
 public final class AdminApi {
     private static final String NO_RIGHT = "the right to do this has ended, or this node cannot confirm it";
+    private static final String STOPS = "the node stops; whether it was done is not known";
 
     private final JmapProcessor processor;
 
@@ -37,7 +38,8 @@ public final class AdminApi {
         List<JmapMethod> methods = new ArrayList<>();
         for (AdminMethod method : AdminMethod.ALL) {
             if (method.access() != Access.LOCAL) {
-                methods.add(new Call(method, work(method, commands), signIn, trail));
+                Call call = new Call(method, work(method, commands), signIn, trail);
+                methods.add(new JmapMethod(method.wireName(), Capability.CORE, method.access() == Access.CHANGE, call));
             }
         }
         // Each call checks its rights by itself, so that a refusal is audited.
@@ -81,7 +83,8 @@ public final class AdminApi {
     }
 
     /** One command. What it reports on its way goes to nobody: who waits for the answer may ask beside how far it is. */
-    private record Call(AdminMethod method, AdminStream work, SignIn signIn, AdminTrail trail) implements JmapMethod {
+    private record Call(AdminMethod method, AdminStream work, SignIn signIn, AdminTrail trail)
+            implements JmapMethod.Answer {
         private static final AdminSink NOBODY = new AdminSink() {
             @Override
             public boolean send(JsonNode item) {
@@ -95,25 +98,10 @@ public final class AdminApi {
         };
 
         @Override
-        public String name() {
-            return method.wireName();
-        }
-
-        @Override
-        public Capability capability() {
-            return Capability.CORE;
-        }
-
-        @Override
-        public boolean writes() {
-            return method.access() == Access.CHANGE;
-        }
-
-        @Override
         public ObjectNode call(Arguments arguments, CallContext context) {
             // The sender can make a request last for minutes, so the rights that it began with prove nothing.
             AdminRole role = signIn.role(context.user());
-            if (role == AdminRole.NONE || (writes() && role != AdminRole.ADMIN)) {
+            if (role == AdminRole.NONE || (method.access() == Access.CHANGE && role != AdminRole.ADMIN)) {
                 tell(arguments, context, Optional.of(NO_RIGHT));
                 throw new MethodError("forbidden", NO_RIGHT);
             }
@@ -128,13 +116,17 @@ public final class AdminApi {
                 tell(arguments, context, Optional.of(refused.reason()));
                 throw new MethodError(refused.type(), refused.reason());
             } catch (InterruptedException stopping) {
+                tell(arguments, context, Optional.of(STOPS));
                 Thread.currentThread().interrupt();
-                throw new MethodError("serverPartialFail", "the node stops; whether it was done is not known");
+                throw new MethodError("serverPartialFail", STOPS);
+            } catch (RuntimeException failed) {
+                tell(arguments, context, Optional.of("it failed, and may have been done in part"));
+                throw failed;
             }
         }
 
         private void tell(Arguments arguments, CallContext context, Optional<String> refusal) {
-            trail.called(context.user().name(), name(), arguments.json(), refusal);
+            trail.called(context.user().name(), method.wireName(), arguments.json(), refusal);
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.agora.core.admin.web;
 
 import dev.agora.core.admin.AdminStream;
 import dev.agora.core.runtime.Allowance;
+import dev.agora.core.runtime.Room;
 import dev.agora.core.security.AdminRole;
 import dev.agora.core.wire.http.HttpBody;
 import dev.agora.core.wire.http.HttpExchange;
@@ -49,7 +50,8 @@ public final class AdminSite implements HttpService {
             case "/api" -> {
                 RequestError.requireMethod(exchange.request(), "POST");
                 Administrator who = signIn.require(exchange);
-                return body(exchange, MOST_OCTETS, request -> {
+                Allowance room = Room.ADMINISTRATORS.of(who.user().account());
+                return body(exchange, MOST_OCTETS, room, request -> {
                     signIn.requireSession(exchange, who.user()); // The sender may have held the body back.
                     JmapRequest calls = JmapRequest.of(request);
                     if (who.role() != AdminRole.ADMIN && api.changes(calls)) {
@@ -84,7 +86,11 @@ public final class AdminSite implements HttpService {
     private HttpBody session(HttpExchange exchange) throws RequestError {
         switch (exchange.request().method()) {
             case "POST" -> {
-                return body(exchange, MOST_OCTETS_OF_STRANGERS, given -> signIn.begin(exchange, given));
+                return body(
+                        exchange,
+                        MOST_OCTETS_OF_STRANGERS,
+                        Allowance.UNBOUNDED,
+                        given -> signIn.begin(exchange, given));
             }
             case "DELETE" -> signIn.end(exchange);
             default -> {
@@ -95,10 +101,11 @@ public final class AdminSite implements HttpService {
         return HttpBody.IGNORED;
     }
 
-    private static JsonBody body(HttpExchange exchange, int mostOctets, JsonBody.Taker taker) throws RequestError {
+    private static JsonBody body(HttpExchange exchange, int mostOctets, Allowance room, JsonBody.Taker taker)
+            throws RequestError {
         if (!exchange.request().contentType().equals("application/json")) {
             throw RequestError.of("notJSON", "the content type must be application/json");
         }
-        return new JsonBody(mostOctets, Allowance.UNBOUNDED, error -> AdminReplies.problem(exchange, error), taker);
+        return new JsonBody(mostOctets, room, error -> AdminReplies.problem(exchange, error), taker);
     }
 }

@@ -125,7 +125,7 @@ public final class SignIn {
         String link = given.path("link").asText("");
         Administrator who = administrator(link.isEmpty() ? byPassword(exchange, given) : byLink(link));
         String token = tokens.issue(who.user().account(), who.user().credential(), Use.SESSION, EndedSessions.VALIDITY);
-        AdminReplies.json(exchange, who.json(), setCookie(token, EndedSessions.VALIDITY));
+        AdminReplies.json(exchange, who.json(), setCookie(exchange, token, EndedSessions.VALIDITY));
     }
 
     private User byPassword(HttpExchange exchange, JsonNode given) throws RequestError {
@@ -153,7 +153,7 @@ public final class SignIn {
                         "warning",
                         "This browser is signed out, but a copy of its cookie may work until the session expires ("
                                 + reason + "). A new password ends all sessions."));
-        AdminReplies.json(exchange, answer, setCookie("", Duration.ZERO));
+        AdminReplies.json(exchange, answer, setCookie(exchange, "", Duration.ZERO));
     }
 
     /** Returns why the session could not be ended. The session of a disabled account is ended too, for the account may be enabled again. */
@@ -206,10 +206,19 @@ public final class SignIn {
     }
 
     /** Without a path, a browser takes the folder of the page: below a proxy, the other sites of that host do not get the cookie (RFC 6265 §5.1.4). */
-    private Map<String, String> setCookie(String value, Duration age) {
+    private Map<String, String> setCookie(HttpExchange exchange, String value, Duration age) {
+        String secure = dropsSecureCookies(exchange.request()) ? "" : "; Secure";
         return Map.of(
                 "Set-Cookie",
-                name() + "=" + value + "; Max-Age=" + age.toSeconds() + "; HttpOnly; Secure; SameSite=Strict");
+                name() + "=" + value + "; Max-Age=" + age.toSeconds() + "; HttpOnly" + secure + "; SameSite=Strict");
+    }
+
+    /** Unlike other browsers, many versions of Safari take none by HTTP on loopback, where {@code agora ui} sends them (WebKit bug 281149). */
+    private static boolean dropsSecureCookies(HttpRequest request) {
+        String browser = request.field("User-Agent").orElse("");
+        return browser.contains("Safari/")
+                && !browser.contains("Chrome/")
+                && request.field("Origin").orElse("").matches("http://(localhost|127\\.0\\.0\\.1|\\[::1])(:\\d+)?");
     }
 
     private String name() {

@@ -22,7 +22,7 @@ final class AdminWrites {
                 throw reason == Reason.OTHER_STATE ? StateCheck.mismatch(text) : new AdminException(text);
             case WriteResult.Unavailable<T>(String text) -> throw new AdminException(text + "; nothing was changed");
             case WriteResult.Unknown<T>(String text) ->
-                throw new AdminException(text + "; it may have been done: " + check);
+                throw AdminException.unknownOutcome(text + "; it may have been done: " + check);
         };
     }
 

@@ -18,6 +18,7 @@ import dev.agora.core.mail.WriteResult;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.runtime.Room;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.security.AccessTokens;
@@ -26,6 +27,7 @@ import dev.agora.core.security.AppPasswords;
 import dev.agora.core.security.Authenticator.LoginOutcome;
 import dev.agora.core.security.EndedSessions;
 import dev.agora.core.security.ProtocolWatch;
+import dev.agora.core.store.StoreClosedException;
 import dev.agora.core.wire.http.HttpServer;
 import dev.agora.core.wire.net.ListenerConfig;
 import dev.agora.core.wire.net.TlsContextSource;
@@ -388,6 +390,35 @@ final class AdminSiteTest {
 
         assertThat(answers).map(HttpResponse::statusCode).containsExactly(403, 403, 403, 403, 403, 401);
         assertThat(answers.getFirst().body()).contains("an app password is for mail alone");
+    }
+
+    @Test
+    void countsAndAuditsACallThatBreaks() throws Exception {
+        long before = Room.ADMINISTRATORS.taken();
+        duringVerify = () -> {
+            calls.add("counted " + (Room.ADMINISTRATORS.taken() - before > 500_000));
+            throw new StoreClosedException();
+        };
+
+        send(
+                "POST",
+                "/api",
+                calling("x:Cluster/verify") + " ".repeat(900_000),
+                "Cookie",
+                signIn(ADMIN),
+                "Origin",
+                site);
+
+        assertThat(calls).contains("counted true").anyMatch(call -> call.contains("verify refused: it failed"));
+    }
+
+    @Test
+    void givesSafariOnLoopbackACookieThatItKeeps() throws Exception {
+        String login = "{\"name\":\"" + ADMIN + "\",\"password\":\"" + PASSWORD + "\"}";
+
+        var answer = send("POST", "/session", login, "Origin", site, "User-Agent", "Version/18.0 Safari/605.1.15");
+
+        assertThat(answer.headers().firstValue("Set-Cookie").orElseThrow()).doesNotContain("Secure");
     }
 
     @Test

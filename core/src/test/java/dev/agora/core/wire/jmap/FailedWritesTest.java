@@ -12,7 +12,6 @@ import dev.agora.core.wire.jmap.call.JmapRequest;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.MethodError;
 import dev.agora.core.wire.jmap.call.User;
-import dev.agora.core.wire.jmap.call.WriteMethod;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -73,7 +72,7 @@ final class FailedWritesTest {
     }
 
     private static JmapMethod write(String name, Consumer<CallContext> work) {
-        return new WriteMethod(name, Capability.CORE, (_, context) -> {
+        return JmapMethod.write(name, Capability.CORE, (_, context) -> {
             work.accept(context);
             return Json.object();
         });

@@ -123,7 +123,8 @@ final class PushSubscriptionTest {
                 Optional.empty());
 
         JsonNode made = node.call(
-                "PushSubscription/set", "{'create':{'p':{'deviceClientId':'phone','url':'" + receiver.url() + "'}}}");
+                "PushSubscription/set",
+                "{'create':{'p':{'deviceClientId':'phone','verificationCode':null,'url':'" + receiver.url() + "'}}}");
 
         assertThat(made.path("created").has("p")).as(made.toString()).isTrue();
     }

@@ -137,6 +137,22 @@ final class SubmissionTest extends OnJmapNode {
         assertThat(node.node.inbox(node.account).messages()).isOne();
     }
 
+    @Test
+    void finishesASentMessageWhenTheNextOneIsDeferred() throws IOException {
+        node.node.fill(node.account, 2, number -> FROM + "To: " + ANNA + "\r\n\r\n" + number);
+        String identity = "'identityId':" + node.call("Identity/get", "{}").at("/list/0/id");
+        node.node.log.before(Command.SetObjects.class, () -> node.node.noSpace = Optional.of("the disk is full"));
+
+        JsonNode answer = node.call(
+                "EmailSubmission/set",
+                "{'create':{'a':{'emailId':'e1'," + identity + "},'b':{'emailId':'e2'," + identity
+                        + "}},'onSuccessDestroyEmail':['#a','#b']}");
+
+        assertThat(answer.at("/notCreated/b/type").asText()).isEqualTo("rateLimit");
+        assertThat(node.call("Email/get", "{'ids':['e1','e2']}").path("notFound"))
+                .hasToString("[\"e1\"]");
+    }
+
     private static List<String> subAddresses(int count, String padding) {
         return IntStream.range(0, count)
                 .mapToObj(number -> "anna+" + padding + number + "@example.org")

@@ -4,8 +4,6 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.wire.jmap.call.Capability;
 import dev.agora.core.wire.jmap.call.JmapMethod;
 import dev.agora.core.wire.jmap.call.Json;
-import dev.agora.core.wire.jmap.call.ReadMethod;
-import dev.agora.core.wire.jmap.call.WriteMethod;
 import dev.agora.core.wire.jmap.email.BlobAccess;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,11 +16,11 @@ public final class AccountMethods {
     /** All of them; an upload has at most {@code mostOctets}. */
     public static List<JmapMethod> all(BlobAccess blobs, long mostOctets) {
         List<JmapMethod> methods = new ArrayList<>(List.of(
-                new ReadMethod("Core/echo", Capability.CORE, (arguments, _) -> arguments.json()),
-                new WriteMethod("Blob/copy", Capability.CORE, new BlobCopy(blobs)::call),
-                new WriteMethod("Blob/upload", Capability.BLOB, new BlobUpload(blobs, mostOctets)::call),
-                new ReadMethod("Blob/get", Capability.BLOB, new BlobGet(blobs)::call),
-                new ReadMethod("Blob/lookup", Capability.BLOB, new BlobLookup()::call)));
+                JmapMethod.read("Core/echo", Capability.CORE, (arguments, _) -> arguments.json()),
+                JmapMethod.write("Blob/copy", Capability.CORE, new BlobCopy(blobs)::call),
+                JmapMethod.write("Blob/upload", Capability.BLOB, new BlobUpload(blobs, mostOctets)::call),
+                JmapMethod.read("Blob/get", Capability.BLOB, new BlobGet(blobs)::call),
+                JmapMethod.read("Blob/lookup", Capability.BLOB, new BlobLookup()::call)));
         methods.addAll(QuotaMethods.all());
         return methods;
     }

@@ -16,7 +16,6 @@ import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.QueryDifference;
 import dev.agora.core.wire.jmap.call.QueryWindow;
 import dev.agora.core.wire.jmap.call.QuotaState;
-import dev.agora.core.wire.jmap.call.ReadMethod;
 import dev.agora.core.wire.jmap.call.SortRule;
 import java.util.List;
 import java.util.Map;
@@ -49,10 +48,10 @@ final class QuotaMethods {
 
     static List<JmapMethod> all() {
         return List.of(
-                new GetMethod("Quota/get", Capability.QUOTA, PROPERTIES, QuotaMethods::read),
-                new ReadMethod("Quota/changes", Capability.QUOTA, QuotaMethods::changes),
-                new ReadMethod("Quota/query", Capability.QUOTA, QuotaMethods::query),
-                new ReadMethod("Quota/queryChanges", Capability.QUOTA, QuotaMethods::queryChanges));
+                GetMethod.of("Quota/get", Capability.QUOTA, PROPERTIES, QuotaMethods::read),
+                JmapMethod.read("Quota/changes", Capability.QUOTA, QuotaMethods::changes),
+                JmapMethod.read("Quota/query", Capability.QUOTA, QuotaMethods::query),
+                JmapMethod.read("Quota/queryChanges", Capability.QUOTA, QuotaMethods::queryChanges));
     }
 
     private static String state(AccountView view) {

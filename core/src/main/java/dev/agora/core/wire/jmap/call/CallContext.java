@@ -180,7 +180,7 @@ public final class CallContext {
     public void also(JmapMethod other, ObjectNode arguments) {
         begin(other);
         try {
-            respond(other.name(), other.call(new Arguments(arguments), this));
+            respond(other.name(), other.answer().call(new Arguments(arguments), this));
         } catch (MethodError error) {
             fail(error);
         }

@@ -11,7 +11,7 @@ import dev.agora.core.model.Position;
 import java.util.List;
 
 /** A {@code /changes} method (RFC 8620 §5.2). */
-public record ChangesMethod(String name, Capability capability, ChangeType type, Ids ids) implements JmapMethod {
+public record ChangesMethod(ChangeType type, Ids ids) implements JmapMethod.Answer {
     /** Of one page, which is counted only when it is whole. */
     private static final long MOST = 10_000;
 
@@ -20,9 +20,9 @@ public record ChangesMethod(String name, Capability capability, ChangeType type,
 
     private static final List<String> COUNTS = List.of("totalEmails", "unreadEmails", "totalThreads", "unreadThreads");
 
-    @Override
-    public boolean writes() {
-        return false;
+    /** The method under its name. */
+    public static JmapMethod of(String name, Capability capability, ChangeType type, Ids ids) {
+        return JmapMethod.read(name, capability, new ChangesMethod(type, ids));
     }
 
     @Override

@@ -10,8 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** A {@code /get} method (RFC 8620 §5.1) over objects that a {@link Reader} gives. */
-public record GetMethod(String name, Capability capability, Set<String> properties, Reader reader)
-        implements JmapMethod {
+public record GetMethod(Set<String> properties, Reader reader) implements JmapMethod.Answer {
     /** Objects that one call may get. */
     public static final int MOST_OBJECTS = 1000;
 
@@ -25,9 +24,9 @@ public record GetMethod(String name, Capability capability, Set<String> properti
     /** Objects and the state in which they are. */
     public record Objects(String state, List<ObjectNode> list) {}
 
-    @Override
-    public boolean writes() {
-        return false;
+    /** The method under its name. */
+    public static JmapMethod of(String name, Capability capability, Set<String> properties, Reader reader) {
+        return JmapMethod.read(name, capability, new GetMethod(properties, reader));
     }
 
     @Override

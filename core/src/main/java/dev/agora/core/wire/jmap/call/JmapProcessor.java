@@ -119,7 +119,7 @@ public final class JmapProcessor {
         if (Json.weight(arguments.path("filter")) > LARGEST_FILTER) {
             throw new MethodError("unsupportedFilter", "the filter has too many conditions");
         }
-        ObjectNode response = method.call(new Arguments(arguments), context);
+        ObjectNode response = method.answer().call(new Arguments(arguments), context);
         context.keep(response, !method.writes());
         // What a call did beside comes behind its own response.
         context.responses()

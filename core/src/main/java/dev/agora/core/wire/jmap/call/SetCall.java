@@ -224,7 +224,8 @@ public final class SetCall {
         response.computeIfAbsent(name, _ -> Json.object()).set(id, value);
     }
 
-    boolean hasChanged() {
+    /** Whether it has changed an object so far. */
+    public boolean hasChanged() {
         return !changed.isEmpty();
     }
 

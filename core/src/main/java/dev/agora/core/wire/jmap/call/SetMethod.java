@@ -7,7 +7,7 @@ import dev.agora.core.model.Position;
 import java.util.Optional;
 
 /** A {@code /set} method (RFC 8620 §5.3): creates, then updates, then destroys, each object for itself. */
-public record SetMethod(String name, Capability capability, ChangeType type, Changes changes) implements JmapMethod {
+public record SetMethod(ChangeType type, Changes changes) implements JmapMethod.Answer {
     /** Objects that one call may set. */
     public static final int MOST_OBJECTS = 500;
 
@@ -30,9 +30,9 @@ public record SetMethod(String name, Capability capability, ChangeType type, Cha
         void run(SetCall call);
     }
 
-    @Override
-    public boolean writes() {
-        return true;
+    /** The method under its name. */
+    public static JmapMethod of(String name, Capability capability, ChangeType type, Changes changes) {
+        return JmapMethod.write(name, capability, new SetMethod(type, changes));
     }
 
     @Override

@@ -69,11 +69,11 @@ final class PartFields {
         }
         String id = text("cid", "");
         if (!id.isEmpty()) {
-            add("Content-ID", "<" + plain(id, "cid") + ">");
+            add("Content-ID", "<" + withoutBrackets(id, "cid") + ">");
         }
         String location = text("location", "");
         if (!location.isEmpty()) {
-            add("Content-Location", plain(location, "location"));
+            add("Content-Location", withoutBrackets(location, "location"));
         }
         JsonNode languages = part.path("language");
         if (languages.isArray() && !languages.isEmpty()) {
@@ -137,7 +137,16 @@ final class PartFields {
     }
 
     private static String plain(String value, String property) {
-        if (!value.matches("[!-~]+") || value.contains("<") || value.contains(">")) {
+        return matching("[!-~&&[^<>]]+", value, property);
+    }
+
+    /** Received mail has blanks and umlauts there, and who forwards a part gives them back. */
+    private static String withoutBrackets(String value, String property) {
+        return matching("[^<>]+", value, property);
+    }
+
+    private static String matching(String form, String value, String property) {
+        if (!value.matches(form)) {
             throw MethodError.invalidProperties("'" + value + "' is no " + property, property);
         }
         return value;

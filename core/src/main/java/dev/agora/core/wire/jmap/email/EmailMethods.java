@@ -12,9 +12,7 @@ import dev.agora.core.wire.jmap.call.ChangesMethod;
 import dev.agora.core.wire.jmap.call.GetMethod;
 import dev.agora.core.wire.jmap.call.JmapMethod;
 import dev.agora.core.wire.jmap.call.Json;
-import dev.agora.core.wire.jmap.call.ReadMethod;
 import dev.agora.core.wire.jmap.call.SetMethod;
-import dev.agora.core.wire.jmap.call.WriteMethod;
 import java.util.List;
 
 /** The methods on messages, threads and search snippets. */
@@ -28,22 +26,22 @@ public final class EmailMethods {
     public static List<JmapMethod> all(Parts parts) {
         return List.of(
                 read("Email/get", new EmailGet()::call),
-                new ChangesMethod("Email/changes", Capability.MAIL, ChangeType.EMAIL, Ids.EMAIL),
+                ChangesMethod.of("Email/changes", Capability.MAIL, ChangeType.EMAIL, Ids.EMAIL),
                 read("Email/query", new EmailQueryMethod(parts.query)::call),
                 read("Email/queryChanges", new EmailQueryChanges(parts.query)::call),
                 set(parts),
-                new WriteMethod(
+                JmapMethod.write(
                         "Email/import", Capability.MAIL, new EmailImport(parts.blobs, parts.sources.clock())::call),
-                new WriteMethod("Email/copy", Capability.MAIL, new EmailCopy(set(parts))::call),
+                JmapMethod.write("Email/copy", Capability.MAIL, new EmailCopy(set(parts))::call),
                 read("Email/parse", new EmailParse(parts.blobs)::call),
-                new GetMethod("Thread/get", Capability.MAIL, ThreadGet.PROPERTIES, new ThreadGet()),
-                new ChangesMethod("Thread/changes", Capability.MAIL, ChangeType.THREAD, Ids.THREAD),
+                GetMethod.of("Thread/get", Capability.MAIL, ThreadGet.PROPERTIES, new ThreadGet()),
+                ChangesMethod.of("Thread/changes", Capability.MAIL, ChangeType.THREAD, Ids.THREAD),
                 read("SearchSnippet/get", new SnippetGet()::call));
     }
 
     /** {@code Email/set}, which other methods call too. */
     public static JmapMethod set(Parts parts) {
-        return new SetMethod(
+        return SetMethod.of(
                 "Email/set",
                 Capability.MAIL,
                 ChangeType.EMAIL,
@@ -51,7 +49,7 @@ public final class EmailMethods {
     }
 
     private static JmapMethod read(String name, JmapMethod.Answer answer) {
-        return new ReadMethod(name, Capability.MAIL, answer);
+        return JmapMethod.read(name, Capability.MAIL, answer);
     }
 
     /** What the session says of mail (RFC 8621 §1.3.1). */

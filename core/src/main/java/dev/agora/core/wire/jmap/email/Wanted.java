@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The properties of messages that a client asks for (RFC 8621 §4.2).
@@ -45,6 +46,8 @@ record Wanted(
             "textBody",
             "htmlBody",
             "attachments");
+    private static final List<String> DEFAULT_OF_GET =
+            Stream.concat(STORED.stream(), DEFAULT.stream()).toList();
     private static final List<String> DEFAULT_OF_PARTS = List.of(
             "partId", "blobId", "size", "name", "type", "charset", "disposition", "cid", "language", "location");
 
@@ -53,14 +56,12 @@ record Wanted(
 
     /** What a call of {@code Email/get} asks for. */
     static Wanted ofGet(Arguments arguments) {
-        List<String> all = new ArrayList<>(STORED);
-        all.addAll(DEFAULT);
-        return of(arguments, all);
+        return of(arguments, DEFAULT_OF_GET);
     }
 
     /** One property alone; empty when messages have none of that name. */
     static Optional<Wanted> of(String property) {
-        return STORED.contains(property) || DEFAULT.contains(property)
+        return DEFAULT_OF_GET.contains(property)
                 ? Optional.of(new Wanted(
                         List.of(property), List.of(), DEFAULT_OF_PARTS, List.of(), new Values(false, false, false, 0)))
                 : Optional.empty();
@@ -77,7 +78,7 @@ record Wanted(
                 arguments.texts("properties").orElse(otherwise),
                 headers,
                 Set.of("bodyStructure", "headers"),
-                otherwise);
+                DEFAULT_OF_GET);
         List<HeaderProperty> partHeaders = new ArrayList<>();
         List<String> partProperties = named(
                 arguments.texts("bodyProperties").orElse(DEFAULT_OF_PARTS),
@@ -103,7 +104,7 @@ record Wanted(
             var header = HeaderProperty.of(name);
             if (header.isPresent()) {
                 headers.add(header.get());
-            } else if (known.contains(name) || others.contains(name) || STORED.contains(name)) {
+            } else if (known.contains(name) || others.contains(name)) {
                 names.add(name);
             } else {
                 throw MethodError.invalid("there is no property '" + name + "'");

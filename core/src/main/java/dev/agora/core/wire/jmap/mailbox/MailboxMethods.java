@@ -16,7 +16,6 @@ import dev.agora.core.wire.jmap.call.JmapMethod;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.MethodError;
 import dev.agora.core.wire.jmap.call.Patch;
-import dev.agora.core.wire.jmap.call.ReadMethod;
 import dev.agora.core.wire.jmap.call.Results;
 import dev.agora.core.wire.jmap.call.SetCall;
 import dev.agora.core.wire.jmap.call.SetMethod;
@@ -60,12 +59,12 @@ public final class MailboxMethods {
     /** All methods on mailboxes. */
     public static List<JmapMethod> all() {
         return List.of(
-                new GetMethod("Mailbox/get", Capability.MAIL, PROPERTIES, MailboxMethods::read),
-                new ChangesMethod("Mailbox/changes", Capability.MAIL, ChangeType.MAILBOX, Ids.MAILBOX),
-                new SetMethod(
+                GetMethod.of("Mailbox/get", Capability.MAIL, PROPERTIES, MailboxMethods::read),
+                ChangesMethod.of("Mailbox/changes", Capability.MAIL, ChangeType.MAILBOX, Ids.MAILBOX),
+                SetMethod.of(
                         "Mailbox/set", Capability.MAIL, ChangeType.MAILBOX, call -> call.inRounds(() -> set(call))),
-                new ReadMethod("Mailbox/query", Capability.MAIL, new MailboxQuery()::call),
-                new ReadMethod("Mailbox/queryChanges", Capability.MAIL, new MailboxQueryChanges()::call));
+                JmapMethod.read("Mailbox/query", Capability.MAIL, new MailboxQuery()::call),
+                JmapMethod.read("Mailbox/queryChanges", Capability.MAIL, new MailboxQueryChanges()::call));
     }
 
     private static GetMethod.Objects read(AccountId account, Optional<Set<String>> ids, CallContext context) {

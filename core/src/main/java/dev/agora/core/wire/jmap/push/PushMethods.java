@@ -52,6 +52,7 @@ public final class PushMethods {
     private static final String EXPIRES = "expires";
     private static final String TYPES = "types";
     private static final String CODE = "verificationCode";
+    private static final List<String> OF_ACCOUNTS = List.of("accountId", "state", "oldState", "newState");
 
     private final Pushers pushers;
     private final Sources sources;
@@ -65,12 +66,12 @@ public final class PushMethods {
     public static List<JmapMethod> all(Pushers pushers, Sources sources) {
         PushMethods methods = new PushMethods(pushers, sources);
         return List.of(
-                new OfUser(new GetMethod(
+                ofUser(GetMethod.of(
                         "PushSubscription/get",
                         Capability.CORE,
                         Set.of("id", DEVICE, CODE, EXPIRES, TYPES),
                         PushMethods::read)),
-                new OfUser(new SetMethod("PushSubscription/set", Capability.CORE, ChangeType.EMAIL, methods::set)));
+                ofUser(SetMethod.of("PushSubscription/set", Capability.CORE, ChangeType.EMAIL, methods::set)));
     }
 
     /** What is posted to subscriptions. */
@@ -96,26 +97,8 @@ public final class PushMethods {
     }
 
     /** A method whose account is the user's own. */
-    private record OfUser(JmapMethod method) implements JmapMethod {
-        private static final List<String> OF_ACCOUNTS = List.of("accountId", "state", "oldState", "newState");
-
-        @Override
-        public String name() {
-            return method.name();
-        }
-
-        @Override
-        public Capability capability() {
-            return method.capability();
-        }
-
-        @Override
-        public boolean writes() {
-            return method.writes();
-        }
-
-        @Override
-        public ObjectNode call(Arguments arguments, CallContext context) {
+    private static JmapMethod ofUser(JmapMethod method) {
+        return new JmapMethod(method.name(), method.capability(), method.writes(), (arguments, context) -> {
             boolean isPrivate = arguments.texts("properties").orElse(List.of()).stream()
                     .anyMatch(name -> name.equals(URL) || name.equals(KEYS));
             if (isPrivate) {
@@ -123,8 +106,8 @@ public final class PushMethods {
             }
             ObjectNode own = arguments.json().deepCopy();
             own.put("accountId", Ids.of(context.user().account()));
-            return method.call(new Arguments(own), context).remove(OF_ACCOUNTS);
-        }
+            return method.answer().call(new Arguments(own), context).remove(OF_ACCOUNTS);
+        });
     }
 
     /** Only those that were made with the credential of this request (RFC 8620 §7.2.1). */
@@ -163,10 +146,8 @@ public final class PushMethods {
                             .put("@type", "PushVerification")
                             .put("pushSubscriptionId", Ids.PUSH.of(id))
                             .put(CODE, made.code()));
-            return Json.object()
-                    .put("id", Ids.PUSH.of(id))
-                    .put(EXPIRES, Json.date(made.expires()))
-                    .putNull(KEYS);
+            ObjectNode created = Json.object().put("id", Ids.PUSH.of(id)).put(EXPIRES, Json.date(made.expires()));
+            return object.has(KEYS) ? created : created.putNull(KEYS);
         });
         call.updateEach((id, patch) -> {
             Subscription before = call.context().read(call.account(), view -> find(view, id));
@@ -210,7 +191,8 @@ public final class PushMethods {
 
     private Subscription subscription(SetCall call, ObjectNode object) {
         for (String property : object.propertyStream().map(Map.Entry::getKey).toList()) {
-            if (!List.of(DEVICE, URL, KEYS, EXPIRES, TYPES).contains(property)) {
+            boolean isNoCode = property.equals(CODE) && object.path(CODE).isNull(); // RFC 8620 §7.2
+            if (!isNoCode && !List.of(DEVICE, URL, KEYS, EXPIRES, TYPES).contains(property)) {
                 throw MethodError.invalidProperties("'" + property + "' is no property that a client sets", property);
             }
         }

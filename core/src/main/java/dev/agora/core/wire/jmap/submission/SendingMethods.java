@@ -8,9 +8,7 @@ import dev.agora.core.wire.jmap.call.Capability;
 import dev.agora.core.wire.jmap.call.ChangesMethod;
 import dev.agora.core.wire.jmap.call.GetMethod;
 import dev.agora.core.wire.jmap.call.JmapMethod;
-import dev.agora.core.wire.jmap.call.ReadMethod;
 import dev.agora.core.wire.jmap.call.SetMethod;
-import dev.agora.core.wire.jmap.call.WriteMethod;
 import java.util.List;
 
 /** The methods on identities, submissions and the vacation response. */
@@ -21,24 +19,24 @@ public final class SendingMethods {
     public static List<JmapMethod> all(Outgoing outgoing, WallClock clock, JmapMethod emailSet) {
         SubmissionQuery query = new SubmissionQuery();
         return List.of(
-                new GetMethod("Identity/get", Capability.SUBMISSION, Identities.PROPERTIES, Identities::read),
-                new ChangesMethod("Identity/changes", Capability.SUBMISSION, ChangeType.IDENTITY, Ids.IDENTITY),
-                new SetMethod("Identity/set", Capability.SUBMISSION, ChangeType.IDENTITY, Identities::set),
-                new GetMethod("EmailSubmission/get", Capability.SUBMISSION, Submission.PROPERTIES, Submission::read),
-                new ChangesMethod(
+                GetMethod.of("Identity/get", Capability.SUBMISSION, Identities.PROPERTIES, Identities::read),
+                ChangesMethod.of("Identity/changes", Capability.SUBMISSION, ChangeType.IDENTITY, Ids.IDENTITY),
+                SetMethod.of("Identity/set", Capability.SUBMISSION, ChangeType.IDENTITY, Identities::set),
+                GetMethod.of("EmailSubmission/get", Capability.SUBMISSION, Submission.PROPERTIES, Submission::read),
+                ChangesMethod.of(
                         "EmailSubmission/changes", Capability.SUBMISSION, ChangeType.EMAIL_SUBMISSION, Ids.SUBMISSION),
-                new ReadMethod("EmailSubmission/query", Capability.SUBMISSION, query::call),
-                new ReadMethod("EmailSubmission/queryChanges", Capability.SUBMISSION, query::changes),
-                new WriteMethod(
+                JmapMethod.read("EmailSubmission/query", Capability.SUBMISSION, query::call),
+                JmapMethod.read("EmailSubmission/queryChanges", Capability.SUBMISSION, query::changes),
+                JmapMethod.write(
                         "EmailSubmission/set",
                         Capability.SUBMISSION,
                         new SubmissionSet(outgoing, clock, emailSet)::call),
-                new GetMethod(
+                GetMethod.of(
                         "VacationResponse/get",
                         Capability.VACATION_RESPONSE,
                         VacationMethods.PROPERTIES,
                         VacationMethods::read),
-                new SetMethod(
+                SetMethod.of(
                         "VacationResponse/set",
                         Capability.VACATION_RESPONSE,
                         ChangeType.VACATION_RESPONSE,

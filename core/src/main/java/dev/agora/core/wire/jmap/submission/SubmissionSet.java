@@ -146,7 +146,7 @@ record SubmissionSet(Outgoing outgoing, WallClock clock, JmapMethod emailSet) {
         submission.set("mdnBlobIds", Json.array());
         byte[] withoutStatus = Json.write(submission);
         requireRoom(withoutStatus, message.letter().recipients().size());
-        submission.set(STATUS, Submission.deliveryStatus(accepted(outgoing.send(message.letter()))));
+        submission.set(STATUS, Submission.deliveryStatus(accepted(call, outgoing.send(message.letter()))));
         byte[] whole = Json.write(submission);
         // RFC 8621 §7: the status may be null. The response tells it in any case.
         long id = record(call, whole.length <= ObjectChange.MOST_OCTETS ? whole : withoutStatus);
@@ -173,7 +173,7 @@ record SubmissionSet(Outgoing outgoing, WallClock clock, JmapMethod emailSet) {
                 .orElseThrow(() -> MethodError.invalidProperties("there is no message '" + id + "'", "emailId"));
     }
 
-    private static Sent.Accepted accepted(Sent sent) {
+    private static Sent.Accepted accepted(SetCall call, Sent sent) {
         return switch (sent) {
             case Sent.Accepted accepted -> accepted;
             case Sent.Refused(Map<String, String> recipients, String text)
@@ -181,6 +181,8 @@ record SubmissionSet(Outgoing outgoing, WallClock clock, JmapMethod emailSet) {
             case Sent.Refused(Map<String, String> recipients, String text) ->
                 throw new MethodError("invalidRecipients", text)
                         .with("invalidRecipients", Json.array(recipients.keySet(), address -> address));
+            // The call must go on, or the messages that it has sent would stay drafts.
+            case Sent.Unavailable(String text) when call.hasChanged() -> throw new MethodError("rateLimit", text);
             case Sent.Unavailable(String text) -> throw new MethodError("serverUnavailable", text);
             case Sent.Unknown(String text) ->
                 throw new MethodError("serverPartialFail", "the message may have been sent: " + text);
