@@ -126,16 +126,14 @@ public final class AnsweringDelivery implements DeliveryService {
     private void answer(AccountId account, String sender, HeaderBlock header) {
         try {
             List<String> own = mail.read(account, AccountView::addresses).orElse(List.of());
-            if (!own.isEmpty() && VacationRules.answers(sender, own, header) && remember(account, sender)) {
-                String domain = own.getFirst().substring(own.getFirst().lastIndexOf('@') + 1);
+            Vacation vacation = vacation(account);
+            String name = AccountView.plain(sender) + " " + vacation.handle();
+            String from = VacationRules.addressed(own, header).orElse("");
+            if (!from.isEmpty() && VacationRules.answers(sender, own, header) && remember(account, name)) {
+                String domain = from.substring(from.lastIndexOf('@') + 1);
                 String id = HexFormat.of().formatHex(sources.random().bytes(16)) + "@" + domain;
                 Slice message = VacationAnswer.write(
-                        vacation(account),
-                        own.getFirst(),
-                        sender,
-                        header,
-                        id,
-                        sources.clock().instant());
+                        vacation, from, sender, header, id, sources.clock().instant());
                 Outgoing.Sent sent = outgoing.send(new Outgoing.Letter("", List.of(sender), List.of(message)));
                 log.debug("vacation of account {}: {}", account, sent);
                 if (sent instanceof Outgoing.Sent.Unavailable(String reason)) {
@@ -143,7 +141,7 @@ public final class AnsweringDelivery implements DeliveryService {
                             "an answer for account {}, who is away, waits for the sender's next mail: {}",
                             account,
                             reason);
-                    forget(account, sender);
+                    forget(account, name);
                 }
             }
         } catch (RuntimeException failed) {
@@ -151,11 +149,10 @@ public final class AnsweringDelivery implements DeliveryService {
         }
     }
 
-    /** Notes that a sender is answered now; false when that was done lately, or cannot be noted. One at a time, so that each call sees the note before it. */
-    private synchronized boolean remember(AccountId account, String sender) {
+    /** Notes that a sender gets a response now, under a name for the two; false when that was done lately, or cannot be noted. One at a time, so that each call sees the note before it. */
+    private synchronized boolean remember(AccountId account, String name) {
         Instant now = sources.clock().instant();
         ObjectNode answered = read(one(account, ObjectKind.VACATION_ANSWERED));
-        String name = AccountView.plain(sender);
         boolean isRecent = answered.path(name).asLong() > now.minus(BETWEEN).getEpochSecond();
         if (isRecent) {
             return false;
@@ -168,9 +165,9 @@ public final class AnsweringDelivery implements DeliveryService {
         return note(account, answered);
     }
 
-    private synchronized void forget(AccountId account, String sender) {
+    private synchronized void forget(AccountId account, String name) {
         ObjectNode answered = read(one(account, ObjectKind.VACATION_ANSWERED));
-        answered.remove(AccountView.plain(sender));
+        answered.remove(name);
         if (!note(account, answered)) {
             log.warn("a sender counts as answered for account {}, though no answer was sent", account);
         }

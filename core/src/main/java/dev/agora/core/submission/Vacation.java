@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -78,5 +79,10 @@ public record Vacation(
         return isEnabled
                 && from.filter(now::isBefore).isEmpty()
                 && to.filter(end -> !now.isBefore(end)).isEmpty();
+    }
+
+    /** Differs when the words differ, so that a new response also reaches those who got the last one (RFC 5230 §4.2). */
+    String handle() {
+        return Integer.toHexString(Objects.hash(subject, text, html));
     }
 }

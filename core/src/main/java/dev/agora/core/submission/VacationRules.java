@@ -17,9 +17,12 @@ final class VacationRules {
     private static final Pattern ROBOT = Pattern.compile(
             "(mailer-daemon|listserv|majordomo|postmaster|no-?reply|do-?not-?reply|owner-.*|.*-request|.*-bounces?|bounces?[+-].*)@.*");
 
+    /** The other values are about receipts. Source: MS-OXCMAIL, X-Auto-Response-Suppress. */
+    private static final Pattern NO_ANSWER = Pattern.compile("all|oof|autoreply");
+
     private VacationRules() {}
 
-    /** Whether {@code sender} gets an answer, who wrote to a user with these addresses. */
+    /** Whether {@code sender} may get an answer, who wrote to a user with these addresses. */
     static boolean answers(String sender, List<String> own, HeaderBlock header) {
         String from = LinearText.lower(sender);
         return from.contains("@")
@@ -31,22 +34,24 @@ final class VacationRules {
                 && value(header, "Precedence")
                         .filter(said -> said.matches("(bulk|junk|list)\\b.*"))
                         .isEmpty()
-                && value(header, "X-Auto-Response-Suppress").isEmpty()
-                && OF_LISTS.stream().allMatch(name -> header.value(name).isEmpty())
-                && isNamed(own, header);
+                && value(header, "X-Auto-Response-Suppress")
+                        .filter(NO_ANSWER.asPredicate())
+                        .isEmpty()
+                && OF_LISTS.stream().allMatch(name -> header.value(name).isEmpty());
     }
 
     private static Optional<String> value(HeaderBlock header, String name) {
         return header.value(name).map(LinearText::lower);
     }
 
-    /** Who was reached as a hidden recipient, or by a list, would tell strangers of an address. */
-    private static boolean isNamed(List<String> own, HeaderBlock header) {
+    /** The address that the sender wrote to. An answer from another one, or of a hidden recipient, would tell strangers of an address. */
+    static Optional<String> addressed(List<String> own, HeaderBlock header) {
         return TO.stream()
                 .flatMap(name -> header.values(name, MOST_FIELDS).stream())
                 .flatMap(value -> Address.list(value).stream())
                 .flatMap(address -> plain(address).stream())
-                .anyMatch(own::contains);
+                .filter(own::contains)
+                .findFirst();
     }
 
     private static Optional<String> plain(Address address) {

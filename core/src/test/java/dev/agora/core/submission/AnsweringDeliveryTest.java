@@ -194,6 +194,7 @@ class AnsweringDeliveryTest {
                 "To: anna@example.org\nList-Id: <news.example.com>\n\nlist",
                 "To: anna@example.org\nAuto-Submitted: auto-replied\n\nanother robot",
                 "To: anna@example.org\nPrecedence: bulk\n\nmany",
+                "To: anna@example.org\nX-Auto-Response-Suppress: DR, OOF\n\nExchange",
                 "To: undisclosed-recipients:;\n\nhidden"
             })
     void leavesListsAndRobotsAlone(String message) {
@@ -253,6 +254,32 @@ class AnsweringDeliveryTest {
                 "b".repeat(1000) + "@example.org", List.of("anna@example.org"), List.of(Slice.of(new byte[] {'x'})));
 
         assertThat(new OwnUsers(delivery).send(letter)).isInstanceOf(Sent.Refused.class);
+    }
+
+    @Test
+    void answersFromTheAliasThatWasWrittenTo() {
+        node.write(new Command.SetAlias("anna@example.org", "sales@firm.example", true));
+        away(always("away"));
+
+        deliver("bob@example.com", "To: sales@firm.example\n\nhello");
+
+        awaitAnswers(1);
+        assertThat(sent.getFirst().message().getFirst().toByteArray())
+                .asString(StandardCharsets.UTF_8)
+                .contains("sales@firm.example")
+                .doesNotContain("example.org");
+    }
+
+    @Test
+    void tellsTheSameSenderOfANewResponse() {
+        away(always("Back on Tuesday"));
+        deliver("bob@example.com", "To: anna@example.org\n\nhello");
+        await().atMost(LONG).until(() -> sent.size() == 1);
+
+        away(always("Away until March"));
+        deliver("bob@example.com", "To: anna@example.org\nX-Auto-Response-Suppress: DR, RN, NRN\n\nhello again");
+
+        awaitAnswers(2);
     }
 
     private void rememberAsAnswered(String json) {
