@@ -17,6 +17,9 @@ import java.util.List;
  * Holds a bit for each message, not the messages. Confined to its session. Source: RFC 9051 §2.3.1.2.
  */
 public final class MailboxView {
+    /** After NOTIFY NONE no update may come for ever. Of further own changes the client hears a second time. */
+    private static final int MOST_OWN = 1000;
+
     private final boolean isReadOnly;
     private final List<PositionRange> own = new ArrayList<>();
     private MailboxInfo info;
@@ -86,7 +89,9 @@ public final class MailboxView {
 
     /** The client itself made the changes at these positions, and hears of them by the reply. */
     public void know(List<PositionRange> ranges) {
-        own.addAll(ranges);
+        if (own.size() < MOST_OWN) {
+            own.addAll(ranges);
+        }
     }
 
     /**

@@ -19,6 +19,12 @@ final class BrokenFetchTest extends OneImapNode {
             // 120 MB, far more than sockets hold.
             send(socket, "a LOGIN anna secret\r\nb SELECT INBOX\r\n" + "c COPY 1:* INBOX\r\n".repeat(11));
             ask(socket, "d FETCH 1:* BODY[]", "BODY[] {");
+
+            assertThat(node.mail
+                            .withFlag(account, node.inbox(account).id(), "\\Seen")
+                            .size())
+                    .as("what stays marked if the node dies now")
+                    .isLessThan(1_500);
         }
 
         await().atMost(Duration.ofMinutes(1))

@@ -41,9 +41,11 @@ final class LaggingNodeTest extends OneImapNode {
         startImpatient();
         node.log.unapplied = 1;
 
-        String transcript = talk("a LOGIN anna secret\r\nb SELECT INBOX\r\nc LIST \"\" *\r\nd LOGOUT\r\n");
+        String transcript = talk(
+                "a LOGIN anna secret\r\nb SELECT INBOX\r\nc LIST \"\" *\r\nd GETMETADATA \"\" /private/x\r\ne LOGOUT\r\n");
 
         assertThat(transcript)
+                .contains("d NO [UNAVAILABLE]")
                 .contains("b NO [UNAVAILABLE] this node is behind", "c NO [UNAVAILABLE] this node is behind")
                 .doesNotContain("EXISTS", "* LIST");
     }

@@ -26,6 +26,8 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands that another writer overtakes, or that lose their leader between two writes. INBOX has two messages, and is selected. */
 final class OvertakenCommandsTest extends OneImapNode {
@@ -123,6 +125,23 @@ final class OvertakenCommandsTest extends OneImapNode {
 
         assertThat(ask(socket, "d FETCH 2:3 BODY[]", "d NO [UNAVAILABLE]")).contains("* 2 FETCH");
         assertThat(node.inbox(account).unseen()).isEqualTo(2);
+    }
+
+    /** As when a client has a pool of connections. */
+    @ParameterizedTest
+    @ValueSource(strings = {"EXPUNGE", "UID EXPUNGE 3", "CLOSE"})
+    void expungesAMessageThatTheSessionWasNotToldOf(String command) throws IOException {
+        talk("a LOGIN anna secret\r\nb APPEND INBOX (\\Deleted) {1+}\r\nx\r\nc LOGOUT\r\n");
+
+        ask(socket, "c " + command, "completed\r\n");
+
+        assertThat(talk("a LOGIN anna secret\r\nb EXAMINE INBOX\r\nc LOGOUT\r\n"))
+                .contains("* 2 EXISTS");
+    }
+
+    @Test
+    void namesAMissingTargetAlsoWhenNoMessageIsLeft() throws IOException {
+        assertThat(ask(socket, "c UID COPY 999 Nowhere", "\r\n")).startsWith("c NO [TRYCREATE]");
     }
 
     private Command destroyTheFirst() {

@@ -208,7 +208,12 @@ public sealed interface ImapCommand {
     record Unselect(String tag) implements OfMailbox {}
 
     /** EXPUNGE, or UID EXPUNGE of those named (RFC 4315 §2.1). */
-    record Expunge(String tag, Optional<MessageSet> uids) implements OfMailbox {}
+    record Expunge(String tag, Optional<MessageSet> uids) implements OfMessages {
+        @Override
+        public boolean uid() {
+            return uids.isPresent();
+        }
+    }
 
     /**
      * SEARCH.

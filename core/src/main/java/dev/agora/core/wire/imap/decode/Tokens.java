@@ -19,7 +19,8 @@ import java.util.function.IntPredicate;
 
 /** Reads the tokens of one command from left to right (RFC 9051 §9). Confined to its parse. */
 final class Tokens {
-    private static final int LONGEST_NAME = 1024;
+    /** The store takes 1,024 octets of UTF-8, which are up to three times as many in modified UTF-7. */
+    private static final int LONGEST_NAME = 3 * 1024;
 
     private final RawCommand raw;
     private final boolean utf8;

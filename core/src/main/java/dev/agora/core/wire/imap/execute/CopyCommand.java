@@ -58,11 +58,11 @@ final class CopyCommand {
     /** Where the messages go; empty when the command was answered. */
     private Optional<MailboxInfo> target(ImapCommand.Changing command, UidSet uids, String name) {
         String tag = command.tag();
-        if (uids.isEmpty()) {
+        Optional<MailboxInfo> target = client.mailbox(tag, name, "TRYCREATE");
+        if (target.isPresent() && uids.isEmpty()) {
             client.out.tagged(tag, "OK Nothing to do");
             return Optional.empty();
         }
-        Optional<MailboxInfo> target = client.mailbox(tag, name, "TRYCREATE");
         // RFC 2180 §4.4.1. A UID that no message has is no fault (RFC 9051 §6.4.9).
         if (target.isPresent()
                 && !command.uid()

@@ -21,7 +21,7 @@ final class ExpungeCommand {
         WriteResult<Long> result =
                 expunge(expunge.uids().map(mailbox::namedByUid).orElseGet(mailbox::uids));
         if (result instanceof WriteResult.Done<Long>) {
-            client.news.tellAll(expunge.uids().isPresent());
+            client.news.tellAll(expunge.uid());
         }
         client.answer(
                 expunge.tag(),
@@ -37,7 +37,11 @@ final class ExpungeCommand {
     }
 
     void close(ImapCommand.Close close) {
-        WriteResult<Long> result = expunge(mailbox.view().isReadOnly() ? UidSet.EMPTY : mailbox.uids());
+        // Also those that the client was not told of yet.
+        WriteResult<Long> result = expunge(
+                mailbox.view().isReadOnly()
+                        ? UidSet.EMPTY
+                        : mailbox.uids().or(client.mail.withFlag(client.account(), mailbox.id(), "\\Deleted")));
         if (client.answer(close.tag(), result, "NONEXISTENT", _ -> "CLOSE completed")) {
             client.unselect();
         }

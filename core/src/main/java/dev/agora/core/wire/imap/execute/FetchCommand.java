@@ -18,6 +18,9 @@ import java.util.Set;
 
 /** One FETCH (RFC 9051 §6.4.5, RFC 7162 §3.1.4, §3.2.6). Confined to its connection. */
 final class FetchCommand {
+    /** So many messages get {@code \Seen} before they are sent, in one commit. If the node dies meanwhile, they keep it. */
+    private static final int MARKED_AHEAD = 250;
+
     private final Client client;
     private final SelectedMailbox mailbox;
     private final MessageTelling telling;
@@ -55,11 +58,23 @@ final class FetchCommand {
     }
 
     private void readAndTell(UidSet wanted) {
-        UidSet changed = mailbox.changedAmong(wanted, fetch.changedSince().orElse(0));
-        UidSet seen = markSeen(changed);
+        UidSet left = mailbox.changedAmong(wanted, fetch.changedSince().orElse(0));
+        while (!left.isEmpty() && !client.connection.isClosing()) {
+            UidSet portion = setsSeen() ? left.first(MARKED_AHEAD) : left;
+            markAndTell(portion);
+            left = left.without(portion);
+        }
+    }
+
+    private boolean setsSeen() {
+        return !mailbox.view().isReadOnly() && fetch.items().stream().anyMatch(FetchItem::setsSeen);
+    }
+
+    private void markAndTell(UidSet portion) {
+        UidSet seen = setsSeen() ? markSeen(portion) : UidSet.EMPTY;
         UidSet.Builder sent = new UidSet.Builder();
         try {
-            mailbox.withContents(changed, message -> {
+            mailbox.withContents(portion, message -> {
                 boolean isNewlySeen = seen.contains(message.row().uid());
                 if (isChanged(message.row()) && tell(message, isNewlySeen) && isNewlySeen) {
                     sent.add(message.row().uid().value());
@@ -106,11 +121,9 @@ final class FetchCommand {
         return changed.build();
     }
 
-    /** Sets {@code \Seen} where an item does so; the messages that got it. A failure leaves them unseen: reading goes on. */
+    /** Sets {@code \Seen}, and returns the messages that got it. A failure leaves them unseen: reading goes on. */
     private UidSet markSeen(UidSet named) {
-        if (mailbox.view().isReadOnly() || fetch.items().stream().noneMatch(FetchItem::setsSeen)) {
-            return UidSet.EMPTY;
-        }
+
         UidSet unseen = changedOf(named.without(mailbox.withFlag("\\Seen")));
         return !unseen.isEmpty() && storeSeen(FlagMode.ADD, unseen) ? unseen : UidSet.EMPTY;
     }

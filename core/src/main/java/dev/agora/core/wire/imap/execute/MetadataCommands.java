@@ -35,6 +35,8 @@ final class MetadataCommands {
             if (mailbox.isEmpty()) {
                 return;
             }
+        } else if (!client.catchUp(get.tag())) {
+            return;
         }
         SortedMap<String, Optional<byte[]>> found = new TreeMap<>();
         if (get.depth() == 0) {
