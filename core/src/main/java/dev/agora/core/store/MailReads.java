@@ -386,6 +386,12 @@ public final class MailReads {
         return mark == null ? Position.NONE : new Position(Keys.number(mark));
     }
 
+    /** When a message with this fingerprint was stored, if that was in the last days. */
+    public Optional<Instant> remembered(byte[] fingerprint) {
+        return Optional.ofNullable(state.get(Table.DELIVERIES, fingerprint))
+                .map(millis -> Instant.ofEpochMilli(Keys.number(millis)));
+    }
+
     /** Whether a message with this fingerprint was stored in the last days. */
     public boolean isRemembered(byte[] fingerprint) {
         return state.get(Table.DELIVERIES, fingerprint) != null;

@@ -126,6 +126,7 @@ class MainTest {
             {"config", "check"},
             {"config", "show", "--rpc-port=1"},
             {"config", "dns", "example.org", "--host=mail.example.org", "--imap.tls-port=9993"},
+            {"config", "dns", "example.org", "--host=proxy.example.org", "--jmap.url=https://proxy.example.org"},
             {"config", "show", "--json", "--encryption-key", "abcdefghijklmnopqrst"},
             {"cluster", "key", "generate"}
         }) {
@@ -133,6 +134,7 @@ class MainTest {
         }
         assertThat(out.toString(StandardCharsets.UTF_8))
                 .contains("_imaps._tcp.example.org.           SRV   0 1 9993 mail.example.org.")
+                .contains("SRV   0 1 443 proxy.example.org.")
                 .contains("cluster.rpc-port", "peer-ping-interval", "command line --rpc-port", "***")
                 .doesNotContain("abcdefghijklmnopqrst");
     }
@@ -287,6 +289,7 @@ class MainTest {
                         "complete -F _complete_agora",
                         "complete -c agora -n '__agora_at cluster' -a explain",
                         ".SS agora cluster key use FINGERPRINT",
+                        ".SS agora backup DIR",
                         "\\-\\-password\\-stdin")
                 .doesNotContain("-a man ", ".SS agora man");
     }

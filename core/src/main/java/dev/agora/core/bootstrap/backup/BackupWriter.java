@@ -8,6 +8,7 @@ import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -30,6 +31,9 @@ public final class BackupWriter implements AutoCloseable {
     private static final String NEW_SUMS = BackupDirectory.SUMS + ".new";
     /** Locked while a backup is written. It stays, and so marks a directory whose first backup was interrupted. */
     private static final String LOCK = "backup.lock";
+
+    /** File browsers and NAS systems put entries of their own beside them. */
+    private static final String BLOB_FOLDERS = "[0-9a-f][0-9a-f]";
 
     private final Path root;
     private final String state;
@@ -145,7 +149,11 @@ public final class BackupWriter implements AutoCloseable {
             return false;
         }
         // The store never changes a file of tables, and no two were written in the same microsecond.
-        Files.createLink(root.resolve(state + offer.lastName()), root.resolve(former));
+        try {
+            Files.createLink(root.resolve(state + offer.lastName()), root.resolve(former));
+        } catch (FileSystemException noHardLinks) {
+            return false; // As on some network shares. The node sends the file again.
+        }
         note(formerDigests.getOrDefault(former, ""), state + offer.lastName());
         return true;
     }
@@ -210,7 +218,7 @@ public final class BackupWriter implements AutoCloseable {
 
     private static void syncFolders(Path blobs) throws IOException {
         if (Files.exists(blobs)) {
-            try (DirectoryStream<Path> folders = Files.newDirectoryStream(blobs)) {
+            try (DirectoryStream<Path> folders = Files.newDirectoryStream(blobs, BLOB_FOLDERS)) {
                 for (Path folder : folders) {
                     DurableFiles.sync(folder);
                 }
@@ -257,7 +265,7 @@ public final class BackupWriter implements AutoCloseable {
     private void removeUnnamed(Set<String> folders) throws IOException {
         Path blobs = root.resolve(BackupDirectory.BLOBS);
         if (Files.exists(blobs)) {
-            try (DirectoryStream<Path> all = Files.newDirectoryStream(blobs)) {
+            try (DirectoryStream<Path> all = Files.newDirectoryStream(blobs, BLOB_FOLDERS)) {
                 for (Path folder : all) {
                     if (!folders.contains(BackupDirectory.BLOBS + folder.getFileName())) {
                         keepOnly(folder, Set.of());
@@ -271,7 +279,7 @@ public final class BackupWriter implements AutoCloseable {
         if (folder.equals(root)) {
             return;
         }
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder)) {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, Files::isRegularFile)) {
             for (Path file : files) {
                 if (!kept.contains(file.getFileName().toString())) {
                     Files.delete(file);

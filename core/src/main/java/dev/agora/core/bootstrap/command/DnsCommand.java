@@ -15,6 +15,7 @@ import picocli.CommandLine.Unmatched;
         description = "Prints the DNS records by which mail programs find this cluster, for a zone file.")
 final class DnsCommand extends Subcommand implements Runnable {
     private static final int SUBMISSIONS_PORT = 465;
+    private static final int HTTPS_PORT = 443;
 
     @Parameters(index = "0", paramLabel = "DOMAIN", description = "Domain of the addresses, as example.org.")
     private String domain = "";
@@ -32,7 +33,10 @@ final class DnsCommand extends Subcommand implements Runnable {
     @Override
     public void run() {
         AgoraConfig config = Settings.load(settings, environment());
-        int jmap = config.jmap().port().number();
+        int jmap = config.jmap()
+                .url()
+                .map(url -> url.getPort() < 0 ? HTTPS_PORT : url.getPort())
+                .orElse(config.jmap().port().number());
         service("_imaps", 0, config.imap().tlsPort().number());
         service("_imap", 10, config.imap().port().number());
         service("_submissions", 0, SUBMISSIONS_PORT);

@@ -53,7 +53,7 @@ final class ManCommand extends Subcommand implements Callable<Integer> {
             if (described.usageMessage().hidden()) {
                 continue;
             }
-            if (command.getSubcommands().isEmpty()) {
+            if (!(described.userObject() instanceof CommandGroup)) {
                 page.append(".SS ").append(escaped(synopsis(described))).append('\n');
                 page.append(text(described.usageMessage().description()));
                 described.positionalParameters().forEach(parameter -> item(page, parameter.paramLabel(), parameter));
@@ -61,9 +61,8 @@ final class ManCommand extends Subcommand implements Callable<Integer> {
                         .filter(option -> !option.hidden() && !option.usageHelp() && !option.versionHelp())
                         .sorted(Comparator.comparing(OptionSpec::longestName))
                         .forEach(option -> item(page, option(option), option));
-            } else {
-                describe(page, command);
             }
+            describe(page, command);
         }
     }
 

@@ -11,19 +11,9 @@ import java.util.regex.Pattern;
 /** The labels of a message in a mailbox file from Google Takeout: some are flags, some mailboxes that every account has, others mailboxes of their own. */
 final class GmailLabels {
     private static final Pattern LABEL = Pattern.compile("\\s*(?:\"((?:[^\"]|\"\")*)\"|([^,]*))(?:,|$)");
-    private static final Map<String, String> MAILBOXES = Map.of(
-            "Inbox",
-            "INBOX",
-            "Sent",
-            "Sent",
-            "Drafts",
-            "Drafts",
-            "Trash",
-            "Trash",
-            "Spam",
-            "Junk",
-            "Archived",
-            "Archive");
+    private static final Map<String, String> MAILBOXES =
+            Map.of("Inbox", "INBOX", "Sent", "Sent", "Drafts", "Drafts", "Archived", "Archive");
+
     /** Flags, and what says nothing: everything that is not unread was opened, and tabs of the inbox are no labels. */
     private static final Set<String> OTHERS = Set.of("Unread", "Opened", "Starred", "Important", "Chat");
 
@@ -59,6 +49,10 @@ final class GmailLabels {
 
     /** Where the message is; the archive when no label names a mailbox. */
     List<String> mailboxes() {
+        // Gmail shows such a message nowhere else, although it keeps its labels.
+        if (labels.contains("Trash") || labels.contains("Spam")) {
+            return List.of(labels.contains("Trash") ? "Trash" : "Junk");
+        }
         List<String> mailboxes = labels.stream()
                 .filter(label -> !OTHERS.contains(label) && !label.startsWith(TAB) && !label.startsWith(KEYWORD))
                 .map(label -> MAILBOXES.getOrDefault(label, label))

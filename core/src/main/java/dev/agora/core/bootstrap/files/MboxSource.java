@@ -31,7 +31,9 @@ final class MboxSource implements MailSource {
         place.getFileSystem().provider().checkAccess(place, AccessMode.READ);
         root = place;
         boolean isDirectory = Files.isDirectory(place);
-        tree = new FileTree(place, folder -> folder.endsWith(".imap")); // Dovecot's indexes.
+        // The indexes of Dovecot, and those that Thunderbird makes for the desktop's search.
+        tree = new FileTree(
+                place, folder -> folder.endsWith(".imap") || folder.toString().endsWith(".mozmsgs"));
         files = isDirectory ? tree.find(file -> Files.isRegularFile(file) && !isIndex(file)) : List.of(place);
         if (isDirectory && files.stream().noneMatch(file -> file.toString().endsWith(".mbox") || isMbox(file))) {
             throw new IOException(place + " holds no mbox file: none begins with 'From '");

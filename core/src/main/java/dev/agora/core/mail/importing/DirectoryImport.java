@@ -27,6 +27,7 @@ import dev.agora.core.store.row.StoredEmail;
 import dev.agora.core.store.row.StoredMailbox;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -68,7 +69,6 @@ public final class DirectoryImport {
     private final Counts counts;
     private boolean isWhole;
     private boolean isAsked;
-    private boolean isAgain;
     private long accounts;
 
     /** Imports into a cluster; {@code progress} hears of each message. */
@@ -84,11 +84,7 @@ public final class DirectoryImport {
         return this;
     }
 
-    /**
-     * Brings back accounts that an earlier import made and that were deleted since.
-     * Stores messages that this cluster remembers too, if it has deleted an account: they may have gone with that one. For an import that takes everything. An MTA's
-     * retry of such a message is then not known.
-     */
+    /** Brings back accounts that an earlier import made and that were deleted since, with their mail. An MTA's retry of that mail is then not known. */
     public DirectoryImport again() {
         isAsked = true;
         return this;
@@ -116,7 +112,7 @@ public final class DirectoryImport {
             if (own.isEmpty()) {
                 skipIds(store);
             }
-            isAgain = isAsked && own.isEmpty() && cluster.store().read(MailReads::hasDeletedAccounts);
+
             if (common < store.history().lastIndex()) {
                 importFrom(source, store, own, common);
             }
@@ -157,9 +153,12 @@ public final class DirectoryImport {
                 taken.put(account, importAccount(store, account, mark));
             }
         }
+        boolean mayReplace = own.isEmpty() && cluster.store().read(MailReads::hasDeletedAccounts);
         try (Appends appends = new Appends(cluster, counts)) {
             for (Map.Entry<StoredAccount, AccountId> account : taken.entrySet()) {
-                importMail(new Origin(source, store, appends), account.getKey(), account.getValue(), since);
+                Instant until = ImportMark.of(cluster, source.cluster(), account.getKey())
+                        .beginMail(account.getValue(), mayReplace);
+                importMail(new Origin(source, store, appends, until), account.getKey(), account.getValue(), since);
             }
             appends.finish();
         }
@@ -223,8 +222,8 @@ public final class DirectoryImport {
                 .isPresent();
     }
 
-    /** The store that messages are read from, and the queue that appends them. */
-    private record Origin(UnusedReplica replica, RocksStore store, Appends appends) {}
+    /** The store that messages are read from, the queue that appends them, and the time of {@link ImportMark#beginMail}. */
+    private record Origin(UnusedReplica replica, RocksStore store, Appends appends, Instant staleUntil) {}
 
     private AccountId importAccount(Store store, StoredAccount account, ImportMark mark) throws IOException {
 
@@ -356,7 +355,7 @@ public final class DirectoryImport {
                     List.copyOf(flags),
                     email.content().received(),
                     email.content().header(),
-                    isAgain ? newFingerprint() : fingerprint(origin, account, email)));
+                    unlessStale(fingerprint(origin, account, email))));
         }
 
         /** Whether the account has this message as often as the directory has it, in whichever mailboxes. With fewer, nobody knows which copy is missing. */
@@ -385,11 +384,15 @@ public final class DirectoryImport {
                     && Arrays.equals(other.content().header(), email.content().header());
         }
 
-        /** One that no deleted account had, for ids of accounts are not given twice. */
-        private byte[] newFingerprint() {
-            return DeliveryFingerprint.of(
-                    List.of("again", into.toString(), email.id().toString()),
-                    email.content().blob());
+        /** Replaces a fingerprint that may be remembered for a deleted account. Ids of accounts are not given twice. */
+        private byte[] unlessStale(byte[] usual) {
+            boolean isStale = isAsked
+                    && cluster.store()
+                            .read(reads -> reads.remembered(usual))
+                            .filter(at -> !at.isAfter(origin.staleUntil))
+                            .isPresent();
+            List<String> own = List.of("again", into.toString(), email.id().toString());
+            return isStale ? DeliveryFingerprint.of(own, email.content().blob()) : usual;
         }
 
         @Override

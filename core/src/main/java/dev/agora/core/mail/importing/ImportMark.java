@@ -3,11 +3,14 @@ package dev.agora.core.mail.importing;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.Sha256;
+import dev.agora.core.store.MailReads;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.StoredAccount;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Optional;
@@ -45,6 +48,26 @@ final class ImportMark {
 
     void finish(AccountId here) throws IOException {
         write(Keys.number(here.value()));
+    }
+
+    /**
+     * Notes, before any mail, which account gets it. Fingerprints outlive their account, so those up to the returned time may be of a deleted one.
+     * Each later run for the same account gets the same time.
+     *
+     * @param mayReplace whether the account may stand in for a deleted one, even if no import has filled that
+     */
+    Instant beginMail(AccountId here, boolean mayReplace) throws IOException {
+        ImportMark mail = new ImportMark(cluster, setting + "/mail");
+        Optional<ByteBuffer> noted = mail.read().map(ByteBuffer::wrap);
+        if (noted.isPresent() && noted.get().getLong() == here.value()) {
+            return Instant.ofEpochMilli(noted.get().getLong());
+        }
+        Instant until = mayReplace || noted.isPresent() ? cluster.store().read(MailReads::time) : Instant.EPOCH;
+        mail.write(ByteBuffer.allocate(2 * Long.BYTES)
+                .putLong(here.value())
+                .putLong(until.toEpochMilli())
+                .array());
+        return until;
     }
 
     boolean isUnfinished() {

@@ -78,6 +78,17 @@ final class BackupWriterTest {
         }
     }
 
+    @Test
+    void leavesAloneWhatFileBrowsersPutAmongTheMessages() throws IOException {
+        Path first = backUp("the first large message");
+        Files.createFile(home.resolve("blobs/.DS_Store"));
+        Files.createDirectories(first.resolveSibling("@eaDir/thumbnails"));
+
+        backUp("the second one");
+
+        assertThat(first).doesNotExist();
+    }
+
     private BackupWriter begin() throws IOException {
         return new BackupWriter(new BackupDirectory(home), Map.of("cluster", "any"));
     }

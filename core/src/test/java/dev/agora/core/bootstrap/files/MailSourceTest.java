@@ -309,7 +309,8 @@ class MailSourceTest {
         for (String file : List.of("Inbox", "Inbox.sbd/a", "b.mbox/mbox", "c/d", "e.html")) {
             put(file, FROM + "A: b\n");
         }
-        for (String file : List.of("Inbox.msf", "b.mbox/table_of_contents", ".imap/c/dovecot.index", "notes")) {
+        for (String file : List.of(
+                "Inbox.msf", "b.mbox/table_of_contents", ".imap/c/dovecot.index", "Inbox.mozmsgs/1.wdseml", "notes")) {
             put(file, "no mail");
         }
         put("Empty", "");
@@ -375,5 +376,10 @@ class MailSourceTest {
         }
 
         assertThat(String.join("\n", maildir())).containsSubsequence(names);
+    }
+
+    @Test
+    void putsDeletedMailAndSpamNowhereElse() throws IOException {
+        assertThat(takeout("Sent,Trash,Unread", "Work,Spam,Unread")).containsExactly("[Trash] []", "[Junk] []");
     }
 }

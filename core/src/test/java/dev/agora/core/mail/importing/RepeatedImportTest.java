@@ -6,6 +6,7 @@ import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ClusterId;
 import dev.agora.core.raft.log.UnusedReplica;
+import dev.agora.core.raft.recovery.History;
 import dev.agora.core.security.AccountService.Sharing;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.row.StoredAccount;
@@ -94,6 +95,25 @@ class RepeatedImportTest {
         assertThat(run(unasked())).contains("1 messages stored", "2 left out");
 
         assertThat(kept.inbox(ann).messages()).isOne();
+    }
+
+    @Test
+    void leavesDeletedMailDeletedAfterAnotherAccountHasGone() throws IOException {
+        run(unasked().again());
+        AccountId ann = account(ANN).orElseThrow().id();
+        kept.mail.delete(ann, "work");
+        kept.write(new Command.DeleteAccount(BOB));
+
+        assertThat(run(unasked().again())).contains("0 messages stored, 1 were there already");
+    }
+
+    @Test
+    void bringsADeletedAccountOfTheOwnClusterBackWithMail() throws IOException {
+        Optional<History> own = Optional.of(new History(List.of(), 0));
+        unasked().run(source, own);
+        kept.write(new Command.DeleteAccount(ANN));
+
+        assertThat(unasked().again().run(source, own)).contains("1 accounts made, 1 messages stored");
     }
 
     private DirectoryImport unasked() {
