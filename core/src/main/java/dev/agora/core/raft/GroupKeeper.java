@@ -16,7 +16,6 @@ import dev.agora.core.raft.formation.Founder;
 import dev.agora.core.raft.log.GroupPlan;
 import dev.agora.core.raft.log.RatisGroup;
 import dev.agora.core.raft.log.RatisLog;
-import dev.agora.core.raft.peer.PeerNames;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.wireformat.raft.JoinAnswer;
@@ -32,7 +31,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -47,8 +45,6 @@ final class GroupKeeper {
     static final String NO_LEADER = "the cluster has no leader yet";
 
     private static final Logger log = LoggerFactory.getLogger(GroupKeeper.class);
-    /** A listener this close behind the leader gets its vote. */
-    private static final long CAUGHT_UP_ENTRIES = 256;
 
     /** Ratis 3.3.0 never catches a new member up that is added again while its sender of the failed attempt still ends. */
     private static final Duration RETRY_PAUSE = Duration.ofSeconds(2);
@@ -132,7 +128,7 @@ final class GroupKeeper {
     private void recast(ClusterEpoch replica, RaftServer.Division division, GroupPlan present, NodeId node) {
         present.without(node, live(present)).ifPresent(plan -> {
             if (node.equals(directory.identity().node())) {
-                var _ = handOver(replica, plan);
+                var _ = handOver(replica, division, plan);
             } else if (lacksEntries(division, plan).isEmpty()) {
                 log.info("node {} has another cluster.replica than before, and leaves the group", node);
                 change(replica, present, plan);
@@ -238,8 +234,8 @@ final class GroupKeeper {
 
     private JoinAnswer admit(ClusterEpoch replica, RaftServer.Division division, Founder joiner, JoinRequest request) {
         GroupPlan present = group.members(division);
-        boolean caughtUp =
-                request.getApplied() + CAUGHT_UP_ENTRIES >= ratis.status().appliedIndex();
+        boolean caughtUp = request.getApplied() + RatisGroup.CAUGHT_UP_ENTRIES
+                >= ratis.status().appliedIndex();
         GroupPlan.Applicant applicant = new GroupPlan.Applicant(joiner, !request.getReadOnly(), caughtUp);
         Set<NodeId> live = live(present);
         live.add(joiner.node());
@@ -275,7 +271,7 @@ final class GroupKeeper {
                     "without node " + node + " no majority of the voters would be alive and have their data");
         }
         if (node.equals(directory.identity().node())) {
-            return handOver(replica.get(), next.get());
+            return handOver(replica.get(), division, next.get());
         }
         Optional<String> delay = lacksBlobs(node).or(() -> lacksEntries(division, next.get()));
         if (delay.isPresent()) {
@@ -301,15 +297,9 @@ final class GroupKeeper {
 
     /** Why the voters of a plan could commit nothing yet. A change to them would stop all mail until a copy of the data is done. */
     private Optional<String> lacksEntries(RaftServer.Division division, GroupPlan plan) {
-        long enough = ratis.status().appliedIndex() - CAUGHT_UP_ENTRIES;
-        Set<NodeId> able = live(plan);
-        // Gossip calls a node alive whose replica is closed.
-        List<RaftPeerId> answering = group.answeringVoters(division, settings.electionTimeout());
-        group.flushedByVoters(division).forEach((voter, flushed) -> {
-            if (flushed < enough || !answering.contains(voter)) {
-                PeerNames.node(voter).ifPresent(able::remove);
-            }
-        });
+        Set<NodeId> able = new HashSet<>(Set.of(directory.identity().node()));
+        group.caughtUpVoters(division, settings.electionTimeout()).forEach(voter -> able.add(voter.node()));
+        able.retainAll(live(plan));
         return plan.canCommit(able)
                 ? Optional.empty()
                 : Optional.of("a voter that stays is still catching up, or its replica does not answer");
@@ -330,13 +320,13 @@ final class GroupKeeper {
     }
 
     /** A leader does not remove itself: it hands over, and the next one is asked. */
-    private JoinAnswer handOver(ClusterEpoch replica, GroupPlan remaining) {
+    private JoinAnswer handOver(ClusterEpoch replica, RaftServer.Division division, GroupPlan remaining) {
         Set<NodeId> live = live(remaining);
-        Optional<Founder> successor = remaining.voters().stream()
+        Optional<Founder> successor = group.caughtUpVoters(division, settings.electionTimeout()).stream()
                 .filter(voter -> live.contains(voter.node()))
                 .findFirst();
         if (successor.isEmpty()) {
-            return reply(JoinAnswer.Kind.REFUSED, "no other voter lives that could lead");
+            return reply(JoinAnswer.Kind.WAIT, "no other voter lives and has caught up, so none could lead");
         }
         var _ = group.transfer(replica, successor.get());
         return reply(

@@ -13,7 +13,6 @@ import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.raft.log.RatisGroup;
 import dev.agora.core.raft.log.RatisLog;
 import dev.agora.core.raft.log.ReplicatedLog;
-import dev.agora.core.raft.peer.PeerNames;
 import dev.agora.core.raft.peer.PeerTls;
 import dev.agora.core.raft.progress.ProgressWatch;
 import dev.agora.core.raft.readiness.LeaderChurn;
@@ -31,7 +30,6 @@ import dev.agora.core.wireformat.raft.RemoveRequest;
 import dev.agora.spi.TlsMaterial;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -40,7 +38,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.LifeCycle;
 import org.jspecify.annotations.Nullable;
@@ -295,7 +292,7 @@ public final class RaftNode implements AutoCloseable {
         new Leaving(this::status, membership, rpc, settings.rpcTimeout(), ticker).remove(node, limit);
     }
 
-    /** When this node leads, hands leadership to a live voter that {@code mayLead}, if there is one. Blocks; bounded. */
+    /** When this node leads, hands leadership to a live voter that has caught up and {@code mayLead}, if there is one. Blocks; bounded. */
     public void handOver(Predicate<NodeId> mayLead) {
         RaftServer.Division division = ratis.division();
         Optional<ClusterEpoch> replica = directory.identity().replica();
@@ -309,11 +306,9 @@ public final class RaftNode implements AutoCloseable {
                 .filter(member -> member.metadata().formatVersion() >= ratis.logFormat())
                 .map(member -> member.id())
                 .toList();
-        RaftPeerId self = division.getId();
-        Optional<Founder> target = group.members(division).voters().stream()
-                .filter(voter -> !PeerNames.peerId(voter).equals(self) && live.contains(voter.node()))
-                .filter(voter -> mayLead.test(voter.node()))
-                .min(Comparator.naturalOrder());
+        Optional<Founder> target = group.caughtUpVoters(division, settings.electionTimeout()).stream()
+                .filter(voter -> live.contains(voter.node()) && mayLead.test(voter.node()))
+                .findFirst();
         if (target.isEmpty()) {
             return;
         }

@@ -13,6 +13,7 @@ import dev.agora.core.raft.peer.PeerTls;
 import dev.agora.core.raft.peer.RpcPort;
 import dev.agora.core.raft.replication.IncomingSnapshots;
 import dev.agora.core.raft.replication.NextEntry;
+import dev.agora.core.raft.replication.PromptAppenders;
 import dev.agora.core.raft.replication.RatisProperties;
 import dev.agora.core.raft.replication.SnapshotCheck;
 import dev.agora.core.raft.replication.SnapshotOffers;
@@ -59,6 +60,8 @@ record RaftParts(
         Machines machines = new Machines(around.applier(), mark);
         Path storage = directory.path().resolve(DataDirectory.RAFT);
         RaftPeerId peer = PeerNames.peerId(identity.founder());
+        SnapshotOffers offers = new SnapshotOffers(rpc, settings.rpcTimeout(), outgoing);
+        var senders = new PromptAppenders.Parts(settings, sources.ticker(), peerTls, next, offers, incoming);
         RaftServer server = RaftServer.newBuilder()
                 .setServerId(peer)
                 .setStateMachineRegistry(group -> {
@@ -67,14 +70,7 @@ record RaftParts(
                     return machines.open();
                 })
                 .setProperties(RatisProperties.properties(settings, around.listen(), storage))
-                .setParameters(RatisProperties.parameters(
-                        settings,
-                        sources.ticker(),
-                        peerTls,
-                        next,
-                        new SnapshotOffers(rpc, settings.rpcTimeout(), outgoing),
-                        incoming,
-                        new RpcPort(dispatcher, rpc::disconnected, peer, peerTls)))
+                .setParameters(senders.parameters(new RpcPort(dispatcher, rpc::disconnected, peer, peerTls)))
                 .build();
         RatisProperties.afterBuild(server.getProperties(), settings, storage);
         RatisLog ratis = new RatisLog(server, settings, machines);

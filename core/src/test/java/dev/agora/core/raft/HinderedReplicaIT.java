@@ -130,6 +130,20 @@ class HinderedReplicaIT {
     }
 
     @Test
+    void handsOverToTheVoterWhoseLogIsWhole() throws IOException {
+        follower = new NodeId(leader.status().leader().orElseThrow().value() == 1 ? 2 : 1);
+        restartFollowerWithStalledDisk();
+        cluster.commit("two");
+
+        await().atMost(LONG).until(() -> {
+            leader.handOver(_ -> true);
+            return leader.status().role() != LogStatus.Role.LEADER;
+        });
+
+        assertThat(cluster.awaitLeader().id()).isNotEqualTo(follower);
+    }
+
+    @Test
     void stepsDownWhenOnlyItsHeartbeatsArrive() {
         Optional<NodeId> first = leader.status().leader();
         CodeInjectionForTesting.put(APPEND, (_, sender, arguments) -> {

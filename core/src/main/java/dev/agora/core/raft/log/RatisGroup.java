@@ -44,6 +44,9 @@ import org.slf4j.LoggerFactory;
 
 /** Administration of the group through the local Ratis server: start it, read and change its members, hand over. Safe for all threads. */
 public final class RatisGroup {
+    /** A replica that lacks no more entries than this has caught up. */
+    public static final long CAUGHT_UP_ENTRIES = 256;
+
     private static final Logger logger = LoggerFactory.getLogger(RatisGroup.class);
     /** A new member copies the whole state first; Ratis itself gives up when that makes no progress. */
     private static final long CHANGE_SECONDS = 3600;
@@ -172,8 +175,8 @@ public final class RatisGroup {
                 .toList();
     }
 
-    /** Hands leadership to {@code target}; bounded. */
-    public CompletableFuture<RaftClientReply> transfer(ClusterEpoch replica, Founder target) {
+    /** Hands leadership to {@code target}, or fails within two seconds. Writes wait meanwhile. */
+    public CompletableFuture<Void> transfer(ClusterEpoch replica, Founder target) {
         RaftPeerId peer = PeerNames.peerId(target);
         try {
             return log.server()
@@ -184,7 +187,12 @@ public final class RatisGroup {
                             log.nextCall(),
                             peer,
                             TRANSFER_MILLIS))
-                    .orTimeout(TRANSFER_MILLIS, TimeUnit.MILLISECONDS);
+                    .orTimeout(TRANSFER_MILLIS, TimeUnit.MILLISECONDS)
+                    .thenAccept(reply -> {
+                        if (!reply.isSuccess()) {
+                            throw new CompletionException(reply.getException());
+                        }
+                    });
         } catch (IOException refused) {
             return CompletableFuture.failedFuture(refused);
         }
@@ -214,6 +222,17 @@ public final class RatisGroup {
                 .filter(follower ->
                         isVoter(division, follower) && follower.getLastRpcElapsedTimeMs() <= within.toMillis())
                 .map(follower -> RaftPeerId.valueOf(follower.getId().getId()))
+                .toList();
+    }
+
+    /** Those of {@link #answeringVoters} whose logs are about as long as this leader's, the longest first. Gossip calls a node alive also when its replica is closed. */
+    public List<Founder> caughtUpVoters(RaftServer.Division division, Duration within) {
+        long enough = log.status().appliedIndex() - CAUGHT_UP_ENTRIES;
+        List<RaftPeerId> answering = answeringVoters(division, within);
+        return flushedByVoters(division).entrySet().stream()
+                .filter(voter -> voter.getValue() >= enough && answering.contains(voter.getKey()))
+                .sorted(Map.Entry.<RaftPeerId, Long>comparingByValue().reversed())
+                .flatMap(voter -> PeerNames.founder(voter.getKey()).stream())
                 .toList();
     }
 

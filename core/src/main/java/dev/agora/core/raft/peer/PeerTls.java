@@ -39,9 +39,6 @@ import org.apache.ratis.thirdparty.io.netty.util.AsciiString;
  * connections that others opened in sight, to end those of nodes that are trusted no more. Safe for all threads.
  */
 public final class PeerTls {
-    /** Under this name Ratis' factory finds it in the parameters. */
-    public static final String PARAMETER = "agora.peer-tls";
-
     /** Whoever has no certificate can only begin them, and each takes a descriptor for ten seconds. */
     public static final int MOST_HANDSHAKES = 64;
 

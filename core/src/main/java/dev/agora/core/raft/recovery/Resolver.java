@@ -120,7 +120,11 @@ public final class Resolver {
                 return Optional.of(new SetAside(cluster, "the cluster has a leader, says node " + node(other)));
             }
             boolean isDecisive = other.epoch() == self.epoch() && other.stage() == Stage.LEADS;
-            if (isDecisive && (heard.isForked() || (self.stage() == Stage.CLOSED && heard.common() < applied))) {
+            // A leader may have applied less than its follower, as while its store waits for space.
+            boolean isInItsLog =
+                    other.last().term() == self.last().term() && other.last().index() >= applied;
+            boolean lacksEntries = self.stage() == Stage.CLOSED && heard.common() < applied && !isInItsLog;
+            if (isDecisive && (heard.isForked() || lacksEntries)) {
                 return Optional.of(new SetAside(
                         cluster,
                         "this replica has applied " + applied + " entries, and the leader, node " + node(other)

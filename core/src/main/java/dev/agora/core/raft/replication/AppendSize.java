@@ -18,10 +18,7 @@ final class AppendSize {
     private long sentNanos;
 
     /** What the appends to all followers keep to: the most bytes, and the time within which an answer is quick. */
-    record Bounds(long mostBytes, Duration quick, Ticker ticker) {
-        /** Under this name Ratis' factory finds them in the parameters. */
-        static final String PARAMETER = "agora.append-bounds";
-    }
+    record Bounds(long mostBytes, Duration quick, Ticker ticker) {}
 
     AppendSize(Bounds bounds) {
         this.bounds = bounds;

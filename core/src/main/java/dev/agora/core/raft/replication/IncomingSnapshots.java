@@ -33,9 +33,6 @@ import org.jspecify.annotations.Nullable;
  * {@code whole-NODE} there, with the leader's stamp. The stores of two nodes share no file, so each leader has its own folder. Safe for all threads. See docs/adr/0062.
  */
 public final class IncomingSnapshots {
-    /** The name under which Ratis hands it to its server. */
-    static final String PARAMETER = "agora.incoming-snapshots";
-
     static final String OFFER = "raft-snapshot-offer";
 
     /** When no chunk and no offer has come for so long, what is left of a transfer is removed. */

@@ -6,9 +6,6 @@ import java.time.Duration;
 
 /** What the leader knows of the entry that it will append next. That entry tells followers what is committed, which spares a message. Safe for all threads. */
 public final class NextEntry {
-    /** Under this name Ratis' factory finds it in the parameters. */
-    static final String PARAMETER = "agora.next-entry";
-
     private final Ticker ticker;
     private volatile boolean isWaiting; // Set by the submitter, read by the appenders; so is the next.
     private volatile long likelyUntilNanos;

@@ -1,8 +1,10 @@
 package dev.agora.core.raft.replication;
 
+import dev.agora.core.config.RaftConfig;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.peer.PeerNames;
 import dev.agora.core.raft.peer.PeerTls;
+import dev.agora.core.runtime.Ticker;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -36,6 +38,23 @@ import org.slf4j.LoggerFactory;
 public final class PromptAppenders implements RpcType {
     private static final Logger log = LoggerFactory.getLogger(PromptAppenders.class);
 
+    /** What the server and its senders need. Ratis hands it to the factory. */
+    public record Parts(
+            RaftConfig settings,
+            Ticker ticker,
+            PeerTls tls,
+            NextEntry next,
+            SnapshotOffers offers,
+            IncomingSnapshots incoming) {
+        /** These parts, and the customizer of the port, as Ratis takes them. */
+        public Parameters parameters(GrpcServices.Customizer port) {
+            Parameters parameters = new Parameters();
+            parameters.put(Parts.class.getName(), this, Parts.class);
+            GrpcConfigKeys.Server.setServicesCustomizer(parameters, port);
+            return parameters;
+        }
+    }
+
     @Override
     public String name() {
         return PromptAppenders.class.getName();
@@ -43,23 +62,22 @@ public final class PromptAppenders implements RpcType {
 
     @Override
     public RpcFactory newFactory(Parameters parameters) {
+        Parts parts = parameters.getNonNull(Parts.class.getName(), Parts.class);
         return new GrpcFactory(parameters) {
             // As Ratis makes it, with TLS that changes while it runs and replies that wait for the disk.
             @Override
             public GrpcServices newRaftServerRpc(RaftServer server) {
-                PeerTls tls = parameters.getNonNull(PeerTls.PARAMETER, PeerTls.class);
                 return GrpcServicesImpl.newBuilder()
-                        .setServer(PeerServer.around(
-                                server, parameters.getNonNull(IncomingSnapshots.PARAMETER, IncomingSnapshots.class)))
+                        .setServer(PeerServer.around(server, parts.incoming))
                         .setCustomizer(GrpcConfigKeys.Server.servicesCustomizer(parameters))
-                        .setServerSslContextForServer(tls.server())
-                        .setServerSslContextForClient(tls.client())
+                        .setServerSslContextForServer(parts.tls.server())
+                        .setServerSslContextForClient(parts.tls.client())
                         .build();
             }
 
             @Override
             public LogAppender newLogAppender(RaftServer.Division server, LeaderState leader, FollowerInfo follower) {
-                return new Appender(server, leader, follower, parameters);
+                return new Appender(server, leader, follower, parts);
             }
         };
     }
@@ -75,12 +93,15 @@ public final class PromptAppenders implements RpcType {
         private final AppendSize size;
         private volatile long told = -1;
 
-        Appender(RaftServer.Division server, LeaderState leader, FollowerInfo follower, Parameters parameters) {
+        Appender(RaftServer.Division server, LeaderState leader, FollowerInfo follower, Parts parts) {
             super(server, leader, follower);
             this.staging = new Staging(server, leader, follower);
-            this.next = parameters.getNonNull(NextEntry.PARAMETER, NextEntry.class);
-            this.offers = parameters.getNonNull(SnapshotOffers.PARAMETER, SnapshotOffers.class);
-            this.size = new AppendSize(parameters.getNonNull(AppendSize.Bounds.PARAMETER, AppendSize.Bounds.class));
+            this.next = parts.next;
+            this.offers = parts.offers;
+            this.size = new AppendSize(new AppendSize.Bounds(
+                    parts.settings.batchMaxBytes(),
+                    parts.settings.electionTimeout().dividedBy(2),
+                    parts.ticker));
         }
 
         /**

@@ -3,19 +3,15 @@ package dev.agora.core.raft.replication;
 import dev.agora.core.config.RaftConfig;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.raft.log.ReplicatedLog;
-import dev.agora.core.raft.peer.PeerTls;
 import dev.agora.core.rpc.NodeRpc;
-import dev.agora.core.runtime.Ticker;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.RaftConfigKeys;
-import org.apache.ratis.conf.Parameters;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.grpc.GrpcConfigKeys;
-import org.apache.ratis.grpc.server.GrpcServices;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
@@ -126,27 +122,6 @@ public final class RatisProperties {
         RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(to, true);
         // During a copy its chunks take the place of heartbeats.
         RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(to, SizeInBytes.valueOf(MIB / 4));
-    }
-
-    /** The objects that Ratis hands to {@link PromptAppenders}, and the customizer of its port. */
-    public static Parameters parameters(
-            RaftConfig settings,
-            Ticker ticker,
-            PeerTls tls,
-            NextEntry next,
-            SnapshotOffers offers,
-            IncomingSnapshots incoming,
-            GrpcServices.Customizer port) {
-        Parameters parameters = new Parameters();
-        var bounds = new AppendSize.Bounds(
-                settings.batchMaxBytes(), settings.electionTimeout().dividedBy(2), ticker);
-        parameters.put(AppendSize.Bounds.PARAMETER, bounds, AppendSize.Bounds.class);
-        parameters.put(PeerTls.PARAMETER, tls, PeerTls.class);
-        parameters.put(NextEntry.PARAMETER, next, NextEntry.class);
-        parameters.put(SnapshotOffers.PARAMETER, offers, SnapshotOffers.class);
-        parameters.put(IncomingSnapshots.PARAMETER, incoming, IncomingSnapshots.class);
-        GrpcConfigKeys.Server.setServicesCustomizer(parameters, port);
-        return parameters;
     }
 
     private static TimeDuration time(Duration duration) {

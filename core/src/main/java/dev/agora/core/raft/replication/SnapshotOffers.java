@@ -21,9 +21,6 @@ import org.slf4j.LoggerFactory;
  * thread that sends to that follower, and blocks it for at most {@code timeout} and the patience of {@code check}.
  */
 public record SnapshotOffers(NodeRpc rpc, Duration timeout, SnapshotCheck check) {
-    /** The name under which Ratis hands it to the senders. */
-    static final String PARAMETER = "agora.snapshot-offers";
-
     private static final Logger log = LoggerFactory.getLogger(SnapshotOffers.class);
 
     /**

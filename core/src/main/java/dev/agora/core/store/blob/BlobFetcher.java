@@ -35,6 +35,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -345,6 +346,8 @@ final class BlobFetcher {
                     if (sources.ticker().nanos() - heard > settings.silence().toNanos() || offset == 0) {
                         return false;
                     }
+                    LockSupport.parkNanos(
+                            BlobUpload.PAUSE.toNanos()); // A call to a node that was killed fails at once.
                     continue;
                 }
                 ByteBuffer data = answer.data().orElse(ByteBuffer.allocate(0));

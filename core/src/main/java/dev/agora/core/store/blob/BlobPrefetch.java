@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -45,9 +46,12 @@ final class BlobPrefetch {
         this.timeout = timeout;
     }
 
-    /** Lists this node's blobs to nodes that join. */
-    void serve(Store store) {
+    /** Lists this node's blobs to nodes that join, once it is a member. Before that its store may be empty. */
+    void serve(Store store, BooleanSupplier isMember) {
         rpc.serve(METHOD, (caller, after) -> {
+            if (!isMember.getAsBoolean()) {
+                throw new IllegalStateException("this node is still joining itself");
+            }
             List<LargeBlob> page = store.read(reads -> reads.largeBlobsAfter(after, PAGE));
             ByteBuffer answer = ByteBuffer.allocate(page.size() * ENTRY_BYTES);
             page.forEach(blob -> answer.putLong(blob.octets()).put(blob.blob().toByteArray()));

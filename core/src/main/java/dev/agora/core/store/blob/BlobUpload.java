@@ -35,7 +35,7 @@ final class BlobUpload {
     /** Voters that are still sent a blob that a majority has already; others fetch it. */
     private static final int MOST_LATE = 4;
 
-    private static final Duration PAUSE = Duration.ofMillis(50);
+    static final Duration PAUSE = Duration.ofMillis(50);
     private static final Duration LONGEST_CHECK = Duration.ofMinutes(5);
     private static final Logger log = LoggerFactory.getLogger(BlobUpload.class);
 

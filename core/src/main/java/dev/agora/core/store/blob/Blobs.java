@@ -63,7 +63,7 @@ public final class Blobs implements BlobListener, AutoCloseable {
         this.sweeper = new BlobSweeper(files, store, replica.log, replica.writer, sources.clock(), settings);
         new BlobServer(files, settings.callTimeout(), threads).serve(replica.rpc);
         this.prefetch = new BlobPrefetch(files, fetcher, replica.rpc, settings.callTimeout());
-        prefetch.serve(store);
+        prefetch.serve(store, () -> replica.log.status().replicas().contains(replica.self));
         this.scrub = new BlobScrub(store, this::scrub);
     }
 

@@ -189,7 +189,9 @@ class ResolverTest {
     @Test
     void neverGivesUpWhatItAppliedToALeaderThatLacksIt() {
         Standing self = standing(1, Stage.CLOSED, 169);
-        Standing leader = standing(2, Stage.LEADS, 180);
+        Standing.Last inLaterTerm = new Standing.Last(2, 180);
+        Standing leader = new Standing(
+                founder(2), true, Optional.of(CLUSTER), 0, Stage.LEADS, inLaterTerm, THREE, self.contents());
 
         assertThat(Resolver.decide(self, 169, List.of(), List.of(heard(leader, 169))))
                 .isEqualTo(new Use());
@@ -270,6 +272,16 @@ class ResolverTest {
         assertThat(Resolver.decide(self, 169, List.of(), List.of(forked))).isInstanceOf(Wait.class);
         assertThat(Resolver.decide(self, 169, List.of(), List.of(forked, heard(standing(3, Stage.CLOSED, 169), 169))))
                 .isEqualTo(new Use());
+    }
+
+    @Test
+    void keepsAReplicaThatHasAppliedMoreThanItsLeader() {
+        Standing restarted = standing(1, Stage.CLOSED, 101);
+
+        assertThat(Resolver.decide(restarted, 101, List.of(), List.of(heard(standing(2, Stage.LEADS, 101), 100))))
+                .isEqualTo(new Use());
+        assertThat(Resolver.decide(restarted, 101, List.of(), List.of(heard(standing(2, Stage.LEADS, 100), 100))))
+                .isInstanceOf(SetAside.class);
     }
 
     private static Heard heard(Standing standing, long common) {
