@@ -13,7 +13,6 @@ import dev.agora.core.model.NodeId;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
 import dev.agora.core.model.Position;
-import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Throttle;
@@ -95,10 +94,7 @@ public final class Pushers implements ChangeListener, AutoCloseable {
     }
 
     private Set<NodeId> members() {
-        return parts.membership.view().live().stream()
-                .filter(member -> member.metadata().replica() != ReplicaKind.NONE)
-                .map(Member::id)
-                .collect(Collectors.toSet());
+        return parts.membership.view().filledReplicas().stream().map(Member::id).collect(Collectors.toSet());
     }
 
     @Override

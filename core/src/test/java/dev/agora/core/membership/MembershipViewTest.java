@@ -38,6 +38,21 @@ class MembershipViewTest {
         assertThat(new MembershipView(joining, all).members()).isEqualTo(all);
     }
 
+    @Test
+    void countsNoSpareVoterWhileOneHasAnEmptyDisk() {
+        List<Member> all = List.of(at(1, 5000), at(2, 4990), at(3, 0));
+
+        Quorum quorum = Quorum.of(all.stream().map(Member::id).toList(), new MembershipView(all.getFirst(), all));
+
+        assertThat(quorum).isEqualTo(new Quorum(2, 2, 0));
+    }
+
+    private static Member at(int id, long applied) {
+        Member plain = member(id, MemberState.ALIVE);
+        return new Member(
+                plain.id(), plain.boot(), plain.state(), plain.metadata().withAppliedIndex(applied));
+    }
+
     private static Member of(int id, ClusterId cluster) {
         Member plain = member(id, MemberState.ALIVE);
         return new Member(
