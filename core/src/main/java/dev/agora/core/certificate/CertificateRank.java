@@ -33,7 +33,7 @@ public final class CertificateRank {
                 .toList();
     }
 
-    /** What a node with a file shows: first its certificate, or the stored one that replaces it; then the other valid stored ones. */
+    /** What a node with a file shows: first its certificate, or the stored one that replaces it; then the other valid stored ones. A certificate that is not valid gives way to one for any of its names. */
     public static List<KeyedChain> beside(KeyedChain file, List<KeyedChain> stored, Instant now) {
         boolean isValid = file.isValid(now);
         List<KeyedChain> others = stored.stream()
@@ -41,7 +41,8 @@ public final class CertificateRank {
                 .filter(one -> !(isValid && replaces(file, one)))
                 .toList();
         KeyedChain first = others.stream()
-                .filter(one -> isValid ? replaces(one, file) : one.covers(file))
+                .filter(one ->
+                        isValid ? replaces(one, file) : file.names().stream().anyMatch(one::isFor))
                 .max(ORDER)
                 .orElse(file);
         return Stream.concat(Stream.of(first), others.stream()).distinct().toList();

@@ -64,6 +64,13 @@ class CertificateRankTest {
         assertThat(CertificateRank.beside(early, List.of(OLD), NOW)).containsExactly(OLD);
     }
 
+    @Test
+    void dropsAnExpiredFileThatHasARetiredNameToo() {
+        KeyedChain expired = selfSigned(7, 500, List.of("mail.example.org", "mail.old.example"));
+
+        assertThat(CertificateRank.beside(expired, List.of(OTHER, NEW), NOW)).containsExactly(NEW, OTHER);
+    }
+
     private static KeyedChain selfSigned(int seed, int daysAgo, List<String> names) {
         TlsMaterial made =
                 SelfSigned.certificate(names, () -> NOW.minus(Duration.ofDays(daysAgo)), RandomSource.seeded(seed));

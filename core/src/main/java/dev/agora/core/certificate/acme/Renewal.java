@@ -22,10 +22,11 @@ record Renewal(List<String> names, String directory) {
         record Rest(String words) implements Decision {}
     }
 
-    /** The certificate that serves the names now: the one that was ordered last, else the one that holds for longest. */
+    /** The certificate that serves the names now: the one that was ordered last, else the one that holds for longest. A self-signed one is only a stopgap. */
     Optional<KeyedChain> present(List<KeyedChain> stored, AcmeState state) {
         return stored.stream()
                 .filter(chain -> names.stream().allMatch(chain::isFor))
+                .filter(chain -> chain.hasAuthority() || state.issued(chain).isPresent())
                 .max(Comparator.comparing(
                                 (KeyedChain chain) -> state.issued(chain).isPresent())
                         .thenComparing(KeyedChain::ends));

@@ -6,7 +6,11 @@ import dev.agora.core.certificate.KeyedChain;
 import dev.agora.core.certificate.acme.AcmeState.Issued;
 import dev.agora.core.certificate.acme.Renewal.Decision;
 import dev.agora.core.certificate.acme.Suggestion.Window;
+import dev.agora.core.crypto.ClusterAuthority;
+import dev.agora.core.crypto.KeyRing;
 import dev.agora.core.crypto.SelfSigned;
+import dev.agora.core.crypto.TestKeys;
+import dev.agora.core.model.NodeId;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.spi.TlsMaterial;
 import java.time.Duration;
@@ -26,7 +30,7 @@ class RenewalTest {
 
     @Test
     void ordersWhenNoCertificateServesAllNames() {
-        assertThat(renewal.present(List.of(chain("mail.example.org")), AcmeState.NONE))
+        assertThat(renewal.present(List.of(signed("mail.example.org")), AcmeState.NONE))
                 .isEmpty();
         assertThat(renewal.decide(Optional.empty(), AcmeState.NONE, 0, NOW)).isInstanceOf(Decision.Order.class);
     }
@@ -34,10 +38,10 @@ class RenewalTest {
     @Test
     void leavesACertificateThatSomebodyBroughtUntilTwoThirdsOfItsLifeAreOver() {
         Optional<KeyedChain> present = renewal.present(
-                List.of(chain("other.example.com"), chain("*.example.org", "example.org")), AcmeState.NONE);
+                List.of(signed("other.example.com"), signed("*.example.org", "example.org")), AcmeState.NONE);
         Instant due = Suggestion.afterTwoThirds(present.orElseThrow());
 
-        assertThat(Duration.between(fitting.begins(), due))
+        assertThat(Duration.between(fitting.begins(), Suggestion.afterTwoThirds(fitting)))
                 .isEqualTo(Duration.ofDays(397).dividedBy(3).multipliedBy(2));
         assertThat(renewal.decide(present, AcmeState.NONE, 0, due.minusMillis(1)))
                 .isInstanceOf(Decision.Rest.class);
@@ -129,12 +133,23 @@ class RenewalTest {
                 .isEqualTo(NOW.plus(Duration.ofMinutes(66)));
     }
 
+    @Test
+    void takesASelfSignedCertificateForAStopgap() {
+        assertThat(renewal.present(List.of(fitting), AcmeState.NONE)).isEmpty();
+    }
+
     private AcmeState issued(String directory, Suggestion suggestion) {
         return AcmeState.NONE.succeeded(new Issued(directory, fitting.fingerprint(), suggestion), 0);
     }
 
     private static KeyedChain chain(String... names) {
         TlsMaterial made = SelfSigned.certificate(List.of(names), () -> NOW, RandomSource.seeded(1));
+        return KeyedChain.of(made.chainPem(), made.privateKeyPem());
+    }
+
+    private static KeyedChain signed(String... names) {
+        KeyRing ring = KeyRing.of(TestKeys.named("the key of an authority of tests"));
+        TlsMaterial made = new ClusterAuthority(ring, RandomSource.seeded(1)).issue(new NodeId(1), List.of(names));
         return KeyedChain.of(made.chainPem(), made.privateKeyPem());
     }
 }
