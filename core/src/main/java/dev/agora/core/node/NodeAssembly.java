@@ -238,7 +238,7 @@ public final class NodeAssembly {
         History history = history(replication, bus, sessions);
         NodeSecurity security = security(replication, writer, bus, accounts, sessions);
         ClusterCoordinator coordinator = useCoordinator(replication, writer, bus, tls, busAddress);
-        Blobs blobs = MessageBlobs.start(config, closing, replication, writer, sources);
+        Blobs blobs = MessageBlobs.start(config, closing, replication, writer, clusterTime(replication));
         Bodies bodies = new Bodies(replication.served(), blobs);
         MailServices services = MailServices.start(
                 config,
@@ -267,7 +267,7 @@ public final class NodeAssembly {
                         status(
                                 replication,
                                 bus,
-                                Health.of(replication, bus, security, blobs, roles, clock),
+                                Health.of(replication, bus, security, blobs, roles),
                                 notifier,
                                 sessions,
                                 () -> ports(replication, listeners, busAddress)),

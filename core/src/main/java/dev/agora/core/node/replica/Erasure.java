@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -85,6 +86,10 @@ public final class Erasure implements AutoCloseable {
         if (free < needed) {
             throw new IOException("writing the store anew needs " + DiskSpace.words(needed) + ", and "
                     + DiskSpace.words(free) + " are free: make room, or set data.erase-interval to 0");
+        }
+        Optional<String> damage = store.damagedMessages().trouble();
+        if (damage.isPresent()) {
+            throw new IOException(damage.get());
         }
         if (!store.rewrite()) {
             return false;

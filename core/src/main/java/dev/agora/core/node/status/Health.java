@@ -70,8 +70,7 @@ public record Health(Signs signs, WallClock clock) implements Supplier<List<Heal
             Supplier<List<String>> tasks) {}
 
     /** Looks at the parts of a running node. */
-    public static Health of(
-            Replication replication, ClusterBus bus, NodeSecurity security, Blobs blobs, Roles roles, WallClock clock) {
+    public static Health of(Replication replication, ClusterBus bus, NodeSecurity security, Blobs blobs, Roles roles) {
         RaftNode raft = replication.raft();
         Signs signs = new Signs(
                 raft.readiness()::now,
@@ -93,7 +92,7 @@ public record Health(Signs signs, WallClock clock) implements Supplier<List<Heal
                 replication.membership()::otherKeys,
                 () -> isRestoring(replication),
                 roles::warnings);
-        return new Health(signs, clock);
+        return new Health(signs, replication.clock());
     }
 
     /** Front ends leave it to the replicas to say so. A disk that stalls is not read. */

@@ -78,9 +78,6 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
     /** The latest pin, null before the first; published to the applying thread. */
     private volatile @Nullable Pin pin;
 
-    /** Whether the files were written anew since the last checkpoint; published to all threads. */
-    private volatile boolean isRewritten;
-
     private boolean isClosed;
 
     private RocksStore(
@@ -235,10 +232,10 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
     }
 
     /** Writes all files anew without what was deleted; slow. Returns false when that was cancelled, or the store is known to be damaged. */
-    public boolean rewrite() {
+    public boolean rewrite() throws IOException {
         boolean isDone = database.rewrite();
         if (isDone) {
-            isRewritten = true;
+            directory.noteRewritten(true);
         }
         return isDone;
     }
@@ -255,7 +252,7 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
 
     @Override
     public boolean wantsCheckpoint() {
-        return isRewritten;
+        return directory.isRewritten();
     }
 
     /**
@@ -380,7 +377,7 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
         AppliedEntry contained = applied;
         database.checkpoint(target);
         CheckpointList.write(target);
-        isRewritten = false;
+        directory.noteRewritten(false);
         log.info("store copied to {} at entry {}", target, contained.index());
         return contained;
     }

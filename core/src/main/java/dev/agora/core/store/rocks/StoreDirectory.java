@@ -18,16 +18,21 @@ import java.util.stream.Stream;
 final class StoreDirectory implements AutoCloseable {
     private static final String ACTIVE = "ACTIVE";
     private static final String FORMAT = "FORMAT";
+    private static final String REWRITTEN = "REWRITTEN";
     private static final String FIRST = "db-1";
 
     private final Path root;
     private final FileChannel channel;
     private String active;
 
+    /** Published to all threads. */
+    private volatile boolean isRewritten;
+
     private StoreDirectory(Path root, FileChannel channel, String active) {
         this.root = root;
         this.channel = channel;
         this.active = active;
+        this.isRewritten = Files.exists(root.resolve(REWRITTEN));
     }
 
     /** Locks the directory for a store of this format, creating it where absent. @throws StoreException when another process holds it */
@@ -78,6 +83,21 @@ final class StoreDirectory implements AutoCloseable {
     /** The database in use. */
     Path database() {
         return root.resolve(active);
+    }
+
+    /** Whether the files were written anew since the last checkpoint, which still holds the old ones. */
+    boolean isRewritten() {
+        return isRewritten;
+    }
+
+    /** Sets {@link #isRewritten}, also for later starts. */
+    void noteRewritten(boolean now) throws IOException {
+        isRewritten = now;
+        if (now) {
+            write(REWRITTEN, "");
+        } else {
+            Files.deleteIfExists(root.resolve(REWRITTEN));
+        }
     }
 
     /** Copies {@code source} beside the database in use and returns where. */

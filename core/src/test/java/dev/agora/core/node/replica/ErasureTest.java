@@ -87,7 +87,9 @@ class ErasureTest {
 
         now = now.plus(WEEK);
         look(1);
-        assertThat(node.store.wantsCheckpoint()).isTrue();
+        stop();
+        start();
+        assertThat(node.store.wantsCheckpoint()).as("also after a restart").isTrue();
 
         node.store.checkpoint(folder.resolve("checkpoint"));
         assertThat(node.store.wantsCheckpoint()).isFalse();
