@@ -46,17 +46,20 @@ final class ClusterFinder implements ServerFinder {
     @Override
     public String look(RedisServer server, StatefulRedisConnection<String, Payload> connection) {
         String where = "Redis at " + server.shown();
-        requireNode(Hello.of(connection), where);
+        Hello hello = Hello.of(connection);
+        requireCluster(hello, where);
         List<ClusterNode> nodes;
         try {
             nodes = ClusterNode.all(connection.sync().clusterNodes(), server);
         } catch (RedisCommandExecutionException denied) {
+            requireRole(hello, where);
             return ""; // A user without the right to ask for the nodes; what only that shows is not seen.
         }
         Stream<ClusterNode> usable = nodes.stream().filter(node -> mode.replicas() || !node.isReplica());
         known = Stream.concat(seeds.stream(), usable.map(ClusterNode::server))
                 .distinct()
                 .toList();
+        requireRole(hello, where); // Only now: after a fail-over all seeds may be replicas.
         List<String> before = unreachable;
         unreachable = nodes.stream()
                 .filter(node -> !node.isReached())
@@ -74,13 +77,16 @@ final class ClusterFinder implements ServerFinder {
                         + "; start or mend them, or let the cluster forget them";
     }
 
-    private void requireNode(Hello hello, String where) {
+    private static void requireCluster(Hello hello, String where) {
         if (!hello.mode().isEmpty() && !hello.mode().equals("cluster")) {
             throw CoordinatorException.config(
                     "WRONG_KIND_OF_SERVER",
                     where + " is no node of a cluster but " + hello.mode()
                             + "; choose the type Redis or RedisSentinel, or mend the address");
         }
+    }
+
+    private void requireRole(Hello hello, String where) {
         if (hello.isReplica() && !mode.replicas()) {
             throw CoordinatorException.passing(
                     "NOT_PRIMARY", where + " is a replica; give the address of a primary, or set readFromReplicas");

@@ -56,13 +56,14 @@ final class RedisProperties {
                     60_000,
                     "How often both connections are tried; too low loads the server, too high finds dead ones late"));
 
-    static final List<PropertySpec> REDIS = table(servers(
+    static final List<PropertySpec> REDIS = table(ofRedis(PropertySpec.address(
             "url",
             "redis://127.0.0.1",
-            "Server as redis://user:password@host:port, rediss:// with TLS; secret, as it may hold a password"));
+            "Server as redis://user:password@host:port, rediss:// with TLS; secret, as it may hold a password")));
 
     static final List<PropertySpec> SENTINEL = table(
-            servers("urls", "redis://127.0.0.1:26379", "Sentinels as redis://host:port, rediss:// with TLS"),
+            ofRedis(PropertySpec.addresses(
+                    "urls", "redis://127.0.0.1:26379", "Sentinels as redis://host:port, rediss:// with TLS")),
             PropertySpec.text("serviceName", "Name under which the sentinels know the primary")
                     .withDefault("mymaster"),
             PropertySpec.text("sentinelUsername", "User for the sentinels themselves; needs sentinelSecret"),
@@ -70,17 +71,16 @@ final class RedisProperties {
                     .asSecret());
 
     static final List<PropertySpec> CLUSTER = table(
-            servers("urls", "redis://127.0.0.1:6379", "Nodes to begin with, as redis://host:port, rediss:// with TLS"),
+            ofRedis(PropertySpec.addresses(
+                    "urls", "redis://127.0.0.1:6379", "Nodes to begin with, as redis://host:port, rediss:// with TLS")),
             PropertySpec.number(
                     "retries", 3, 0, 64, "nodes", "Further nodes that are tried at once before the back-off begins"),
             PropertySpec.flag("readFromReplicas", false, "Whether the connections may lead to a replica"));
 
     private RedisProperties() {}
 
-    private static PropertySpec servers(String key, String address, String doc) {
-        return PropertySpec.addresses(key, address, doc)
-                .withChoices(List.of("redis", "rediss"))
-                .asSecret();
+    private static PropertySpec ofRedis(PropertySpec servers) {
+        return servers.withChoices(List.of("redis", "rediss")).asSecret();
     }
 
     private static List<PropertySpec> table(PropertySpec... own) {

@@ -32,8 +32,9 @@ record RedisServer(String host, int port, boolean tls, Account account) {
     /** Reads {@code redis://[[user:]password@]host[:port][/]}, or {@code rediss://}; no part of it is ever repeated in a failure. */
     static RedisServer parse(String url, int defaultPort) {
         Matcher matcher = FORM.matcher(url.strip());
-        Optional<ServerAddress> at =
-                matcher.matches() ? ServerAddress.parse(matcher.group(4), defaultPort) : Optional.empty();
+        Optional<ServerAddress> at = matcher.matches() && isEscaped(matcher.group(2) + ":" + matcher.group(3))
+                ? ServerAddress.parse(matcher.group(4), defaultPort)
+                : Optional.empty();
         return at.map(place -> new RedisServer(
                         place.host(),
                         place.port(),
@@ -42,6 +43,10 @@ record RedisServer(String host, int port, boolean tls, Account account) {
                 .orElseThrow(() -> RedisSettings.refused("an address of Redis must look like redis://host:port, or"
                         + " rediss://host:port for TLS; one given has another scheme, no host, a port that is no number"
                         + " of 1 to 65535, or more than that (write special characters of a password as %XX)"));
+    }
+
+    private static boolean isEscaped(String account) {
+        return !account.matches("(?s).*%(?!\\p{XDigit}{2}).*");
     }
 
     private static Optional<String> decoded(Matcher matcher, int group) {

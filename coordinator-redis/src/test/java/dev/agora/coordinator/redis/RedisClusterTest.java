@@ -37,4 +37,19 @@ class RedisClusterTest {
             }
         }
     }
+
+    @Test
+    void findsAPrimaryWhenItsOnlySeedIsAReplica() {
+        try (RedisClusterTrio servers = RedisClusterTrio.start()) {
+            String primary =
+                    servers.node(0).command("CLUSTER MYID").lines().toList().getLast();
+            servers.node(2).command("CLUSTER FLUSHSLOTS");
+            assertThat(servers.node(2).command("CLUSTER REPLICATE " + primary)).startsWith("+OK");
+
+            try (TestNode late =
+                    TestNode.started(1, provider, quick("urls", servers.node(2).url()))) {
+                late.awaitUp();
+            }
+        }
+    }
 }

@@ -66,6 +66,7 @@ class RedisSettingsTest {
                 "redis://me:s3cret@host:0",
                 "redis://s3cret@host:70000",
                 "redis://me:s3 cret@host",
+                "redis://:s3cret%off@host",
                 "redis://me:s3cret@host/name",
                 "redis://me:s3cret@host?db=1",
                 "redis://127.0.0.1:44x1",
