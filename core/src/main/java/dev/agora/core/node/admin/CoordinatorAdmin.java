@@ -164,17 +164,17 @@ public final class CoordinatorAdmin {
             given.put(field.getKey(), field.getValue().asText());
         }
         String type = arguments.path("type").asText();
-        boolean isPresent = coordinator
-                .follower()
-                .present()
-                .filter(row -> row.value().type().equals(type))
-                .isPresent();
+        CoordinatorLoader loader = coordinator.maker().loader();
+        boolean isPresent = loader.find(type).isPresent()
+                && coordinator
+                        .follower()
+                        .present()
+                        .filter(row ->
+                                loader.find(row.value().type()).equals(loader.find(type))) // One may be an alias.
+                        .isPresent();
 
         boolean needsStored = isPresent && given.containsValue(EffectiveSetting.HIDDEN);
-        return withSecrets(
-                given,
-                needsStored ? presentFields() : Map.of(),
-                coordinator.maker().loader().properties(type));
+        return withSecrets(given, needsStored ? presentFields() : Map.of(), loader.properties(type));
     }
 
     /**

@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -79,7 +80,13 @@ public final class CoordinatorListing {
     /** The fields of a coordinator as they may be shown. Only its plug-in knows which are secret, so without it all are hidden. */
     static Map<String, String> withoutSecrets(String type, Map<String, String> fields, CoordinatorLoader loader) {
         Set<String> secret = loader.find(type).isPresent() ? loader.keys(type, PropertySpec::secret) : fields.keySet();
-        return new CoordinatorConfig(type, true, Optional.empty(), fields).shown(secret);
+        Map<String, String> shown =
+                new TreeMap<>(new CoordinatorConfig(type, true, Optional.empty(), fields).shown(secret));
+        // A flag such as useToken only sounds like a secret, and a form cannot keep it hidden.
+        Set<PropertySpec.Type> closed = Set.of(PropertySpec.Type.FLAG, PropertySpec.Type.CHOICE);
+        loader.keys(type, property -> !property.secret() && closed.contains(property.type()))
+                .forEach(key -> shown.computeIfPresent(key, (_, _) -> fields.get(key)));
+        return shown;
     }
 
     private static void builtIn(ArrayNode list, String type, String inUse, String doc) {

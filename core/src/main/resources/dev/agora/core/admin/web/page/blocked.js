@@ -4,6 +4,7 @@ import { callAll } from './api.js';
 import { Pager } from './pager.js';
 import { capital, moment, number, plural, span } from './words.js';
 
+const UNSTORED = 'on the nodes in reach. That is not stored yet: this node keeps trying.';
 const HOUR = 3_600_000;
 const TIMES = [['an hour', HOUR], ['a day', 24 * HOUR], ['30 days', 720 * HOUR], ['until lifted', 0]];
 const ALLOWED = [['security.allowed-ips', 'Never blocked'], ['security.trusted-ips', 'Never blocked automatically']];
@@ -38,10 +39,10 @@ export default {
       const { address, reason, time } = event.target.elements;
       const args = { address: address.value.trim(), reason: reason.value.trim(), forMillis: Number(time.value) };
       act('x:BlockedAddress/block', args, result =>
-        [`${result.address} is blocked on all nodes.`, ...result.warnings.map(warning => `${capital(warning)}.`)].join(' '), event.target);
+        [`${result.address} is blocked ${result.stored ? 'on all nodes.' : UNSTORED}`, ...result.warnings.map(warning => `${capital(warning)}.`)].join(' '), event.target);
     };
-    const lift = address => act('x:BlockedAddress/unblock', { address }, ({ warnings }) =>
-      (warnings.length === 0 ? `${address} is admitted again.` : `The block is lifted, but ${warnings[0]}.`));
+    const lift = address => act('x:BlockedAddress/unblock', { address }, ({ stored, warnings }) =>
+      (warnings.length === 0 ? `${address} is admitted again${stored ? '.' : ` ${UNSTORED}`}` : `The block is lifted, but ${warnings[0]}.`));
     return html`<h1>${total === 0 ? 'No address is blocked' : `${capital(plural(total, 'address is', 'addresses are'))} blocked`}</h1>
       <p class="lead">Every node refuses them at once, whichever node they troubled. Who guesses passwords is blocked by itself.</p>
       ${mayChange ? html`<form class="line" @submit=${block}>

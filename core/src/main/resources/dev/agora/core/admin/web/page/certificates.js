@@ -28,8 +28,9 @@ export default {
     const add = event => {
       event.preventDefault();
       const { chain, key } = event.target.elements;
-      act('x:Certificate/add', { chain: chain.value, key: key.value }, ({ warnings }) =>
-        ['Stored. All nodes show it to new connections.', ...warnings.map(warning => `${capital(warning)}.`)].join(' '), event.target);
+      act('x:Certificate/add', { chain: chain.value, key: key.value }, ({ shownHere, warnings }) =>
+        [shownHere ? 'Stored. All nodes show it to new connections.' : 'Stored, but this node goes on showing the files of tls.cert-path.',
+          ...warnings.map(warning => `${capital(warning)}.`)].join(' '), event.target);
     };
     const renew = row => (mayChange && row.source === 'acme'
       ? html`<button @click=${() => act('x:Certificate/renew', {}, order => `A certificate for ${order.names.join(', ')} is being ordered.`)}>Renew now</button>` : nothing);

@@ -15,7 +15,6 @@ const KINDS = {
 };
 const ORDER = Object.keys(KINDS);
 const KEPT = '***'; // Stands for a secret that is stored, in both directions.
-const LONG_TEXT = 10_000;
 const ITEM = /(?:[\w+-]+:\/\/[^\s;@/]*@)?[^\s,;]+/g; // One of a list; the password in a URL may have commas.
 
 let chosen; // The type that the form shows in place of the one in use.
@@ -48,9 +47,9 @@ function field(property, fields) {
     ? html`<select name=${key} aria-describedby="help-${key}">
         ${property.default === '' ? html`<option value="">none</option>` : nothing}
         ${property.choices.map(choice => html`<option ?selected=${choice.toLowerCase() === (value.trim() || property.default).toLowerCase()}>${choice}</option>`)}</select>`
-    : type === 'pem' || (type === 'text' && property.maximum > LONG_TEXT)
+    : type === 'pem' || value.includes('\n')
     ? html`<textarea name=${key} rows="3" spellcheck="false" placeholder=${hint} .value=${value === KEPT ? '' : value} aria-describedby="help-${key}"></textarea>`
-    : html`<input name=${key} type=${secret ? 'password' : 'text'} autocomplete="off" spellcheck="false" ?required=${required && value !== KEPT}
+    : html`<input name=${key} type=${secret ? 'password' : 'text'} autocomplete=${secret ? 'new-password' : 'off'} spellcheck="false" ?required=${required && value !== KEPT}
         inputmode=${type === 'number' || type === 'duration' ? 'numeric' : 'text'} placeholder=${hint}
         .value=${value === KEPT ? '' : isList(type) ? value.replaceAll(';', ', ') : value} aria-describedby="help-${key}">`;
   const removal = html`<label class="check"><input type="checkbox" name="remove ${key}"><span>Remove the stored “${words(key)}”</span></label>`;
