@@ -45,15 +45,7 @@ public final class Bodies {
         return new Spool(blobs::newTemporary);
     }
 
-    /** Makes what a command needs of a message; of a large one when a majority of the voters has it on disk. */
-    public Taken take(Spool spool) {
-        return switch (keep(spool)) {
-            case Kept.As(Body body, MessageBytes bytes) -> new Taken.As(message(body, bytes));
-            case Kept.Failed(String text) -> new Taken.Failed(text);
-        };
-    }
-
-    /** The same of bytes that need not be a message. */
+    /** Makes bytes ready for a command; many of them are ready when a majority of the voters has them on disk. */
     public Kept keep(Spool spool) {
         Optional<byte[]> bytes = spool.bytes();
         BlobId digest = spool.digest();
@@ -74,11 +66,11 @@ public final class Bodies {
         }
     }
 
-    /** As {@link #take(Spool)}, for callers that can only give up. @throws IOException when the message cannot be had by a majority */
+    /** As {@link #keep}, for a message and for callers that can only give up. @throws IOException when the message cannot be had by a majority */
     public NewMessage require(Spool spool) throws IOException {
-        return switch (take(spool)) {
-            case Taken.As(NewMessage message) -> message;
-            case Taken.Failed(String text) -> throw new IOException(text);
+        return switch (keep(spool)) {
+            case Kept.As kept -> kept.message();
+            case Kept.Failed(String text) -> throw new IOException(text);
         };
     }
 
@@ -204,19 +196,15 @@ public final class Bodies {
     /** The outcome of storing incoming bytes. */
     public sealed interface Kept {
         /** The bytes are ready for a command. */
-        record As(Body body, MessageBytes bytes) implements Kept {}
+        record As(Body body, MessageBytes bytes) implements Kept {
+            /** Parses them as a message. */
+            public NewMessage message() {
+                return Bodies.message(body, bytes);
+            }
+        }
 
         /** No majority could store the bytes; nothing was written to the log. */
         record Failed(String text) implements Kept {}
-    }
-
-    /** The outcome of storing an incoming message. */
-    public sealed interface Taken {
-        /** The message is ready for a command. */
-        record As(NewMessage message) implements Taken {}
-
-        /** No majority could store the message; nothing was written to the log. */
-        record Failed(String text) implements Taken {}
     }
 
     /** A blob as the rows hold it: its bytes, or a reference to a large blob. */

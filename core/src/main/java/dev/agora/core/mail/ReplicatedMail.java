@@ -19,7 +19,6 @@ import dev.agora.core.store.MessageReads;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.Command.Change;
-import dev.agora.core.store.command.NewMessage;
 import dev.agora.core.store.command.OperationResult;
 import dev.agora.core.store.command.OperationResult.MessagesChanged;
 import dev.agora.core.store.row.MailboxName;
@@ -385,13 +384,13 @@ public final class ReplicatedMail implements MailService {
         }
         List<Command.Append.Arrival> arrivals = new ArrayList<>();
         for (NewMail message : messages) {
-            switch (bodies.take(message.message())) {
-                case Bodies.Taken.Failed(String text) -> {
+            switch (bodies.keep(message.message())) {
+                case Bodies.Kept.Failed(String text) -> {
                     return new WriteResult.Unavailable<>(text);
                 }
-                case Bodies.Taken.As(NewMessage taken) ->
-                    arrivals.add(
-                            new Command.Append.Arrival(taken, List.copyOf(message.flags()), message.internalDate()));
+                case Bodies.Kept.As kept ->
+                    arrivals.add(new Command.Append.Arrival(
+                            kept.message(), List.copyOf(message.flags()), message.internalDate()));
             }
         }
         return write(new Command.Append(account, List.of(mailbox), arrivals, replaced))

@@ -2,25 +2,14 @@ package dev.agora.distribution.faults;
 
 import dev.agora.distribution.NodeProcess;
 import java.io.IOException;
-import java.util.List;
 
 /** Lets each sync of all nodes take half a second, and kills the leader. The others must elect and take mail while that lasts. */
-final class DisksSlow implements Fault {
+final class DisksSlow implements IoFault {
     private static final int MAILS = 40;
 
     @Override
     public String name() {
         return "disks-slow";
-    }
-
-    @Override
-    public boolean needsOwnCluster() {
-        return true;
-    }
-
-    @Override
-    public void prepare(List<NodeProcess> nodes) throws IOException {
-        IoErrors.preload(nodes);
     }
 
     @Override

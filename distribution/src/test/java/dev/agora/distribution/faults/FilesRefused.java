@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** Refuses a store new files although its disk shows room, as when inodes have run out, until a write has failed for that. Nobody restarts the node. */
-final class FilesRefused implements Fault {
+final class FilesRefused implements IoFault {
     @Override
     public String name() {
         return "files-refused";
@@ -16,16 +16,6 @@ final class FilesRefused implements Fault {
     @Override
     public boolean isDear() {
         return true;
-    }
-
-    @Override
-    public boolean needsOwnCluster() {
-        return true;
-    }
-
-    @Override
-    public void prepare(List<NodeProcess> nodes) throws IOException {
-        IoErrors.preload(nodes);
     }
 
     @Override

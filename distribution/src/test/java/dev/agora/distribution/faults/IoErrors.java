@@ -18,7 +18,7 @@ import java.util.regex.Pattern;
  *
  * @param isIntermittent whether only some calls fail. Then nodes open their log and store while the errors last.
  */
-record IoErrors(boolean isIntermittent) implements Fault {
+record IoErrors(boolean isIntermittent) implements IoFault {
     /** No call fails, but each sync takes half a second. */
     static final String SLOW = "sync 0 100";
 
@@ -37,16 +37,6 @@ record IoErrors(boolean isIntermittent) implements Fault {
     @Override
     public String name() {
         return isIntermittent ? "io-errors-intermittent" : "io-errors";
-    }
-
-    @Override
-    public boolean needsOwnCluster() {
-        return true;
-    }
-
-    @Override
-    public void prepare(List<NodeProcess> nodes) throws IOException {
-        preload(nodes);
     }
 
     /** Puts the library under the next starts of these nodes. */

@@ -2,11 +2,10 @@ package dev.agora.distribution.faults;
 
 import dev.agora.distribution.NodeProcess;
 import java.io.IOException;
-import java.util.List;
 import java.util.regex.Pattern;
 
 /** Restarts a follower with an empty disk on which each sync takes half a second. It must get its copy of the store although the disk stays slow. */
-final class SlowJoiner implements Fault {
+final class SlowJoiner implements IoFault {
     @Override
     public String name() {
         return "slow-joiner";
@@ -15,16 +14,6 @@ final class SlowJoiner implements Fault {
     @Override
     public boolean isDear() {
         return true;
-    }
-
-    @Override
-    public boolean needsOwnCluster() {
-        return true;
-    }
-
-    @Override
-    public void prepare(List<NodeProcess> nodes) throws IOException {
-        IoErrors.preload(nodes);
     }
 
     @Override

@@ -129,9 +129,9 @@ public final class MailObjects {
 
     /** Stores a new message. The spool stays the caller's. */
     public WriteResult<EmailObject> create(AccountId account, Spool message, Placing placing) {
-        return whereIsRoom(account, message, () -> switch (bodies.take(message)) {
-            case Bodies.Taken.Failed(String text) -> new WriteResult.Unavailable<>(text);
-            case Bodies.Taken.As(NewMessage taken) -> append(account, taken, placing);
+        return whereIsRoom(account, message, () -> switch (bodies.keep(message)) {
+            case Bodies.Kept.Failed(String text) -> new WriteResult.Unavailable<>(text);
+            case Bodies.Kept.As kept -> append(account, kept.message(), placing);
         });
     }
 
