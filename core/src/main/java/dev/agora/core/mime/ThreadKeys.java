@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /** Makes the keys by which messages find their thread. They are stored, so a reply must always find the keys of earlier versions. Pure. */
 final class ThreadKeys {
@@ -34,11 +33,10 @@ final class ThreadKeys {
         String base = BaseSubject.of(DecodedText.ofHeader(envelope.subject().orElse("")))
                 .text();
         String subject = withoutLocalPrefixes(base);
-        // Earlier versions stored the parent under its subject with these prefixes.
-        Stream<byte[]> former = ids(envelope.inReplyTo()).stream()
-                .limit(subject.equals(base) ? 0 : 1)
-                .map(id -> key(id, base));
-        return Stream.concat(former, ids.stream().map(id -> key(id, subject)))
+        // Earlier versions know a message only by its subject with these prefixes.
+        List<String> subjects = subject.equals(base) ? List.of(base) : List.of(subject, base);
+        return ids.stream()
+                .flatMap(id -> subjects.stream().map(one -> key(id, one)))
                 .limit(MOST)
                 .toList();
     }

@@ -126,7 +126,7 @@ class MainTest {
             {"config", "check"},
             {"config", "show", "--rpc-port=1"},
             {"config", "dns", "example.org", "--host=mail.example.org", "--imap.tls-port=9993"},
-            {"config", "dns", "example.org", "--host=proxy.example.org", "--jmap.url=https://proxy.example.org"},
+            {"config", "dns", "example.org", "--host=mail.example.org", "--jmap.url=https://proxy.example.org"},
             {"config", "show", "--json", "--encryption-key", "abcdefghijklmnopqrst"},
             {"cluster", "key", "generate"}
         }) {

@@ -2,6 +2,7 @@ package dev.agora.core.bootstrap.command;
 
 import dev.agora.core.bootstrap.terminal.Settings;
 import dev.agora.core.config.AgoraConfig;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -37,16 +38,17 @@ final class DnsCommand extends Subcommand implements Runnable {
                 .url()
                 .map(url -> url.getPort() < 0 ? HTTPS_PORT : url.getPort())
                 .orElse(config.jmap().port().number());
-        service("_imaps", 0, config.imap().tlsPort().number());
-        service("_imap", 10, config.imap().port().number());
-        service("_submissions", 0, SUBMISSIONS_PORT);
-        service("_jmap", 0, jmap);
-        service("_autodiscover", 0, jmap);
+        String web = config.jmap().url().map(URI::getHost).orElse(host);
+        service("_imaps", 0, config.imap().tlsPort().number(), host);
+        service("_imap", 10, config.imap().port().number(), host);
+        service("_submissions", 0, SUBMISSIONS_PORT, host);
+        service("_jmap", 0, jmap, web);
+        service("_autodiscover", 0, jmap, web);
         environment().out().printf("%-34s CNAME %s.%n", "autoconfig." + domain + ".", host);
         environment().out().flush();
     }
 
-    private void service(String name, int priority, int port) {
-        environment().out().printf("%-34s SRV   %d 1 %d %s.%n", name + "._tcp." + domain + ".", priority, port, host);
+    private void service(String name, int priority, int port, String target) {
+        environment().out().printf("%-34s SRV   %d 1 %d %s.%n", name + "._tcp." + domain + ".", priority, port, target);
     }
 }

@@ -386,13 +386,14 @@ public final class DirectoryImport {
 
         /** Replaces a fingerprint that may be remembered for a deleted account. Ids of accounts are not given twice. */
         private byte[] unlessStale(byte[] usual) {
-            boolean isStale = isAsked
-                    && cluster.store()
-                            .read(reads -> reads.remembered(usual))
-                            .filter(at -> !at.isAfter(origin.staleUntil))
-                            .isPresent();
-            List<String> own = List.of("again", into.toString(), email.id().toString());
-            return isStale ? DeliveryFingerprint.of(own, email.content().blob()) : usual;
+            byte[] own = DeliveryFingerprint.of(
+                    List.of("again", into.toString(), email.id().toString()),
+                    email.content().blob());
+            boolean isStale = cluster.store()
+                    .read(reads -> reads.remembered(usual)
+                            .map(at -> !at.isAfter(origin.staleUntil))
+                            .orElseGet(() -> reads.isRemembered(own)));
+            return isAsked && isStale ? own : usual;
         }
 
         @Override

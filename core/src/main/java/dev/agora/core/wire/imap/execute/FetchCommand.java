@@ -26,11 +26,15 @@ final class FetchCommand {
     private final MessageTelling telling;
     private final ImapCommand.Fetch fetch;
 
+    /** Whether messages get {@code \Seen}. It ends with a write that fails, so that reading waits for one timeout only. */
+    private boolean setsSeen;
+
     FetchCommand(Client client, ImapCommand.Fetch fetch) {
         this.client = client;
         this.mailbox = client.selected();
         this.telling = new MessageTelling(client, mailbox);
         this.fetch = fetch;
+        this.setsSeen = !mailbox.view().isReadOnly() && fetch.items().stream().anyMatch(FetchItem::setsSeen);
     }
 
     void fetch() {
@@ -60,18 +64,14 @@ final class FetchCommand {
     private void readAndTell(UidSet wanted) {
         UidSet left = mailbox.changedAmong(wanted, fetch.changedSince().orElse(0));
         while (!left.isEmpty() && !client.connection.isClosing()) {
-            UidSet portion = setsSeen() ? left.first(MARKED_AHEAD) : left;
+            UidSet portion = setsSeen ? left.first(MARKED_AHEAD) : left;
             markAndTell(portion);
             left = left.without(portion);
         }
     }
 
-    private boolean setsSeen() {
-        return !mailbox.view().isReadOnly() && fetch.items().stream().anyMatch(FetchItem::setsSeen);
-    }
-
     private void markAndTell(UidSet portion) {
-        UidSet seen = setsSeen() ? markSeen(portion) : UidSet.EMPTY;
+        UidSet seen = setsSeen ? markSeen(portion) : UidSet.EMPTY;
         UidSet.Builder sent = new UidSet.Builder();
         try {
             mailbox.withContents(portion, message -> {
@@ -125,7 +125,8 @@ final class FetchCommand {
     private UidSet markSeen(UidSet named) {
 
         UidSet unseen = changedOf(named.without(mailbox.withFlag("\\Seen")));
-        return !unseen.isEmpty() && storeSeen(FlagMode.ADD, unseen) ? unseen : UidSet.EMPTY;
+        setsSeen = unseen.isEmpty() || storeSeen(FlagMode.ADD, unseen);
+        return setsSeen ? unseen : UidSet.EMPTY;
     }
 
     private boolean storeSeen(FlagMode mode, UidSet uids) {
