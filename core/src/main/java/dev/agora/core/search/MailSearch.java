@@ -29,6 +29,7 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.Set;
@@ -93,6 +94,9 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
     /** Up to where the index has all messages, as far as this process has seen; on its way there it lacks those that changed meanwhile. */
     private final Map<AccountId, Position> complete = new HashMap<>();
 
+    /** The last search of each account that waits for the index. The next one waits for it, so an account has one turn on the lane. */
+    private final Map<AccountId, CompletableFuture<Void>> asked = new ConcurrentHashMap<>();
+
     private final Quarantine quarantine;
     private final UnreadMail unread;
     private final Lane checks = new Lane("search-check");
@@ -143,7 +147,10 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
             return known;
         }
         CompletableFuture<Void> ready = new CompletableFuture<>();
-        lane.execute(() -> bring(account, wanted, ready));
+        CompletableFuture<Void> before =
+                Objects.requireNonNullElse(asked.put(account, ready), CompletableFuture.completedFuture(null));
+        var _ = ready.whenComplete((_, _) -> asked.remove(account, ready));
+        var _ = before.whenComplete((_, _) -> lane.execute(() -> bring(account, wanted, ready)));
         try {
             ready.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
             return askNow(question);

@@ -18,7 +18,7 @@ final class LoginHistory {
             .expireAfterWrite(Duration.ofHours(1))
             .build();
 
-    /** Who logged in from where, and how many wrong passwords came since. */
+    /** Who logged in from where, and how many wrong passwords came since the right one was last verified. */
     private final Cache<String, Integer> familiar =
             Caffeine.newBuilder().maximumSize(MOST_REMEMBERED).build();
 

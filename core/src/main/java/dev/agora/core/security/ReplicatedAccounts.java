@@ -215,7 +215,8 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
                 ? Optional.of(true)
                 : gate.run(
                         new HashingGate.Guest(client, history.standing(client, name)),
-                        () -> verified.getIfPresent(login) != null || PasswordHash.fits(password, hash));
+                        () -> verified.getIfPresent(login) != null
+                                || (refused.getIfPresent(login) == null && PasswordHash.fits(password, hash)));
         if (fits.isEmpty()) {
             history.turnedAway(client);
             return new LoginOutcome.Unavailable("too many logins are being verified: try again later");

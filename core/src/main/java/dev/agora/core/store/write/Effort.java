@@ -18,6 +18,7 @@ final class Effort {
             case Command.Continue _ -> OF_A_STEP;
             case Command.ChangeMessages change -> Math.min(change.uids().size(), OF_A_STEP);
             case Command.ChangeEmails change -> Math.min(change.changes().size(), OF_A_STEP);
+            case Command.Deliver deliver -> Math.clamp(deliver.recipients().size() - 1, 0, OF_A_STEP);
             case Command.IfInState conditional -> of(conditional.command());
             default -> 0;
         };

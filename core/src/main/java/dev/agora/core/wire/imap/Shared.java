@@ -1,5 +1,6 @@
 package dev.agora.core.wire.imap;
 
+import dev.agora.core.runtime.Places;
 import dev.agora.core.runtime.Room;
 import dev.agora.core.wire.imap.index.MailboxIndexes;
 
@@ -12,8 +13,11 @@ import dev.agora.core.wire.imap.index.MailboxIndexes;
  * @param places for the commands of each account
  * @param indexes of the mailboxes that were listed lately
  */
-record Shared(Room strangers, Room users, Room kept, CommandPlaces places, MailboxIndexes indexes) {
+record Shared(Room strangers, Room users, Room kept, Places places, MailboxIndexes indexes) {
+    /** As many as an account's requests of JMAP. */
+    static final int COMMANDS_AT_ONCE = 16;
+
     Shared(Room kept) {
-        this(Room.STRANGERS, Room.USERS, kept, new CommandPlaces(), new MailboxIndexes());
+        this(Room.STRANGERS, Room.USERS, kept, new Places(COMMANDS_AT_ONCE), new MailboxIndexes());
     }
 }

@@ -14,8 +14,10 @@ import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
 import dev.agora.core.model.OperationId;
 import dev.agora.core.model.Sha256;
+import dev.agora.core.runtime.Room;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.UnavailableException;
+import dev.agora.core.runtime.Workspace;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.RequestError;
 import java.io.IOException;
@@ -51,6 +53,7 @@ record KeyedRequests(MailObjects mail, Sources sources) {
     private static final String REQUEST = "request";
     private static final String UNTIL = "until";
     private static final String ANSWER = "answer";
+    private static final String WEIGHT = "weight";
     private static final String WITHDRAWN = "withdrawn";
 
     /** The answer of {@code carryOut}, or the one it gave before. */
@@ -83,7 +86,7 @@ record KeyedRequests(MailObjects mail, Sources sources) {
             return problem(422, "another request had this Idempotency-Key");
         }
         return first.has(ANSWER)
-                ? kept(BlobId.of(Base64.getDecoder().decode(first.path(ANSWER).asText())))
+                ? kept(account, first)
                 : problem(
                         409, "a request with this Idempotency-Key is under way, or its node died: look what was done");
     }
@@ -151,6 +154,7 @@ record KeyedRequests(MailObjects mail, Sources sources) {
         try (Spool spool = mail.spool()) {
             spool.write(ByteBuffer.wrap(written), written.length);
             if (mail.upload(account, spool) instanceof WriteResult.Done<BlobId>(BlobId blob, var _)) {
+                mine.put(WEIGHT, Json.weight(answer.json()));
                 byte[] value = Json.write(mine.put(ANSWER, base64(blob.toByteArray())));
                 // Where this fails, a repeat is told to look.
                 var _ = mail.setObjects(
@@ -159,6 +163,16 @@ record KeyedRequests(MailObjects mail, Sources sources) {
                         List.of(new ObjectChange(id, Optional.of(value))),
                         Optional.empty());
             }
+        }
+    }
+
+    /** A repeat is small and its answer may be large, so the room comes first. */
+    private Answer kept(AccountId account, JsonNode claim) {
+        try (Workspace room = new Workspace(Room.USERS.of(account))) {
+            return room.tryTake(claim.path(WEIGHT).asLong())
+                    ? kept(BlobId.of(
+                            Base64.getDecoder().decode(claim.path(ANSWER).asText())))
+                    : problem(503, "you have too much under way on this node to get the first answer: try again");
         }
     }
 

@@ -3,7 +3,9 @@ package dev.agora.core.store.write;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.agora.core.mail.Bodies;
 import dev.agora.core.model.AccountId;
+import dev.agora.core.model.BlobId;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.OperationId;
@@ -138,6 +140,15 @@ class OperationBatcherTest {
     @Test
     void givesBulkChangesAnEntryEachAndLetsOthersPass() throws Exception {
         assertThat(batchesOf(COPY, COPY, STEP, SMALL, SMALL)).containsExactly(3, 1, 1);
+    }
+
+    @Test
+    void takesADeliveryToHundredsForABulkChange() throws Exception {
+        var target = new Command.Deliver.Target(new AccountId(1), Optional.empty(), new byte[0], new byte[0]);
+        Command toMany = new Command.Deliver(
+                Bodies.take(BlobId.of(new byte[32]), new byte[1]), Collections.nCopies(500, target));
+
+        assertThat(batchesOf(toMany, toMany, SMALL)).containsExactly(2, 1);
     }
 
     @Test

@@ -141,12 +141,12 @@ final class SessionRoomTest {
                     socket,
                     "a LOGIN anna secret\r\nb SELECT INBOX\r\nc NOTIFY SET (selected (MessageNew (ENVELOPE) MessageExpunge))\r\n");
             var _ = Loopback.readUntil(socket.getInputStream(), "c OK");
-            places.acquireUninterruptibly(CommandPlaces.AT_ONCE);
+            places.acquireUninterruptibly(Shared.COMMANDS_AT_ONCE);
 
             node.fill(new AccountId(1), 1, _ -> "Subject: news\r\n\r\n");
 
             Awaitility.await().atMost(Duration.ofSeconds(30)).until(places::hasQueuedThreads);
-            places.release(CommandPlaces.AT_ONCE);
+            places.release(Shared.COMMANDS_AT_ONCE);
             assertThat(Loopback.readUntil(socket.getInputStream(), "news")).contains("ENVELOPE");
         }
     }

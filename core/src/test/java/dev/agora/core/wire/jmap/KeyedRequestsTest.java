@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.model.ObjectKind;
+import dev.agora.core.runtime.Allowance;
 import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.runtime.Room;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.store.MailReads;
@@ -130,5 +132,18 @@ final class KeyedRequestsTest extends OnJmapNode {
         now.updateAndGet(time -> time.plus(Duration.ofHours(1)));
         answer("three", _ -> done("later"));
         assertThat(remembered()).isEqualTo(1);
+    }
+
+    @Test
+    void readsNoLongAnswerWithoutRoomForIt() throws IOException, RequestError {
+        answer("one", _ -> done("x".repeat(300_000)));
+        Allowance others = Room.USERS.of(node.account);
+        var _ = others.take(Runtime.getRuntime().maxMemory());
+
+        try {
+            assertThat(answer("one", _ -> done("again")).status()).isEqualTo(503);
+        } finally {
+            others.giveBack();
+        }
     }
 }

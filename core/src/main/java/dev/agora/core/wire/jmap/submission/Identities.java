@@ -139,15 +139,17 @@ final class Identities {
         boolean isRight = switch (property) {
             case "name", EMAIL, "textSignature", "htmlSignature" -> value.isTextual();
             case "replyTo", "bcc" ->
-                value.isNull()
-                        || (value.isArray()
-                                && value.valueStream()
-                                        .allMatch(address -> address.path(EMAIL).isTextual()));
+                value.isNull() || (value.isArray() && value.valueStream().allMatch(Identities::isAddress));
             default -> false;
         };
         if (!isRight) {
             throw MethodError.invalidProperties(
                     "'" + property + "' of an identity is not set by clients, or not to " + value, property);
         }
+    }
+
+    /** Nested members would take fifty times their octets in memory, each time that identities are read. */
+    private static boolean isAddress(JsonNode address) {
+        return address.path(EMAIL).isTextual() && address.valueStream().noneMatch(JsonNode::isContainerNode);
     }
 }
