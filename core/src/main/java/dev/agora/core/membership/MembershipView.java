@@ -14,9 +14,6 @@ import java.util.Optional;
  * @param inSight those of any cluster
  */
 public record MembershipView(Member self, List<Member> members, List<Member> inSight) {
-    /** Below so many entries, an empty store may only be old news of a founder. */
-    private static final long YOUNG_ENTRIES = 100;
-
     /** Copies the lists. */
     public MembershipView {
         members = List.copyOf(members);
@@ -53,15 +50,6 @@ public record MembershipView(Member self, List<Member> members, List<Member> inS
         return livePeers().stream()
                 .filter(member -> member.metadata().replica() != ReplicaKind.NONE)
                 .map(Member::id)
-                .toList();
-    }
-
-    /** The live members that keep a replica, without those whose store is still empty, as on a new disk. A copy of the data may take hours. */
-    public List<Member> filledReplicas() {
-        boolean isYoung = members.stream().allMatch(member -> member.metadata().appliedIndex() < YOUNG_ENTRIES);
-        return live().stream()
-                .filter(member -> member.metadata().replica() != ReplicaKind.NONE)
-                .filter(member -> isYoung || member.metadata().appliedIndex() > 0)
                 .toList();
     }
 

@@ -61,7 +61,8 @@ final class MetadataCodec {
                 .setAppliedIndex(metadata.appliedIndex())
                 .setBusPosition(metadata.busPosition())
                 .setCoordinator(record(metadata.coordinator()))
-                .setShortOfSpace(metadata.isShortOfSpace());
+                .setShortOfSpace(metadata.isShortOfSpace())
+                .setBehind(metadata.isBehind());
         metadata.keys().accepted().forEach(key -> description.addClusterKeys(key.value()));
         metadata.keys().removed().ifPresent(key -> description.setRemovedKey(key.value()));
         metadata.cluster().ifPresent(cluster -> description.setCluster(id(cluster.high(), cluster.low())));
@@ -102,6 +103,7 @@ final class MetadataCodec {
                     state(description.getCoordinator()),
                     report(description.getCoordinatorReport()),
                     description.getShortOfSpace(),
+                    description.getBehind(),
                     new KeyReport(
                             description.getClusterKeysList().stream()
                                     .map(KeyFingerprint::new)

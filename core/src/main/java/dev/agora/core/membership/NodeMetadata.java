@@ -23,6 +23,7 @@ import java.util.Optional;
  * @param coordinator type and health of its coordinator
  * @param coordinatorReport how far it is with the cluster's coordinator
  * @param isShortOfSpace whether its disk has too little room for new mail
+ * @param isBehind whether its replica has for some seconds lacked what others have applied, as while it copies the data
  * @param keys which cluster keys it has
  */
 public record NodeMetadata(
@@ -39,6 +40,7 @@ public record NodeMetadata(
         CoordinatorState coordinator,
         CoordinatorReport coordinatorReport,
         boolean isShortOfSpace,
+        boolean isBehind,
         KeyReport keys) {
     /** Copies the list. */
     public NodeMetadata {
@@ -70,6 +72,7 @@ public record NodeMetadata(
                 busPosition,
                 CoordinatorState.STARTING,
                 CoordinatorReport.NONE,
+                false,
                 false,
                 KeyReport.NONE);
     }
@@ -106,15 +109,20 @@ public record NodeMetadata(
 
     /** The same with another state of the disk. */
     public NodeMetadata withShortOfSpace(boolean now) {
-        return with(now, keys);
+        return with(now, isBehind, keys);
+    }
+
+    /** The same with another state of the replica. */
+    public NodeMetadata withBehind(boolean now) {
+        return with(isShortOfSpace, now, keys);
     }
 
     /** The same with other cluster keys. */
     public NodeMetadata withKeys(KeyReport now) {
-        return with(isShortOfSpace, now);
+        return with(isShortOfSpace, isBehind, now);
     }
 
-    private NodeMetadata with(boolean isShort, KeyReport keyReport) {
+    private NodeMetadata with(boolean isShort, boolean lags, KeyReport keyReport) {
         return new NodeMetadata(
                 rpc,
                 bus,
@@ -129,6 +137,7 @@ public record NodeMetadata(
                 coordinator,
                 coordinatorReport,
                 isShort,
+                lags,
                 keyReport);
     }
 
@@ -154,6 +163,7 @@ public record NodeMetadata(
                 state,
                 report,
                 isShortOfSpace,
+                isBehind,
                 keys);
     }
 }

@@ -13,7 +13,9 @@ import dev.agora.core.model.NodeId;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
 import dev.agora.core.model.Position;
+import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.Places;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Throttle;
 import dev.agora.core.runtime.UncaughtFailures;
@@ -31,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -53,10 +56,14 @@ public final class Pushers implements ChangeListener, AutoCloseable {
     private static final int NOT_FOUND = 404;
     private static final int GONE = 410;
 
+    /** Of one account. Addresses that never answer would else take all connections. */
+    private static final int POSTS_AT_ONCE = 8;
+
     private final MailObjects mail;
     private final PushClient client;
     private final Parts parts;
     private final Lane lane = new Lane("push");
+    private final Places places = new Places(POSTS_AT_ONCE);
     /** What changed and was not looked at yet; filled by the applying thread. */
     private final Map<AccountId, Map<ChangeType, Position>> news = new ConcurrentHashMap<>();
 
@@ -94,7 +101,11 @@ public final class Pushers implements ChangeListener, AutoCloseable {
     }
 
     private Set<NodeId> members() {
-        return parts.membership.view().filledReplicas().stream().map(Member::id).collect(Collectors.toSet());
+        return parts.membership.view().live().stream()
+                .filter(member -> member.metadata().replica() != ReplicaKind.NONE
+                        && !member.metadata().isBehind())
+                .map(Member::id)
+                .collect(Collectors.toSet());
     }
 
     @Override
@@ -237,6 +248,16 @@ public final class Pushers implements ChangeListener, AutoCloseable {
     }
 
     private Outcome send(Target target, Function<Subscription, JsonNode> message) {
+        Semaphore own = places.of(target.account);
+        own.acquireUninterruptibly(); // Each post before it has a deadline.
+        try {
+            return sendNow(target, message);
+        } finally {
+            own.release();
+        }
+    }
+
+    private Outcome sendNow(Target target, Function<Subscription, JsonNode> message) {
         Optional<Subscription> subscription = mail.read(
                         target.account, view -> view.object(ObjectKind.PUSH_SUBSCRIPTION, target.subscription))
                 .flatMap(Function.identity())

@@ -273,6 +273,9 @@ final class GroupKeeper {
         if (node.equals(directory.identity().node())) {
             return handOver(replica.get(), division, next.get());
         }
+        if (aim != null && !aim.of(node).isEmpty()) {
+            return reply(JoinAnswer.Kind.WAIT, "another node is being taken in or out; try again when that is done");
+        }
         Optional<String> delay = lacksBlobs(node).or(() -> lacksEntries(division, next.get()));
         if (delay.isPresent()) {
             return reply(JoinAnswer.Kind.WAIT, delay.get());

@@ -110,7 +110,7 @@ public final class RaftNode implements AutoCloseable {
         this.keeper = new GroupKeeper(directory, settings, membership, lane, ratis, group, ticker);
         this.recovery = new Recovery(driver, rpc, lane);
         this.compaction = new LogCompaction(ratis, group, around.applier(), parts.incoming(), parts.outgoing());
-        this.progress = new ProgressWatch(ratis, group, readiness, ticker);
+        this.progress = new ProgressWatch(ratis, group, readiness, membership, ticker);
     }
 
     /**

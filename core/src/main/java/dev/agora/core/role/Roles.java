@@ -4,6 +4,7 @@ import dev.agora.core.membership.Member;
 import dev.agora.core.membership.Membership;
 import dev.agora.core.model.BootId;
 import dev.agora.core.model.CommitOutcome;
+import dev.agora.core.model.Freshness;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.role.Task.Runners;
@@ -279,6 +280,9 @@ public final class Roles implements AutoCloseable {
 
         /** Notes how the run goes; false when it is not known to be noted, as when another node has claimed the task. */
         private boolean report(long token, Optional<Outcome> outcome) {
+            if (outcome.isEmpty() && parts.writer.freshness() == Freshness.BEHIND) {
+                return false; // It would work on old rows. Without its reports another node takes over.
+            }
             int tries = outcome.isPresent() ? TRIES_OF_END : 1;
             return parts.writer.write(new Command.ReportTask(name, token, outcome), tries)
                             instanceof CommitOutcome.Committed<Applied>(Applied applied)

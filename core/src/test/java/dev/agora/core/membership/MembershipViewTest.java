@@ -39,18 +39,18 @@ class MembershipViewTest {
     }
 
     @Test
-    void countsNoSpareVoterWhileOneHasAnEmptyDisk() {
-        List<Member> all = List.of(at(1, 5000), at(2, 4990), at(3, 0));
+    void countsNoSpareVoterWhileOneIsBehind() {
+        List<Member> all = List.of(voter(1, false), voter(2, false), voter(3, true));
 
         Quorum quorum = Quorum.of(all.stream().map(Member::id).toList(), new MembershipView(all.getFirst(), all));
 
-        assertThat(quorum).isEqualTo(new Quorum(2, 2, 0));
+        assertThat(quorum).isEqualTo(new Quorum(3, 2, 0));
     }
 
-    private static Member at(int id, long applied) {
+    private static Member voter(int id, boolean isBehind) {
         Member plain = member(id, MemberState.ALIVE);
         return new Member(
-                plain.id(), plain.boot(), plain.state(), plain.metadata().withAppliedIndex(applied));
+                plain.id(), plain.boot(), plain.state(), plain.metadata().withBehind(isBehind));
     }
 
     private static Member of(int id, ClusterId cluster) {

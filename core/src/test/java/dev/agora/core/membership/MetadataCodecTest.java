@@ -146,6 +146,15 @@ class MetadataCodecTest {
         }
     }
 
+    @Test
+    void carriesThatAReplicaIsBehind() {
+        NodeMetadata behind = METADATA.withBehind(true).withShortOfSpace(false).withAppliedIndex(7);
+
+        assertThat(MetadataCodec.decode(MetadataCodec.encode(behind)))
+                .map(NodeMetadata::isBehind)
+                .contains(true);
+    }
+
     private static CoordinatorState down(String reason) {
         return new CoordinatorState("Kafka", CoordinatorState.Code.DOWN, reason);
     }

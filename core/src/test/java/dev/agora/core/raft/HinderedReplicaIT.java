@@ -169,7 +169,9 @@ class HinderedReplicaIT {
                 .untilAsserted(
                         () -> assertThat(follower().node().lag().orElse("")).contains("has applied no entry"));
         assertThat(leader.lag()).isEmpty();
+        await().atMost(LONG).until(() -> cluster.said(follower).isBehind());
         mended.complete(null);
+        await().atMost(LONG).until(() -> !cluster.said(follower).isBehind());
         await().atMost(LONG)
                 .untilAsserted(() -> assertThat(follower().node().lag()).isEmpty());
     }

@@ -236,6 +236,11 @@ final class TestCluster implements AutoCloseable {
         }
     }
 
+    /** What a node gossips of itself. */
+    NodeMetadata said(NodeId node) {
+        return Objects.requireNonNull(members.get(node)).metadata();
+    }
+
     /** What one node sees: what the test says. */
     private final class View implements Membership {
         private final NodeId self;

@@ -25,6 +25,7 @@ import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /** Carries out the commands of the administration as methods of JMAP. Safe for all threads; blocks. */
 public final class AdminApi {
@@ -33,12 +34,17 @@ public final class AdminApi {
 
     private final JmapProcessor processor;
 
-    /** Offers those of the commands that may come over HTTP; {@code trail} is told of each call. */
-    public AdminApi(MailObjects mail, AdminServer.Commands commands, SignIn signIn, AdminTrail trail) {
+    /** Offers those of the commands that may come over HTTP; {@code trail} is told of each call. A replica that {@code isBehind} may not know that a right has ended, and takes no changes. */
+    public AdminApi(
+            MailObjects mail,
+            AdminServer.Commands commands,
+            SignIn signIn,
+            AdminTrail trail,
+            BooleanSupplier isBehind) {
         List<JmapMethod> methods = new ArrayList<>();
         for (AdminMethod method : AdminMethod.ALL) {
             if (method.access() != Access.LOCAL) {
-                Call call = new Call(method, work(method, commands), signIn, trail);
+                Call call = new Call(method, work(method, commands), signIn, trail, isBehind);
                 methods.add(new JmapMethod(method.wireName(), Capability.CORE, method.access() == Access.CHANGE, call));
             }
         }
@@ -83,7 +89,7 @@ public final class AdminApi {
     }
 
     /** One command. What it reports on its way goes to nobody: who waits for the answer may ask beside how far it is. */
-    private record Call(AdminMethod method, AdminStream work, SignIn signIn, AdminTrail trail)
+    private record Call(AdminMethod method, AdminStream work, SignIn signIn, AdminTrail trail, BooleanSupplier isBehind)
             implements JmapMethod.Answer {
         private static final AdminSink NOBODY = new AdminSink() {
             @Override
@@ -100,8 +106,10 @@ public final class AdminApi {
         @Override
         public ObjectNode call(Arguments arguments, CallContext context) {
             // The sender can make a request last for minutes, so the rights that it began with prove nothing.
-            AdminRole role = signIn.role(context.user());
-            if (role == AdminRole.NONE || (method.access() == Access.CHANGE && role != AdminRole.ADMIN)) {
+            boolean isAllowed = method.access() == Access.CHANGE
+                    ? !isBehind.getAsBoolean() && signIn.role(context.user()) == AdminRole.ADMIN
+                    : signIn.role(context.user()) != AdminRole.NONE;
+            if (!isAllowed) {
                 tell(arguments, context, Optional.of(NO_RIGHT));
                 throw new MethodError("forbidden", NO_RIGHT);
             }

@@ -110,7 +110,7 @@ final class StatusSummary {
                 + switch (spare) {
                     case 0 ->
                         live > needed
-                                ? ", and none with room on its disk may fail."
+                                ? ", and none that keeps up and has room may fail."
                                 : ": when one more fails, no mail is taken.";
                     case 1 -> ": one more may fail.";
                     default -> ": " + spare + " more may fail.";

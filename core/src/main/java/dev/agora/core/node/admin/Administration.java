@@ -20,6 +20,7 @@ import dev.agora.core.config.keys.ConfigKey;
 import dev.agora.core.config.keys.ConfigKeys;
 import dev.agora.core.mail.Bodies;
 import dev.agora.core.mail.importing.MessageImport;
+import dev.agora.core.model.Freshness;
 import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.node.clients.MailServices;
 import dev.agora.core.node.coordinator.CoordinatorListing;
@@ -102,7 +103,10 @@ public final class Administration {
                 config.metrics().readers(),
                 new HealthService(health));
         AdminSite site = new AdminSite(
-                open, signIn, new AdminApi(parts.services.objects(), commands, signIn, trail), parts.tail::stream);
+                open,
+                signIn,
+                new AdminApi(parts.services.objects(), commands, signIn, trail, () -> isBehind(parts)),
+                parts.tail::stream);
         web = Optional.of(AdminListener.start(config, closing, parts.security, site, sources));
         closing.add("admin socket", AdminServer.start(config.dataPath(), commands, trail));
     }
@@ -245,5 +249,12 @@ public final class Administration {
                 "x:Mail/export", transfer::give,
                 "x:Backup/create", backups::give,
                 "x:Backup/restore", backups::take));
+    }
+
+    /** Asks the other nodes only where there is a doubt, so that a block of an address is not held up. */
+    private static boolean isBehind(Parts parts) {
+        boolean isInDoubt = parts.writer.isolation().isPresent()
+                || parts.replication.raft().lag().isPresent();
+        return isInDoubt && parts.writer.freshness() == Freshness.BEHIND;
     }
 }

@@ -2,6 +2,7 @@ package dev.agora.core.node.replica;
 
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.MembershipView;
+import dev.agora.core.membership.NodeMetadata;
 import dev.agora.core.model.NodeId;
 import java.util.List;
 import java.util.Optional;
@@ -31,22 +32,23 @@ record VoterRoom(NodeId self, boolean isShort, List<NodeId> voters, MembershipVi
                 + (cramped.size() == 1 ? " is" : " are") + " short of space, and no majority of the voters has room");
     }
 
-    /** Whether a node lives and has room. */
+    /** Whether a node lives, keeps up and has room. */
     boolean hasRoom(NodeId node) {
-        return node.equals(self) ? !isShort : live(node).filter(room -> !room).isPresent();
+        return node.equals(self)
+                ? !isShort
+                : live(node)
+                        .filter(said -> !said.isShortOfSpace() && !said.isBehind())
+                        .isPresent();
     }
 
     private boolean isCramped(NodeId node) {
         return node.equals(self)
                 ? isShort
-                : live(node).filter(cramped -> cramped).isPresent();
+                : live(node).filter(NodeMetadata::isShortOfSpace).isPresent();
     }
 
-    /** What a live node says of its disk; empty for one that is away. */
-    private Optional<Boolean> live(NodeId node) {
-        return view.member(node)
-                .filter(member -> member.state().isLive())
-                .map(Member::metadata)
-                .map(metadata -> metadata.isShortOfSpace());
+    /** What a live node says of itself; empty for one that is away. */
+    private Optional<NodeMetadata> live(NodeId node) {
+        return view.member(node).filter(member -> member.state().isLive()).map(Member::metadata);
     }
 }

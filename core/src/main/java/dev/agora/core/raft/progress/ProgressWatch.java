@@ -1,5 +1,6 @@
 package dev.agora.core.raft.progress;
 
+import dev.agora.core.membership.Membership;
 import dev.agora.core.raft.log.RatisGroup;
 import dev.agora.core.raft.log.RatisLog;
 import dev.agora.core.raft.progress.FlushProgress.Pace;
@@ -40,6 +41,7 @@ public final class ProgressWatch implements AutoCloseable {
     private final RatisLog ratis;
     private final RatisGroup group;
     private final ReadinessBoard readiness;
+    private final LagReport report;
     private final Ticker ticker;
     private final Lane lane = new Lane("progress-watch");
     private final FlushProgress flushes = new FlushProgress();
@@ -50,8 +52,10 @@ public final class ProgressWatch implements AutoCloseable {
     private volatile Pace pace = Pace.NORMAL; // Published as the next one is.
     private volatile Optional<String> behind = Optional.empty(); // Published to whoever asks for the node's health.
 
-    /** Reports a stalled disk to {@code readiness}, once it is started. */
-    public ProgressWatch(RatisLog ratis, RatisGroup group, ReadinessBoard readiness, Ticker ticker) {
+    /** Reports a stalled disk to {@code readiness} and a lag to {@code membership}, once it is started. */
+    public ProgressWatch(
+            RatisLog ratis, RatisGroup group, ReadinessBoard readiness, Membership membership, Ticker ticker) {
+        this.report = new LagReport(membership);
         this.ratis = ratis;
         this.group = group;
         this.readiness = readiness;
@@ -74,6 +78,7 @@ public final class ProgressWatch implements AutoCloseable {
     }
 
     private void look() {
+        report.look(behind.isPresent() || readiness.now().isolation().isPresent(), ticker.nanos());
         RaftServer.Division division = ratis.division();
         if (division == null || !division.getInfo().getLifeCycleState().isRunning()) {
             notePace(Pace.NORMAL);

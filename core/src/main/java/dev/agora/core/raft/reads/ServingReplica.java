@@ -186,7 +186,7 @@ public final class ServingReplica {
         return replacement;
     }
 
-    /** Settles which cluster may serve, and returns its live replicas. Another one with the same key would bounce the mail of this node's users. */
+    /** Settles which cluster may serve, and returns its live replicas that keep up. Another one with the same key would bounce the mail of this node's users. */
     private List<NodeId> replicas(MembershipView view) {
         List<Member> live = view.withOtherClusters().live().stream()
                 .filter(member -> member.metadata().replica() != ReplicaKind.NONE)
@@ -207,9 +207,14 @@ public final class ServingReplica {
         doubt = inSight.isEmpty() || wanted.filter(inSight::contains).isPresent()
                 ? Optional.empty()
                 : Optional.of(words(own, inSight));
-        return live.stream()
+        List<Member> fitting = live.stream()
                 .filter(member ->
                         wanted.isPresent() && member.metadata().cluster().equals(wanted))
+                .toList();
+        boolean areAllBehind =
+                fitting.stream().allMatch(member -> member.metadata().isBehind());
+        return fitting.stream()
+                .filter(member -> areAllBehind || !member.metadata().isBehind())
                 .map(Member::id)
                 .toList();
     }
