@@ -1,5 +1,6 @@
 package dev.agora.benchmarks;
 
+import dev.agora.core.bus.BusCounters;
 import dev.agora.core.bus.BusListener;
 import dev.agora.core.bus.BusSettings;
 import dev.agora.core.bus.ClusterBus;
@@ -8,7 +9,6 @@ import dev.agora.core.bus.CoordinatorLoan;
 import dev.agora.core.bus.CoordinatorThreads;
 import dev.agora.core.bus.EventPlace;
 import dev.agora.core.bus.engine.BusCounter;
-import dev.agora.core.bus.engine.BusCounters;
 import dev.agora.core.crypto.ClusterKey;
 import dev.agora.core.crypto.KeyRing;
 import dev.agora.core.crypto.Plane;

@@ -156,6 +156,7 @@ public final class InProcessCluster implements AutoCloseable {
                     metadata.coordinator(),
                     metadata.coordinatorReport(),
                     metadata.isShortOfSpace(),
+                    metadata.isBehind(),
                     metadata.keys());
             return new Member(member.id(), member.boot(), member.state(), shown);
         }

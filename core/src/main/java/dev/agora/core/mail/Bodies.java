@@ -45,7 +45,7 @@ public final class Bodies {
         return new Spool(blobs::newTemporary);
     }
 
-    /** Makes bytes ready for a command; many of them are ready when a majority of the voters has them on disk. */
+    /** Prepares bytes for a command. For a large message that waits until a majority of the voters has it on disk. */
     public Kept keep(Spool spool) {
         Optional<byte[]> bytes = spool.bytes();
         BlobId digest = spool.digest();

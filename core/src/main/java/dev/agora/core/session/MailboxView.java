@@ -17,7 +17,7 @@ import java.util.List;
  * Holds a bit for each message, not the messages. Confined to its session. Source: RFC 9051 §2.3.1.2.
  */
 public final class MailboxView {
-    /** After NOTIFY NONE no update may come for ever. Of further own changes the client hears a second time. */
+    /** Bounds {@link #own}, which nothing empties after NOTIFY NONE. The client is told of further changes although it made them. */
     private static final int MOST_OWN = 1000;
 
     private final boolean isReadOnly;

@@ -149,7 +149,7 @@ public final class AnsweringDelivery implements DeliveryService {
         }
     }
 
-    /** Notes that a sender gets a response now, under a name for the two; false when that was done lately, or cannot be noted. One at a time, so that each call sees the note before it. */
+    /** Notes that a response goes out now; {@code name} is the correspondent with the response's handle. False when that was done lately, or cannot be noted. One at a time, so that each call sees the note before it. */
     private synchronized boolean remember(AccountId account, String name) {
         Instant now = sources.clock().instant();
         ObjectNode answered = read(one(account, ObjectKind.VACATION_ANSWERED));

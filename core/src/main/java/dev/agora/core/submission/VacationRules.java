@@ -17,7 +17,7 @@ final class VacationRules {
     private static final Pattern ROBOT = Pattern.compile(
             "(mailer-daemon|listserv|majordomo|postmaster|no-?reply|do-?not-?reply|owner-.*|.*-request|.*-bounces?|bounces?[+-].*)@.*");
 
-    /** The other values are about receipts. Source: MS-OXCMAIL, X-Auto-Response-Suppress. */
+    /** The values that forbid an answer; the others are about receipts. Source: MS-OXCMAIL, X-Auto-Response-Suppress. */
     private static final Pattern NO_ANSWER = Pattern.compile("all|oof|autoreply");
 
     private VacationRules() {}

@@ -213,7 +213,7 @@ public final class SignIn {
                 name() + "=" + value + "; Max-Age=" + age.toSeconds() + "; HttpOnly" + secure + "; SameSite=Strict");
     }
 
-    /** Unlike other browsers, many versions of Safari take none by HTTP on loopback, where {@code agora ui} sends them (WebKit bug 281149). */
+    /** Unlike other browsers, many versions of Safari drop a Secure cookie that comes by HTTP on loopback, as with {@code agora ui} (WebKit bug 281149). */
     private static boolean dropsSecureCookies(HttpRequest request) {
         String browser = request.field("User-Agent").orElse("");
         return browser.contains("Safari/")

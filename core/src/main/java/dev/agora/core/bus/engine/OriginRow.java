@@ -194,8 +194,8 @@ final class OriginRow {
             if (frame.origin().equals(node) && starts.isFollowed(frame.boot())) {
                 found |= frame.sequence() == answer.fetch().from();
                 if (tracker.lacks(frame.sequence())) {
-                    lastLossNanos = OptionalLong.of(
-                            nowNanos); // A gap alone blames nobody: the origin may have skipped the number.
+                    // A gap alone blames nobody: the origin may have skipped the number.
+                    lastLossNanos = OptionalLong.of(nowNanos);
                 }
                 arrived(frame, nowNanos);
             }

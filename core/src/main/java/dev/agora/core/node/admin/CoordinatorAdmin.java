@@ -165,12 +165,12 @@ public final class CoordinatorAdmin {
         }
         String type = arguments.path("type").asText();
         CoordinatorLoader loader = coordinator.maker().loader();
+        // The stored type may be an alias.
         boolean isPresent = loader.find(type).isPresent()
                 && coordinator
                         .follower()
                         .present()
-                        .filter(row ->
-                                loader.find(row.value().type()).equals(loader.find(type))) // One may be an alias.
+                        .filter(row -> loader.find(row.value().type()).equals(loader.find(type)))
                         .isPresent();
 
         boolean needsStored = isPresent && given.containsValue(EffectiveSetting.HIDDEN);

@@ -346,8 +346,8 @@ final class BlobFetcher {
                     if (sources.ticker().nanos() - heard > settings.silence().toNanos() || offset == 0) {
                         return false;
                     }
-                    LockSupport.parkNanos(
-                            BlobUpload.PAUSE.toNanos()); // A call to a node that was killed fails at once.
+                    // A call to a node that was killed fails at once.
+                    LockSupport.parkNanos(BlobUpload.PAUSE.toNanos());
                     continue;
                 }
                 ByteBuffer data = answer.data().orElse(ByteBuffer.allocate(0));
