@@ -10,7 +10,6 @@ import dev.agora.core.store.apply.WriteSet;
 import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.Table;
 import java.io.File;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -18,7 +17,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -27,16 +25,10 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.BlockBasedTableConfig;
-import org.rocksdb.BloomFilter;
 import org.rocksdb.Checkpoint;
-import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
-import org.rocksdb.ColumnFamilyOptions;
-import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
-import org.rocksdb.LRUCache;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -52,28 +44,8 @@ final class RocksDatabase {
     private static final int CLOSED = -1;
     private static final int END_SECONDS = 5;
 
-    private static final long BLOB_FILE_FROM_BYTES = 4096;
-
-    /** The heap's limit follows the memory of the machine or container. On a small one the store takes less too, or the kernel would kill the node. */
-    private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
-
-    /** For blocks of all tables together; by itself each table would take 32 MiB. */
-    private static final long CACHE_BYTES = Math.min(64L * 1024 * 1024, HEAP_BYTES / 8);
-
-    /** Bits a key that tell, for one key of a hundred wrongly, that a file may have it. Each delivery asks for keys that are new. */
-    private static final double FILTER_BITS = 10;
-
-    /** Tables that each write asks for a key which they lack. Their rows in memory have a filter too. */
-    private static final Set<Table> OFTEN_MISSED =
-            Set.of(Table.OPERATIONS, Table.DELIVERIES, Table.THREAD_KEYS, Table.THREADS, Table.BLOBS);
-
-    /** Of the 64 MiB that a table may have in memory: 128 KiB, or ten bits for each of 100,000 keys. */
-    private static final double MEMORY_FILTER_SHARE = 1 / 512.0;
-
     /** Size of each of the two files in which RocksDB reports. By itself it begins a new one only at a start. */
     private static final long REPORT_BYTES = 1024 * 1024;
-    /** Rows that only memory and RocksDB's own log hold, of all tables together; a start reads them again. */
-    private static final long UNFLUSHED_BYTES = Math.min(96L * 1024 * 1024, HEAP_BYTES / 4);
 
     private final Path path;
     private final SpaceWait space;
@@ -100,22 +72,12 @@ final class RocksDatabase {
                 .setMaxLogFileSize(REPORT_BYTES)
                 .setStatsDumpPeriodSec(0)
                 .setMaxOpenFiles(OpenFiles.mostForStore())
-                .setMaxTotalWalSize(UNFLUSHED_BYTES);
-        LRUCache cache = new LRUCache(CACHE_BYTES);
-        BloomFilter filter = new BloomFilter(FILTER_BITS);
-        BlockBasedTableConfig format =
-                new BlockBasedTableConfig().setBlockCache(cache).setFilterPolicy(filter);
-        List<ColumnFamilyDescriptor> families = new ArrayList<>();
-        families.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, family(format, Table.META)));
-        for (Table table : Table.values()) {
-            byte[] name = table.columnFamily().getBytes(StandardCharsets.UTF_8);
-            families.add(new ColumnFamilyDescriptor(name, family(format, table)));
-        }
-        owned.add(filter);
-        owned.add(cache);
+                .setMaxTotalWalSize(TableOptions.UNFLUSHED_BYTES);
+        TableOptions tables = new TableOptions();
+        owned.add(tables);
         List<ColumnFamilyHandle> opened = new ArrayList<>();
         try {
-            this.db = RocksDB.open(options, path.toString(), families, opened);
+            this.db = RocksDB.open(options, path.toString(), tables.families(), opened);
         } catch (RocksDBException failed) {
             owned.forEach(RocksDatabase::closeQuietly);
             options.close();
@@ -388,24 +350,6 @@ final class RocksDatabase {
             throw new IllegalStateException("table " + table + " has no column family");
         }
         return handle;
-    }
-
-    private ColumnFamilyOptions family(BlockBasedTableConfig format, Table table) {
-        ColumnFamilyOptions family = new ColumnFamilyOptions()
-                .setTableFormatConfig(format)
-                .setCompressionType(CompressionType.LZ4_COMPRESSION);
-        if (OFTEN_MISSED.contains(table)) {
-            family.setMemtableWholeKeyFiltering(true).setMemtablePrefixBloomSizeRatio(MEMORY_FILTER_SHARE);
-        }
-        if (table == Table.BLOBS) {
-            // With less, all tables are flushed twice: once for this one, and once for the log (ADR 91).
-            family.setWriteBufferSize(UNFLUSHED_BYTES)
-                    .setEnableBlobFiles(true)
-                    .setMinBlobSize(BLOB_FILE_FROM_BYTES)
-                    .setBlobCompressionType(CompressionType.LZ4_COMPRESSION);
-        }
-        owned.add(family);
-        return family;
     }
 
     private static void closeQuietly(AutoCloseable closeable) {

@@ -1,0 +1,91 @@
+package dev.agora.core.store.rocks;
+
+import dev.agora.core.store.row.Table;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import org.rocksdb.BlockBasedTableConfig;
+import org.rocksdb.BloomFilter;
+import org.rocksdb.ColumnFamilyDescriptor;
+import org.rocksdb.ColumnFamilyOptions;
+import org.rocksdb.CompressionType;
+import org.rocksdb.LRUCache;
+import org.rocksdb.RocksDB;
+
+/** How RocksDB caches, filters and compacts each table. One for each database, which makes it before it opens and closes it when it ends. */
+final class TableOptions implements AutoCloseable {
+    private static final long MIB = 1024 * 1024;
+
+    /** The heap's limit follows the memory of the machine or container. On a small one the store takes less too, or the kernel would kill the node. */
+    private static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
+
+    /** Rows that only memory and RocksDB's own log hold, of all tables together; a start reads them again. */
+    static final long UNFLUSHED_BYTES = Math.min(96 * MIB, HEAP_BYTES / 4);
+
+    /** For blocks of all tables together; by itself each table would take 32 MiB. */
+    private static final long CACHE_BYTES = Math.min(64 * MIB, HEAP_BYTES / 8);
+
+    private static final long BLOB_FILE_FROM_BYTES = 4096;
+
+    /** Bits a key that tell, for one key of a hundred wrongly, that a file may have it. Each delivery asks for keys that are new. */
+    private static final double FILTER_BITS = 10;
+
+    /** Tables that each write asks for a key which they lack. Their rows in memory have a filter too. */
+    private static final Set<Table> OFTEN_MISSED =
+            Set.of(Table.OPERATIONS, Table.DELIVERIES, Table.THREAD_KEYS, Table.THREADS, Table.BLOBS);
+
+    /** Of the 64 MiB that a table may have in memory: 128 KiB, or ten bits for each of 100,000 keys. */
+    private static final double MEMORY_FILTER_SHARE = 1 / 512.0;
+
+    /** Twice RocksDB's number. Messages fill the memory, so a flush brings each other table a small file, and merging that rewrites a whole level (ADR 95). */
+    private static final int FLUSHES_FOR_COMPACTION = 8;
+
+    private final LRUCache cache = new LRUCache(CACHE_BYTES);
+    private final BloomFilter filter = new BloomFilter(FILTER_BITS);
+    private final List<ColumnFamilyDescriptor> families = new ArrayList<>();
+
+    TableOptions() {
+        families.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, plain()));
+        for (Table table : Table.values()) {
+            families.add(new ColumnFamilyDescriptor(table.columnFamily().getBytes(StandardCharsets.UTF_8), of(table)));
+        }
+    }
+
+    /** RocksDB's default column family, which stays empty, and then those of the tables in their order. */
+    List<ColumnFamilyDescriptor> families() {
+        return families;
+    }
+
+    private ColumnFamilyOptions plain() {
+        return new ColumnFamilyOptions()
+                .setTableFormatConfig(
+                        new BlockBasedTableConfig().setBlockCache(cache).setFilterPolicy(filter))
+                .setCompressionType(CompressionType.LZ4_COMPRESSION);
+    }
+
+    private ColumnFamilyOptions of(Table table) {
+        ColumnFamilyOptions family = plain();
+        if (OFTEN_MISSED.contains(table)) {
+            family.setMemtableWholeKeyFiltering(true).setMemtablePrefixBloomSizeRatio(MEMORY_FILTER_SHARE);
+        }
+        if (table == Table.BLOBS) {
+            // With less, all tables are flushed twice: once for this one, and once for the log (ADR 91).
+            family.setWriteBufferSize(UNFLUSHED_BYTES)
+                    .setEnableBlobFiles(true)
+                    .setMinBlobSize(BLOB_FILE_FROM_BYTES)
+                    .setBlobCompressionType(CompressionType.LZ4_COMPRESSION);
+        } else {
+            // Not for messages: only a compaction gives the space of deleted ones back.
+            family.setLevel0FileNumCompactionTrigger(FLUSHES_FOR_COMPACTION);
+        }
+        return family;
+    }
+
+    @Override
+    public void close() {
+        families.forEach(family -> family.getOptions().close());
+        filter.close();
+        cache.close();
+    }
+}
