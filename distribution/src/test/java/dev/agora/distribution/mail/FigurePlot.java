@@ -2,6 +2,8 @@ package dev.agora.distribution.mail;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Draws the figures that both servers have as pairs of bars in SVG, each pair on a scale of its own that begins at zero. Stateless. */
 final class FigurePlot {
@@ -9,6 +11,7 @@ final class FigurePlot {
     private static final int PAIR = 46;
     private static final int BAR = 17;
     private static final int LONGEST = 360;
+    private static final Pattern OTHER = Pattern.compile(", beside (.+)$");
 
     private FigurePlot() {}
 
@@ -31,11 +34,11 @@ final class FigurePlot {
     }
 
     private static String other(FigureTable.Section section, Figure figure) {
-        return switch (section.row()) {
-            case "jmap" -> "Cyrus";
-            case "commits" -> figure.what().contains("etcd") ? "etcd" : "Ratis";
-            default -> "Dovecot";
-        };
+        Matcher named = OTHER.matcher(figure.what());
+        if (named.find()) {
+            return named.group(1);
+        }
+        return section.row().equals("jmap") ? "Cyrus" : "Dovecot";
     }
 
     private static String pair(Figure figure, String other, int top) {

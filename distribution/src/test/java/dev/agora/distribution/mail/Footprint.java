@@ -17,7 +17,7 @@ final class Footprint {
     /** Resident bytes; pages that several processes share are counted once. */
     static long resident(Door server) throws IOException {
         long bytes = 0;
-        for (ProcessHandle process : processes(server)) {
+        for (ProcessHandle process : processes(server.process())) {
             bytes += proportional(process.pid());
         }
         return bytes;
@@ -32,15 +32,15 @@ final class Footprint {
         return isJava ? new JavaMemory(server.process()).needed() : resident(server);
     }
 
-    /** Processor time since their start. */
-    static Duration processor(Door server) {
-        return processes(server).stream()
+    /** Processor time of a process and of all that descend from it, since their start. */
+    static Duration processor(long first) {
+        return processes(first).stream()
                 .map(process -> process.info().totalCpuDuration().orElse(Duration.ZERO))
                 .reduce(Duration.ZERO, Duration::plus);
     }
 
-    private static List<ProcessHandle> processes(Door server) {
-        return ProcessHandle.of(server.process()).stream()
+    private static List<ProcessHandle> processes(long number) {
+        return ProcessHandle.of(number).stream()
                 .flatMap(first -> Stream.concat(Stream.of(first), first.descendants()))
                 .toList();
     }

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 
-/** A node of a cluster of three: how long its start takes until its log says that it is ready, and what it takes of the machine while nothing happens. */
+/**
+ * A node of a cluster of three: how long its start takes until its log says that it is ready, and what it takes of the machine while nothing happens.
+ * A follower of Ratis alone is watched too, for a node cannot take less than that.
+ */
 final class NodeAtRest implements Row {
     private static final int NODES = 3;
     private static final int STARTS = 5;
@@ -24,12 +27,15 @@ final class NodeAtRest implements Row {
         return "node";
     }
 
-    /** Percent of one core, and megabytes. */
-    private record Rest(double processor, double memory) {}
-
     @Override
     public List<Figure> measure(Stage stage) throws Exception {
-        Rest theirs = rest(stage, stage.dovecot());
+        Door dovecot = stage.dovecot();
+        double ofDovecot = processor(stage, dovecot.process());
+        double theirMemory = Footprint.resident(dovecot) / MEGABYTE;
+        double ofRatis;
+        try (RawRatis ratis = stage.ratis(NODES)) {
+            ofRatis = processor(stage, ratis.follower());
+        }
         NodeProcess node = stage.agora(NODES).getLast();
         Times starts = new Times();
         for (int start = 0; start < STARTS; start++) {
@@ -44,21 +50,14 @@ final class NodeAtRest implements Row {
             });
         }
         double seconds = starts.median() / SECOND_MILLIS;
-        Rest ours = rest(stage, Stage.door(node));
+        double ours = processor(stage, node.pid());
+        double memory = Footprint.resident(Stage.door(node)) / MEGABYTE;
+        String idle = "processor of an idle node of three, of one core";
         return List.of(
                 Figure.of("a node's start until ready", "s", Double.NaN, seconds, Bar.atMost(seconds, 2.5, "s")),
-                Figure.of(
-                        "processor of an idle node of three, of one core",
-                        "%",
-                        theirs.processor(),
-                        ours.processor(),
-                        Bar.atMost(ours.processor(), 1, "%")),
-                Figure.of(
-                        "memory of an idle node of three",
-                        "MB",
-                        theirs.memory(),
-                        ours.memory(),
-                        Bar.atMost(ours.memory(), 250, "MB")));
+                Figure.of(idle, "%", ofDovecot, ours, Bar.atMost(ours, 1, "%")),
+                Figure.of(idle + ", beside raw Ratis", "%", ofRatis, ours, Bar.NONE),
+                Figure.of("memory of an idle node of three", "MB", theirMemory, memory, Bar.atMost(memory, 250, "MB")));
     }
 
     private static long readyLines(NodeProcess node) throws IOException {
@@ -67,12 +66,13 @@ final class NodeAtRest implements Row {
         }
     }
 
-    private static Rest rest(Stage stage, Door server) throws Exception {
+    /** Percent of one core that a server takes once it has had time to settle. */
+    private static double processor(Stage stage, long server) throws Exception {
         stage.pass(stage.scale().warmUp());
         long begun = Ticker.system().nanos();
         Duration before = Footprint.processor(server);
         stage.pass(stage.scale().rest());
         double processor = Footprint.processor(server).minus(before).toNanos();
-        return new Rest(processor * PERCENT / (Ticker.system().nanos() - begun), Footprint.resident(server) / MEGABYTE);
+        return processor * PERCENT / (Ticker.system().nanos() - begun);
     }
 }

@@ -22,6 +22,11 @@ final class Processes implements AutoCloseable {
         }
     }
 
+    /** The number of the one that was started last. */
+    long last() {
+        return started.getLast().pid();
+    }
+
     /** Returns when all have ended. Idempotent. */
     @Override
     public void close() {

@@ -86,11 +86,21 @@ final class RawRatis implements AutoCloseable {
         return server;
     }
 
-    /** Callers that each append the value as an entry of its own, again and again. Waits until this process leads. */
-    Load.Caller appending(String value) throws IOException {
+    /** The number of a follower's process. Waits until this process leads. */
+    long follower() throws IOException {
+        awaitLeader();
+        return followers.last();
+    }
+
+    private void awaitLeader() throws IOException {
         Patience.await(
                 "Ratis has its leader",
                 () -> leader.getDivision(GROUP).getInfo().isLeaderReady());
+    }
+
+    /** Callers that each append the value as an entry of its own, again and again. Waits until this process leads. */
+    Load.Caller appending(String value) throws IOException {
+        awaitLeader();
         ClientId client = ClientId.randomId();
         AtomicLong calls = new AtomicLong();
         Message entry = Message.valueOf(value);
