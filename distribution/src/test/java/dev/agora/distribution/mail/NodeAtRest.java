@@ -11,7 +11,7 @@ import org.awaitility.Awaitility;
 
 /**
  * A node of a cluster of three: how long its start takes until its log says that it is ready, and what it takes of the machine while nothing happens.
- * A follower of Ratis alone is watched too, for a node cannot take less than that.
+ * A follower of Ratis alone is watched too, which shows how much of that time is the library's.
  */
 final class NodeAtRest implements Row {
     private static final int NODES = 3;
