@@ -18,41 +18,37 @@ public sealed interface FetchItem {
     /** Items without arguments. */
     enum Simple implements FetchItem {
         /** UID. */
-        UID("UID"),
+        UID,
         /** FLAGS. */
-        FLAGS("FLAGS"),
+        FLAGS,
         /** INTERNALDATE. */
-        INTERNALDATE("INTERNALDATE"),
+        INTERNALDATE,
         /** RFC822.SIZE. */
-        RFC822_SIZE("RFC822.SIZE"),
+        RFC822_SIZE,
         /** ENVELOPE. */
-        ENVELOPE("ENVELOPE"),
+        ENVELOPE,
         /** BODY without section: the structure without extension data. */
-        BODY("BODY"),
+        BODY,
         /** BODYSTRUCTURE. */
-        BODYSTRUCTURE("BODYSTRUCTURE"),
+        BODYSTRUCTURE,
         /** RFC822: the message; sets {@code \Seen}. */
-        RFC822("RFC822"),
+        RFC822,
         /** RFC822.HEADER: its header. */
-        RFC822_HEADER("RFC822.HEADER"),
+        RFC822_HEADER,
         /** RFC822.TEXT: its body; sets {@code \Seen}. */
-        RFC822_TEXT("RFC822.TEXT"),
+        RFC822_TEXT,
         /** MODSEQ (RFC 7162 §3.1.5). */
-        MODSEQ("MODSEQ"),
+        MODSEQ,
         /** PREVIEW (RFC 8970); also for {@code PREVIEW (LAZY)}. */
-        PREVIEW("PREVIEW"),
+        PREVIEW,
         /** EMAILID (RFC 8474 §5.1). */
-        EMAILID("EMAILID"),
+        EMAILID,
         /** THREADID (RFC 8474 §5.2). */
-        THREADID("THREADID"),
+        THREADID,
         /** SAVEDATE (RFC 8514). */
-        SAVEDATE("SAVEDATE");
+        SAVEDATE;
 
-        private final String word;
-
-        Simple(String word) {
-            this.word = word;
-        }
+        private final String word = name().replace('_', '.');
 
         /** The word of the protocol. */
         public String word() {

@@ -122,15 +122,12 @@ final class FetchRead {
                 default -> throw new BadSyntax("No section for " + name);
             };
         }
-        for (Simple simple : Simple.values()) {
-            if (simple.word().equals(name)) {
-                if (simple == Simple.PREVIEW) {
-                    var _ = tokens.skip(" (LAZY)");
-                }
-                return simple;
-            }
+        Simple simple = Tokens.oneOf(Simple.values(), Simple::word, name)
+                .orElseThrow(() -> new BadSyntax("Unknown FETCH item " + shown(name)));
+        if (simple == Simple.PREVIEW) {
+            var _ = tokens.skip(" (LAZY)");
         }
-        throw new BadSyntax("Unknown FETCH item " + shown(name));
+        return simple;
     }
 
     private static String shown(String name) {

@@ -194,12 +194,7 @@ final class MailboxRead {
     }
 
     private StatusItem statusItem() throws BadSyntax {
-        String word = tokens.word();
-        for (StatusItem item : StatusItem.values()) {
-            if (item.word().equals(word)) {
-                return item;
-            }
-        }
-        throw new BadSyntax("Unknown STATUS item");
+        return Tokens.oneOf(StatusItem.values(), StatusItem::word, tokens.word())
+                .orElseThrow(() -> new BadSyntax("Unknown STATUS item"));
     }
 }

@@ -88,12 +88,8 @@ final class NotifyRead {
     }
 
     private static MailEvent event(String word) throws BadSyntax {
-        for (MailEvent event : MailEvent.values()) {
-            if (event.word().equalsIgnoreCase(word)) {
-                return event;
-            }
-        }
-        throw BadSyntax.refusal("[BADEVENT (" + MailEvent.words() + ")] No such event");
+        return Tokens.oneOf(MailEvent.values(), MailEvent::word, word)
+                .orElseThrow(() -> BadSyntax.refusal("[BADEVENT (" + MailEvent.words() + ")] No such event"));
     }
 
     /** RFC 5465 §5, §6.1. */

@@ -111,23 +111,17 @@ final class SearchRead {
             tokens.space();
             word = tokens.word();
         }
-        for (SortKey.Field field : SortKey.Field.values()) {
-            if (field.name().equals(word)) {
-                return new SortKey(field, reverse);
-            }
-        }
-        throw new BadSyntax("Unknown sort key");
+        return new SortKey(
+                Tokens.oneOf(SortKey.Field.values(), Enum::name, word)
+                        .orElseThrow(() -> new BadSyntax("Unknown sort key")),
+                reverse);
     }
 
     static ImapCommand thread(String tag, boolean uid, Tokens tokens) throws BadSyntax {
-        String word = tokens.word();
-        for (ThreadAlgorithm algorithm : ThreadAlgorithm.values()) {
-            if (algorithm.name().equals(word)) {
-                tokens.space();
-                return new ImapCommand.Threads(tag, uid, algorithm, new SearchRead(tokens).keysBehindCharset());
-            }
-        }
-        throw new BadSyntax("Unknown threading algorithm");
+        ThreadAlgorithm algorithm = Tokens.oneOf(ThreadAlgorithm.values(), Enum::name, tokens.word())
+                .orElseThrow(() -> new BadSyntax("Unknown threading algorithm"));
+        tokens.space();
+        return new ImapCommand.Threads(tag, uid, algorithm, new SearchRead(tokens).keysBehindCharset());
     }
 
     private SearchKey keysBehindCharset() throws BadSyntax {
@@ -141,17 +135,13 @@ final class SearchRead {
     }
 
     private SearchReturn returned() throws BadSyntax {
-        String word = tokens.word();
-        for (SearchReturn option : SearchReturn.values()) {
-            if (option.name().equals(word)) {
-                if (option == SearchReturn.PARTIAL) {
-                    tokens.space();
-                    page = Optional.of(tokens.page());
-                }
-                return option;
-            }
+        SearchReturn option = Tokens.oneOf(SearchReturn.values(), Enum::name, tokens.word())
+                .orElseThrow(() -> new BadSyntax("Unknown SEARCH return option"));
+        if (option == SearchReturn.PARTIAL) {
+            tokens.space();
+            page = Optional.of(tokens.page());
         }
-        throw new BadSyntax("Unknown SEARCH return option");
+        return option;
     }
 
     private void charset() throws BadSyntax {
@@ -237,12 +227,10 @@ final class SearchRead {
     private SearchKey dated(String word) throws BadSyntax {
         Of of = word.startsWith("SENT") ? Of.SENT : word.startsWith("SAVED") ? Of.SAVED : Of.INTERNAL;
         String relation = of == Of.INTERNAL ? word : word.substring(of.name().length());
-        for (Relation known : Relation.values()) {
-            if (known.name().equals(relation)) {
-                return new SearchKey.Date(of, known, Dates.date(tokens));
-            }
-        }
-        throw new BadSyntax("Unknown search key " + (word.length() <= 40 ? word : word.substring(0, 40)));
+        Relation known = Tokens.oneOf(Relation.values(), Enum::name, relation)
+                .orElseThrow(() ->
+                        new BadSyntax("Unknown search key " + word.substring(0, Math.min(word.length(), 40))));
+        return new SearchKey.Date(of, known, Dates.date(tokens));
     }
 
     /** Reads a whole chain as one level, without recursion: OR has two operands, so clients write a list as {@code OR a (OR b (OR c d))}. */

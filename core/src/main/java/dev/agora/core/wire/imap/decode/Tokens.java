@@ -15,7 +15,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 
 /** Reads the tokens of one command from left to right (RFC 9051 §9). Confined to its parse. */
 final class Tokens {
@@ -31,6 +33,13 @@ final class Tokens {
     Tokens(RawCommand raw, boolean utf8) {
         this.raw = raw;
         this.utf8 = utf8;
+    }
+
+    /** The choice that is spelt as {@code word}, in any case. */
+    static <T> Optional<T> oneOf(T[] choices, Function<T, String> spelling, String word) {
+        return Stream.of(choices)
+                .filter(choice -> spelling.apply(choice).equalsIgnoreCase(word))
+                .findFirst();
     }
 
     static boolean isTagCharacter(byte octet) {

@@ -243,11 +243,7 @@ public final class ImapWriter {
     private void stream(Slice octets, boolean mayHoldNul) {
         drain().forEach(sink);
         for (int at = 0; at < octets.size(); at += PIECE_BYTES) {
-            byte[] piece = piece(octets, at, mayHoldNul);
-            cut();
-            done.add(ByteBuffer.wrap(piece));
-            size += piece.length;
-            drain().forEach(sink);
+            sink.accept(ByteBuffer.wrap(piece(octets, at, mayHoldNul)));
         }
     }
 
