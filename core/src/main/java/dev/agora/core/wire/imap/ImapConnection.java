@@ -86,12 +86,11 @@ final class ImapConnection implements ConnectionHandler, Transport {
                 framer.reset();
                 return;
             }
-            client.drainWhenLarge();
+            client.drain();
             if (++framesOfRead % COMMANDS_PER_TURN == 0) {
                 Turns.inner().end();
             }
         }
-        client.drain();
     }
 
     @Override
@@ -237,8 +236,7 @@ final class ImapConnection implements ConnectionHandler, Transport {
     private void scheduleKeepalive() {
         keepalive = connection.after(settings.idleKeepalive(), () -> {
             if (idleTag != null && !connection.isClosing()) {
-                client.out().untagged("OK Still here");
-                client.drain();
+                client.keepAlive();
                 scheduleKeepalive();
             }
         });

@@ -129,7 +129,7 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
 
     @Override
     public void send(byte[] bytes) {
-        if (isClosing) {
+        if (isClosing || bytes.length == 0) {
             return;
         }
         ByteArrayOutputStream buffer = gathered;

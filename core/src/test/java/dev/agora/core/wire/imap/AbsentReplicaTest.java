@@ -23,11 +23,15 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A session on a front end while no replica answers. */
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class AbsentReplicaTest extends OneImapNode {
     private static final String OLD = "* OK What this node shows may be old: ";
     private static final String NEW = "* OK This node is up to date again\r\n";
@@ -100,7 +104,43 @@ final class AbsentReplicaTest extends OneImapNode {
         assertThat(readUntil(socket, "EXISTS\r\n")).endsWith("* 1 EXISTS\r\n");
     }
 
+    /** Tries each read of the command as the first that fails. A client that gets no OK sends its message again. */
+    @ParameterizedTest
+    @ValueSource(strings = {"APPEND INBOX {1+}\r\nx", "COPY 1 INBOX", "APPEND INBOX {1+}\r\nx\r\nd STATUS Sent (SIZE)"})
+    void acknowledgesEachMessageThatItStored(String command) throws IOException {
+        deliver();
+        for (int reads = 0; reads < 15; reads++) {
+            replica.comeBack();
+            long before = node.inbox(account).uidNext();
+            try (Socket writer = connect()) {
+                ask(writer, "a LOGIN anna secret\r\nb SELECT INBOX", "Selected\r\n");
+                replica.leaveAfter(reads);
+
+                send(writer, "c " + command + "\r\nz LOGOUT\r\n");
+
+                String replies = new String(writer.getInputStream().readAllBytes(), StandardCharsets.US_ASCII);
+                assertThat(replies.contains("c OK"))
+                        .as("after %d reads: %s", reads, replies)
+                        .isEqualTo(node.inbox(account).uidNext() > before);
+            }
+        }
+    }
+
     @Test
+    void keepsOwingAStatusOverANoop() throws IOException {
+        ask(socket, "c UNSELECT\r\nd NOTIFY SET (PERSONAL (MessageNew MessageExpunge))", "NOTIFY completed\r\n");
+        replica.leaveAfter(0);
+        deliver();
+        readUntil(socket, OLD);
+        assertThat(ask(socket, "e NOOP", "latest changes\r\n")).doesNotContain(NEW);
+
+        replica.comeBack();
+
+        assertThat(readUntil(socket, NEW)).contains("* STATUS ");
+    }
+
+    @Test
+    @Order(1) // The log has a line for each reason only once a minute.
     void givesUpWithAReasonWhenTheReplicaStaysAway() throws IOException {
         try (LogLines log = new LogLines("dev.agora.core.wire")) {
             ask(socket, "c IDLE", "+ idling\r\n");

@@ -36,6 +36,18 @@ final class LaggingNodeTest extends OneImapNode {
                 .containsSubsequence("* OK What this node shows may be old: ", "* 0 EXISTS", "b OK [READ-WRITE]");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"UID STORE 105 +FLAGS (\\Seen)", "UID MOVE 105 INBOX", "UID EXPUNGE 105"})
+    void passesOverAnUnknownUidOnlyWhenItIsConfirmed(String change) throws IOException {
+        String session = "a LOGIN anna secret\r\nb SELECT INBOX\r\nc " + change + "\r\nd LOGOUT\r\n";
+        assertThat(talk(session)).contains("c OK");
+
+        node.log.hasMajority = false;
+        node.log.isolation = Optional.of("no leader");
+
+        assertThat(talk(session)).contains("b OK", "c NO [UNAVAILABLE]");
+    }
+
     @Test
     void showsNothingOldWhileItIsBehindTheOthers() throws IOException {
         startImpatient();

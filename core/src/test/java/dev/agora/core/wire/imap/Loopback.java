@@ -22,8 +22,11 @@ final class Loopback {
 
     /** IMAP on free ports of the loopback address. */
     static ImapConfig imap(int maxMessageBytes, Duration beforeLogin) {
-        return new ImapConfig(
-                ANY, ANY, "127.0.0.1", Duration.ofMinutes(2), Optional.empty(), "test", maxMessageBytes, beforeLogin);
+        return imap(maxMessageBytes, beforeLogin, Duration.ofMinutes(2));
+    }
+
+    static ImapConfig imap(int maxMessageBytes, Duration beforeLogin, Duration keepalive) {
+        return new ImapConfig(ANY, ANY, "127.0.0.1", keepalive, Optional.empty(), "test", maxMessageBytes, beforeLogin);
     }
 
     /** Services where nobody hears of broken protocol and the cluster is always in reach. */

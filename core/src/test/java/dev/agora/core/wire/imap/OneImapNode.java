@@ -59,9 +59,12 @@ abstract class OneImapNode {
         Authenticator anna = (name, password) -> password.equals("secret")
                 ? new LoginOutcome.Accepted(account, name, "first")
                 : new LoginOutcome.Denied();
-        server = new ImapServer(
-                Loopback.imap(1_000_000, ImapConfig.LOGIN_LIMIT), services(anna), TlsContextSource.none());
+        server = new ImapServer(settings(), services(anna), TlsContextSource.none());
         server.start();
+    }
+
+    ImapConfig settings() {
+        return Loopback.imap(1_000_000, ImapConfig.LOGIN_LIMIT);
     }
 
     /** What the server works with; a test may put its own in. */

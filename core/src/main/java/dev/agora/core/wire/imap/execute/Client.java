@@ -85,10 +85,21 @@ public final class Client {
     }
 
     /** The same when it is worth it. */
-    public void drainWhenLarge() {
+    void drainWhenLarge() {
         if (out.size() >= DRAIN_BYTES) {
             drain();
         }
+    }
+
+    /** The same before a silence that may be long. */
+    void rest() {
+        drain();
+        connection.rest();
+    }
+
+    /** Sends an idle client a line, so that no NAT closes its connection. */
+    public void keepAlive() {
+        news.keepAlive();
     }
 
     /** Says why the connection ends, and ends it. */
@@ -175,11 +186,10 @@ public final class Client {
     public void idling(boolean waits) {
         news.idling(waits);
         if (waits) {
-            drain();
+            rest();
             if (selected != null) {
                 selected.forgetContent();
             }
-            connection.rest();
         } else {
             endCommand();
         }
@@ -301,6 +311,15 @@ public final class Client {
     /** Waits until this node shows what the cluster has acknowledged. Where it may not be read from, the command is answered, and this returns false. */
     boolean catchUp(String tag) {
         return mayRead(tag, freshness());
+    }
+
+    /** The same where old mail will not do. */
+    boolean isNewest(String tag) {
+        boolean isNewest = freshness() == Freshness.NEWEST;
+        if (!isNewest) {
+            out.tagged(tag, "NO [UNAVAILABLE] this node may lack the latest changes: try again, or on another node");
+        }
+        return isNewest;
     }
 
     /** Commands that came together share one confirmation: each was sent before that was asked for, so it covers them all. */

@@ -3,11 +3,13 @@ package dev.agora.core.wire.imap.execute;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.runtime.NoRoomException;
 import dev.agora.core.wire.imap.command.ImapCommand;
+import dev.agora.core.wire.imap.command.MessageSet;
 import dev.agora.core.wire.imap.command.SearchReturn;
 import dev.agora.core.wire.imap.decode.ImapParser;
 import dev.agora.core.wire.imap.decode.ParseResult;
 import dev.agora.core.wire.imap.decode.RawCommand;
 import dev.agora.core.wire.imap.decode.Stake;
+import java.util.Optional;
 
 /**
  * Dispatches each command to the class that carries it out. The switches have no {@code default}: a new case of
@@ -71,6 +73,7 @@ public final class Commands {
         client.byeIfEnded();
         if (!client.connection.isClosing()) {
             client.during(() -> performInRoom(command));
+            client.drain(); // If the next command fails, what is still in the writer is lost.
         }
     }
 
@@ -111,7 +114,16 @@ public final class Commands {
     /** Whether this node can carry out a command in the selected mailbox; if not, the command is answered. */
     private boolean isReadyFor(ImapCommand.OfMailbox command) {
         return client.mayTouchMail(command.tag())
-                && (!(command instanceof ImapCommand.OfMessages messages) || client.news.tellBefore(messages));
+                && (!(command instanceof ImapCommand.OfMessages messages) || client.news.tellBefore(messages))
+                && (!changesOnlyUnknownUids(command) || client.isNewest(command.tag()));
+    }
+
+    /** The client may have such UIDs from another node. An OK would make it forget a change that nobody made. */
+    private boolean changesOnlyUnknownUids(ImapCommand.OfMailbox command) {
+        Optional<MessageSet> uids = command instanceof ImapCommand.Changing change && change.uid()
+                ? Optional.of(change.set())
+                : command instanceof ImapCommand.Expunge expunge ? expunge.uids() : Optional.empty();
+        return uids.map(client.selected()::namedByUid).filter(UidSet::isEmpty).isPresent();
     }
 
     private void lose(Stake stake) {

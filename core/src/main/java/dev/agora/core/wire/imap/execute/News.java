@@ -91,8 +91,22 @@ final class News {
                     .filter(group -> group.scope() instanceof EventGroup.Scope.Selected(boolean waits) && waits)
                     .isPresent();
             tellOrOwe(() -> tell(arrived(), isIdling || !isDelayed, false));
-            client.drain();
+            client.rest();
         }
+    }
+
+    /** Keeps an idle connection open. No mail reaches a node that is cut off, so its client hears of that here. */
+    void keepAlive() {
+        Optional<String> doubt = client.services.isolation().get();
+        if (doubt.isPresent() && !client.services.readsWhenIsolated()) {
+            client.bye("[UNAVAILABLE] " + doubt.get());
+            return;
+        }
+        if (!isOwed) {
+            client.tellDoubt(doubt);
+        }
+        client.out.untagged("OK Still here");
+        client.rest();
     }
 
     /**
@@ -167,17 +181,22 @@ final class News {
     }
 
     /** Tells all that changed in the selected mailbox, also what there was no word of yet: the client asked. */
-    void tellAll(boolean withUid) {
+    private void tellAll(boolean withUid) {
+        var _ = arrived();
         if (client.hasSelected()) {
-            var _ = arrived();
             client.selected().updates().tell(new Updates.Manner(true, withUid || notifications != null, true));
         }
+    }
+
+    /** The same, but later when the store does not answer: a client whose write gets no reply repeats it. */
+    void tellAllOrOwe(boolean withUid) {
+        tellOrOwe(() -> tellAll(withUid));
     }
 
     /** NOOP and CHECK: tells all that any node has acknowledged. They have no reply for a refusal, so a node that may lack some of it says that in words. */
     void poll(String tag, String command) {
         boolean isNewest = !client.hasSelected() || client.mail.catchUp() == Freshness.NEWEST;
-        tellOrOwe(() -> tellAll(false));
+        tellAllOrOwe(false);
         if (isNewest && !isOwed) {
             client.ok(tag, command);
         } else {
@@ -189,7 +208,7 @@ final class News {
     void idling(boolean waits) {
         isIdling = waits;
         if (waits && wantsMessages()) {
-            tellOrOwe(() -> tellAll(false));
+            tellAllOrOwe(false);
         }
     }
 
