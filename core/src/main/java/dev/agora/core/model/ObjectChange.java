@@ -15,6 +15,9 @@ public record ObjectChange(long id, Optional<byte[]> value) {
     /** Most octets of a value. */
     public static final int MOST_OCTETS = 64 * 1024;
 
+    /** The most objects of one kind that an account may have. */
+    public static final int MOST_OF_KIND = 10_000;
+
     /** Checks the range. */
     public ObjectChange {
         if (id < 0) {

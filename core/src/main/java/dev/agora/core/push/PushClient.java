@@ -118,11 +118,9 @@ public final class PushClient implements AutoCloseable {
     int post(String address, Subscription subscription, JsonNode message) throws IOException {
         HttpPost post = new HttpPost(subscription.url());
         byte[] clear = message.toString().getBytes(StandardCharsets.UTF_8);
-        ContentType type = ContentType.APPLICATION_JSON;
         byte[] body = clear;
         if (subscription.keys().isPresent()) {
             Subscription.Keys keys = subscription.keys().get();
-            type = ContentType.APPLICATION_OCTET_STREAM;
             body = WebPushCipher.encrypt(
                     clear,
                     Base64.getUrlDecoder().decode(keys.p256dh()),
@@ -130,7 +128,7 @@ public final class PushClient implements AutoCloseable {
                     sources.random().bytes(WebPushCipher.SECRET_BYTES));
             post.setHeader(HttpHeaders.CONTENT_ENCODING, "aes128gcm");
         }
-        post.setEntity(new ByteArrayEntity(body, type));
+        post.setEntity(new ByteArrayEntity(body, ContentType.APPLICATION_JSON)); // RFC 8620 §7.2, encrypted too.
         post.setHeader("TTL", "86400");
         post.setHeader("Urgency", "normal");
         post.setHeader(

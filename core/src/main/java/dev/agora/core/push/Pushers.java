@@ -334,7 +334,10 @@ public final class Pushers implements ChangeListener, AutoCloseable {
     }
 
     private void greet(Target target, JsonNode message, int failures) {
-        if (send(target, _ -> message) == Outcome.FAILED && failures < 6) {
+        // A replica that is behind would not find the subscription, and take it for ended.
+        boolean hasFailed =
+                mail.catchUp(CONFIRMATION) != Freshness.NEWEST || send(target, _ -> message) == Outcome.FAILED;
+        if (hasFailed && failures < 6) {
             var _ = lane.after(
                     Duration.ofSeconds(1L << (2 * failures)),
                     () -> Thread.ofVirtual().name("push-greeting").start(() -> greet(target, message, failures + 1)));

@@ -169,6 +169,7 @@ class PushersTest {
 
         PushReceiver.Post post = receiver.await(0);
         assertThat(post.headers().getFirst("Content-Encoding")).isEqualTo("aes128gcm");
+        assertThat(post.headers().getFirst("Content-Type")).startsWith("application/json");
         assertThat(new String(post.body(), StandardCharsets.ISO_8859_1)).doesNotContain("EMAIL");
     }
 

@@ -85,7 +85,7 @@ public final class AdminApi {
     }
 
     ObjectNode answer(JmapRequest request, Administrator who) {
-        return processor.process(request, who.user());
+        return processor.process(request, who.user(), false);
     }
 
     /** One command. What it reports on its way goes to nobody: who waits for the answer may ask beside how far it is. */

@@ -131,7 +131,7 @@ final class AccountEdit {
         if (!account.equals(before) || writes.get(Table.ACCOUNTS, Keys.account(id())) == null) {
             writes.put(Table.ACCOUNTS, Keys.account(id()), RowCodec.encode(account));
         }
-        return log.types().isEmpty()
+        return log.range().isEmpty() && log.types().isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Effects.Move(log.types(), account.position()));
     }

@@ -5,6 +5,7 @@ import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.Position;
 import dev.agora.core.store.command.Applied;
 import dev.agora.core.store.command.OperationResult;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -26,10 +27,11 @@ public record Effects(
                 .count();
     }
 
-    /** An account moved: objects of these types, up to this position. */
+    /** An account moved: objects of these types, up to this position. Some objects, such as push subscriptions, have no type. */
     public record Move(Set<ChangeType> types, Position position) {
         Move and(Move later) {
-            Set<ChangeType> both = java.util.EnumSet.copyOf(types);
+            Set<ChangeType> both = EnumSet.noneOf(ChangeType.class);
+            both.addAll(types);
             both.addAll(later.types);
             return new Move(both, later.position);
         }

@@ -20,7 +20,6 @@ import java.util.Optional;
 
 /** Creates, sets and removes small objects of accounts. Confined to the applying thread. */
 final class ObjectCommands {
-    private static final int MOST_OBJECTS = 10_000;
     /** Each change of the account is posted to each of them. */
     private static final int MOST_PUSH_SUBSCRIPTIONS = 100;
     /** Of all identities of an account, and of all its push subscriptions: they are read together, and no quota counts them. */
@@ -120,8 +119,8 @@ final class ObjectCommands {
     private static void count(AccountEdit edit, ObjectKind kind, int more) {
         byte[] key = Keys.object(edit.id(), kind, 0);
         long count = edit.writes().number(Table.OBJECTS, key) + more;
-        if (more > 0 && count > MOST_OBJECTS) {
-            throw new Refusal(Reason.OVER_QUOTA, "an account has at most " + MOST_OBJECTS + " of them");
+        if (more > 0 && count > ObjectChange.MOST_OF_KIND) {
+            throw new Refusal(Reason.OVER_QUOTA, "an account has at most " + ObjectChange.MOST_OF_KIND + " of them");
         }
         if (more != 0) {
             edit.writes().put(Table.OBJECTS, key, Keys.number(count));

@@ -477,7 +477,9 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
 
     private void moved(AccountId account, Set<ChangeType> types, Position position) {
         waiters.advance(account, position);
-        listener.changed(account, types, position);
+        if (!types.isEmpty()) {
+            listener.changed(account, types, position);
+        }
     }
 
     private static void closeAfter(StoreDirectory directory, RuntimeException failed) {

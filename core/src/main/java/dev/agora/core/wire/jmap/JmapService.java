@@ -239,18 +239,36 @@ public final class JmapService implements HttpService {
     }
 
     private AccountId account(User user, String[] path, boolean isChanged) throws RequestError {
-        AccountAccess found = mail.accounts(user.account()).stream()
-                .filter(access -> path.length > 3 && path[3].equals(Ids.of(access.account())))
-                .findFirst()
-                .orElseThrow(() -> RequestError.http(404, "you have no such account"));
+        Optional<AccountAccess> known = access(user, path);
+        if (known.filter(access -> !isChanged || !access.isReadOnly()).isEmpty()) {
+            requireNewest();
+            known = access(user, path); // It may have been shared by way of another node.
+        }
+        AccountAccess found = known.orElseThrow(() -> RequestError.http(404, "you have no such account"));
         if (isChanged && found.isReadOnly()) {
             throw RequestError.http(403, "you may not change account " + path[3]);
         }
         return found.account();
     }
 
+    private Optional<AccountAccess> access(User user, String[] path) {
+        return mail.accounts(user.account()).stream()
+                .filter(access -> path.length > 3 && path[3].equals(Ids.of(access.account())))
+                .findFirst();
+    }
+
+    /** Clients take 403 and 404 for final. */
+    private void requireNewest() throws RequestError {
+        if (mail.catchUp(settings.readTimeout()) != Freshness.NEWEST) {
+            throw RequestError.http(503, "this node may lack what the others have: try again, or on another node");
+        }
+    }
+
     /** Counts for the user, not for the account of the blob: a guest must not use up the owner's downloads. */
     private void download(HttpExchange exchange, User user, String[] path) throws RequestError {
+        if (!settings.servesOldReads() && mail.isolation().isPresent()) {
+            requireNewest();
+        }
         AccountId account = account(user, path, false);
         if (!downloads.begin(user.account())) {
             throw RequestError.http(429, "a user has at most " + JmapLimits.MOST_DOWNLOADS + " downloads at once");
@@ -267,7 +285,8 @@ public final class JmapService implements HttpService {
         Optional<Slice> blob;
         try {
             blob = blobs.open(account, id);
-            if (blob.isEmpty() && mail.catchUp(settings.readTimeout()) == Freshness.NEWEST) {
+            if (blob.isEmpty()) {
+                requireNewest();
                 blob = blobs.open(account, id); // It may have come by way of another node.
             }
         } catch (MethodError unavailable) {

@@ -74,7 +74,13 @@ record KeyedRequests(MailObjects mail, Sources sources) {
                     mine);
         }
         if (found.isEmpty()) {
-            return problem(503, "the cluster did not take the request, and this attempt did nothing: try again");
+            return claims(account).size() < ObjectChange.MOST_OF_KIND
+                    ? problem(503, "the cluster did not take the request, and this attempt did nothing: try again")
+                    : problem(
+                            429,
+                            "an account has at most " + ObjectChange.MOST_OF_KIND + " Idempotency-Keys in "
+                                    + KEPT.toMinutes()
+                                    + " minutes, so nothing was done: send the request later under a new key, or without one");
         }
         JsonNode first = read(found.get());
         if (first.path(NONCE).equals(mine.path(NONCE))) {
@@ -94,13 +100,16 @@ record KeyedRequests(MailObjects mail, Sources sources) {
     /** Writes the object {@code id}, a new one for 0, unless somebody did so under this name; returns it as it is then, empty when that is not known. */
     private Optional<SmallObject> claim(AccountId account, String name, long id, ObjectNode mine) {
         WriteResult<List<Outcome>> written = write(account, name, id, mine);
-        if (written instanceof WriteResult.Unknown) {
+        Optional<SmallObject> found = object(account, written);
+        boolean isStored = written instanceof WriteResult.Done<List<Outcome>>(List<Outcome> outcomes, var _)
+                && outcomes.getLast().refusal().isEmpty();
+        if (written instanceof WriteResult.Unknown || (isStored && found.isEmpty())) {
             Thread.ofVirtual().name("keyed-request").start(() -> withdraw(account, name, id, mine));
         }
-        return object(account, written);
+        return found;
     }
 
-    /** Marks a claim that may still commit although its request was refused, as soon as the cluster takes changes: a repeat may take its place then. */
+    /** Marks a claim that may be in the log although its request was refused, as soon as the cluster takes changes: a repeat may take its place then. */
     private void withdraw(AccountId account, String name, long id, ObjectNode mine) {
         ObjectNode withdrawn = mine.deepCopy().put(WITHDRAWN, true);
         long end = sources.ticker().nanos() + REPEATED.toNanos();
@@ -133,20 +142,26 @@ record KeyedRequests(MailObjects mail, Sources sources) {
                                 account,
                                 view -> view.object(
                                         ObjectKind.KEYED_REQUEST,
-                                        outcomes.getFirst().id()))
+                                        outcomes.getLast().id()))
                         .flatMap(Function.identity())
                 : Optional.empty();
     }
 
-    /** Writes an object once under a name, and removes those that are too old. */
+    /** Removes the objects that are too old, which makes room, and writes one once under a name. */
     private WriteResult<List<Outcome>> write(AccountId account, String name, long id, ObjectNode value) {
         List<ObjectChange> changes = new ArrayList<>();
-        changes.add(new ObjectChange(id, Optional.of(Json.write(value))));
         long now = sources.clock().instant().getEpochSecond();
-        mail.read(account, view -> view.objects(ObjectKind.KEYED_REQUEST)).orElse(List.of()).stream()
-                .filter(object -> read(object).path(UNTIL).asLong() < now)
+        claims(account).stream()
+                .takeWhile(object -> read(object).path(UNTIL).asLong() < now)
                 .forEach(old -> changes.add(new ObjectChange(old.id(), Optional.empty())));
+        changes.add(new ObjectChange(id, Optional.of(Json.write(value))));
         return mail.setObjectsOnce(operation(name), account, ObjectKind.KEYED_REQUEST, changes);
+    }
+
+    /** The oldest first. */
+    private List<SmallObject> claims(AccountId account) {
+        return mail.read(account, view -> view.objects(ObjectKind.KEYED_REQUEST))
+                .orElse(List.of());
     }
 
     private void keep(AccountId account, long id, ObjectNode mine, Answer answer) {

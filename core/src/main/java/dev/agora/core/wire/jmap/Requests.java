@@ -25,7 +25,7 @@ record Requests(
         UnderWay underWay,
         KeyedRequests keyed,
         Supplier<Instant> cutOffSince) {
-    /** The answer; empty when this node did not catch up with the cluster in time. */
+    /** The answer; empty when this node did not catch up with the cluster in time, and did nothing. */
     Optional<Answer> answer(Errand errand) {
         if (!underWay.begin(errand.user().account())) {
             return Optional.of(Answer.of(RequestError.limit(
@@ -34,22 +34,29 @@ record Requests(
         try {
             JmapConfig settings = session.settings();
             return switch (mail.catchUp(settings.readTimeout())) {
-                case NEWEST -> Optional.of(answerHere(errand));
+                case NEWEST -> Optional.of(answerHere(errand, true));
                 case BEHIND -> Optional.empty();
                 case UNCONFIRMED ->
-                    settings.servesOldReads() ? Optional.of(markedAsOld(answerHere(errand))) : Optional.empty();
+                    settings.servesOldReads() && !isHopeless(errand)
+                            ? Optional.of(markedAsOld(answerHere(errand, false)))
+                            : Optional.empty();
             };
         } finally {
             underWay.end(errand.user().account());
         }
     }
 
-    private Answer answerHere(Errand errand) {
+    /** A node that is cut off would judge a write by its old mail, and call a new message not found. */
+    private boolean isHopeless(Errand errand) {
+        return mail.isolation().isPresent() && processor.writes(errand.request());
+    }
+
+    private Answer answerHere(Errand errand, boolean isConfirmed) {
         if (!authenticator.isCurrent(errand.user().account(), errand.user().credential())) {
             return Answer.of(Login.ended());
         }
         boolean isOnce = errand.key().isPresent() && processor.writes(errand.request());
-        return isOnce ? keyed.answer(errand, this::carryOut) : carryOut(errand);
+        return isOnce ? keyed.answer(errand, once -> carryOut(once, isConfirmed)) : carryOut(errand, isConfirmed);
     }
 
     private Answer markedAsOld(Answer answer) {
@@ -62,9 +69,11 @@ record Requests(
         return answer;
     }
 
-    private Answer carryOut(Errand errand) {
-        ObjectNode response = processor.process(errand.request(), errand.user());
-        return new Answer(200, response.put("sessionState", session.state(errand.user())));
+    private Answer carryOut(Errand errand, boolean isConfirmed) {
+        // This read comes first. If it failed after the calls, the client would be told to repeat them.
+        String sessionState = session.state(errand.user());
+        ObjectNode response = processor.process(errand.request(), errand.user(), isConfirmed);
+        return new Answer(200, response.put("sessionState", sessionState));
     }
 
     /** Why there was no answer. */

@@ -260,7 +260,7 @@ final class AnswerRoomTest {
                         + calls + "]}";
         JsonNode json = Json.read(request.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
         return processor
-                .process(JmapRequest.of(json), new User(ANNA, "anna@example.org", "first"))
+                .process(JmapRequest.of(json), new User(ANNA, "anna@example.org", "first"), true)
                 .get("methodResponses");
     }
 }

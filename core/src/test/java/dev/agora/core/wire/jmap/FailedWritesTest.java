@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agora.core.runtime.Room;
+import dev.agora.core.store.remote.StoreUnreachableException;
 import dev.agora.core.wire.jmap.call.CallContext;
 import dev.agora.core.wire.jmap.call.Capability;
 import dev.agora.core.wire.jmap.call.JmapMethod;
@@ -38,22 +39,36 @@ final class FailedWritesTest {
     }
 
     @Test
+    void keepsTheAnswerOfACallWhoseImplicitCallCannotRead() {
+        JmapMethod implicit = write("implicit", _ -> {
+            throw new StoreUnreachableException("no replica answers");
+        });
+
+        assertThat(assertUnknownEnd(context -> context.also(implicit, Json.object()))
+                        .at("/methodResponses/0/0")
+                        .asText())
+                .isEqualTo("outer");
+    }
+
+    @Test
     void promisesNothingOfAWriteThatBrokeOff() {
         assertUnknownEnd(_ -> {
             throw new UncheckedIOException(new IOException("Input/output error"));
         });
     }
 
-    private void assertUnknownEnd(Consumer<CallContext> work) {
+    private JsonNode assertUnknownEnd(Consumer<CallContext> work) {
         JmapMethod outer = write("outer", work);
         JmapRequest.Call call = new JmapRequest.Call("outer", Json.object(), "0");
         try (JmapNode node = new JmapNode(folder)) {
             JsonNode response = new JmapProcessor(node.node.objects, List.of(outer), Room.USERS, (_, _) -> true)
                     .process(
                             new JmapRequest(Set.of(Capability.CORE), List.of(call, call), Optional.empty()),
-                            new User(node.account, "anna@example.org", "first"));
+                            new User(node.account, "anna@example.org", "first"),
+                            true);
 
             assertThat(response.findValuesAsText("type")).containsExactly("serverPartialFail", "serverUnavailable");
+            return response;
         }
     }
 

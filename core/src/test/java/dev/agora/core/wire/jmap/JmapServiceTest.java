@@ -33,6 +33,15 @@ final class JmapServiceTest extends OnJmapNode {
         return node.send(node.request(path), BodyHandlers.ofString());
     }
 
+    /** RFC 9404 §4.3. */
+    @Test
+    void looksUpNoBlobAmongTypesOfAnUnusedCapability() throws IOException {
+        String request = "{'using':['urn:ietf:params:jmap:core','urn:ietf:params:jmap:blob'],'methodCalls':"
+                + "[['Blob/lookup',{'accountId':'a1','typeNames':['Email'],'ids':[]},'0']]}";
+
+        assertThat(node.post(request.replace('\'', '"')).body()).asString().contains("unknownDataType");
+    }
+
     @Test
     void refusesARequestOfMoreValuesThanItsOctetsTell() throws IOException {
         String values = "{},".repeat(300_000);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agora.core.mail.SingleNodeMail;
+import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
 import dev.agora.core.runtime.Allowance;
 import dev.agora.core.runtime.RandomSource;
@@ -24,6 +25,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -87,6 +89,22 @@ final class KeyedRequestsTest extends OnJmapNode {
                         node.account,
                         view -> view.objects(ObjectKind.KEYED_REQUEST).size())
                 .orElseThrow();
+    }
+
+    @Test
+    void namesTheLimitOfKeysUntilOldOnesExpire() throws IOException, RequestError {
+        byte[] claim = Json.write(Json.object().put("until", now.get().getEpochSecond()));
+        for (int made = 0; made < ObjectChange.MOST_OF_KIND; made += 1_000) {
+            node.node.write(new Command.SetObjects(
+                    node.account,
+                    ObjectKind.KEYED_REQUEST,
+                    Collections.nCopies(1_000, new ObjectChange(0, Optional.of(claim)))));
+        }
+        assertThat(answer("one", _ -> done("early")).status()).isEqualTo(429);
+
+        now.set(now.get().plusSeconds(1));
+
+        assertThat(answer("two", _ -> done("later")).status()).isEqualTo(200);
     }
 
     @Test

@@ -3,8 +3,10 @@ package dev.agora.core.wire.jmap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
+import dev.agora.core.model.Position;
 import dev.agora.core.push.PushReceiver;
 import dev.agora.core.push.Subscription;
 import java.io.IOException;
@@ -14,6 +16,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -63,6 +66,30 @@ final class PushSubscriptionTest {
         assertThat(change.path("@type").asText()).isEqualTo("StateChange");
         assertThat(change.path("changed").path("a1").path("Mailbox").asText())
                 .isEqualTo(state.path("newState").asText());
+    }
+
+    /** RFC 8620 §5.3. */
+    @Test
+    void takesTheWholeObjectAsAPatch() throws IOException {
+        node.call("PushSubscription/set", "{'create':{'p':{'deviceClientId':'phone','url':'" + receiver.url() + "'}}}");
+        ObjectNode whole = (ObjectNode) node.call("PushSubscription/get", "{}").at("/list/0");
+        whole.putArray("types").add("Email");
+
+        node.call("PushSubscription/set", "{'update':{" + whole.path("id") + ":" + whole + "}}");
+
+        assertThat(node.call("PushSubscription/get", "{}").at("/list/0")).isEqualTo(whole);
+    }
+
+    /** A subscription moves the account, although no client is told of it. */
+    @Test
+    void wakesWhoeverWaitsForThePositionOfASubscription() throws IOException {
+        AtomicBoolean isWoken = new AtomicBoolean();
+        Position next = new Position(node.node.mail.position(node.account).value() + 1);
+        node.node.store.whenApplied(node.account, next, () -> isWoken.set(true));
+
+        node.call("PushSubscription/set", "{'create':{'p':{'deviceClientId':'phone','url':'" + receiver.url() + "'}}}");
+
+        assertThat(isWoken).isTrue();
     }
 
     @Test

@@ -8,6 +8,7 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Ids;
 import dev.agora.core.wire.jmap.call.Arguments;
 import dev.agora.core.wire.jmap.call.CallContext;
+import dev.agora.core.wire.jmap.call.Capability;
 import dev.agora.core.wire.jmap.call.GetMethod;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.MethodError;
@@ -32,6 +33,9 @@ final class BlobLookup {
                 arguments.texts("typeNames").orElseThrow(() -> MethodError.invalid("typeNames is missing"));
         if (!TYPES.containsAll(types)) {
             throw new MethodError("unknownDataType", "blobs are looked up among " + TYPES + ", not " + types);
+        }
+        if (!types.isEmpty() && !context.uses(Capability.MAIL)) {
+            throw new MethodError("unknownDataType", types + " need the capability of mail in 'using'");
         }
         Set<String> ids =
                 GetMethod.ids(arguments, "ids", context).orElseThrow(() -> MethodError.invalid("ids is missing"));

@@ -9,6 +9,7 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Ids;
 import dev.agora.core.runtime.Allowance;
 import dev.agora.core.runtime.Turns;
+import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.runtime.Workspace;
 import java.util.HashMap;
 import java.util.Map;
@@ -26,6 +27,7 @@ public final class CallContext {
     private final MailObjects mail;
     private final User user;
     private final BiPredicate<AccountId, String> isCurrent;
+    private final boolean isConfirmed;
     private final Allowance room;
     private final Workspace workspace;
     private final Set<Capability> using;
@@ -43,7 +45,9 @@ public final class CallContext {
             User user,
             Set<Capability> using,
             Allowance room,
-            BiPredicate<AccountId, String> isCurrent) {
+            BiPredicate<AccountId, String> isCurrent,
+            boolean isConfirmed) {
+        this.isConfirmed = isConfirmed;
         this.isCurrent = isCurrent;
         this.mail = mail;
         this.using = using;
@@ -75,6 +79,14 @@ public final class CallContext {
     public void requireCredential() {
         if (!isCurrent(user.credential())) {
             throw new MethodError("forbidden", "the password of this request was revoked, or its account disabled");
+        }
+    }
+
+    /** For what must not rest on old mail. @throws MethodError when the other nodes did not confirm that this one shows the newest */
+    public void requireConfirmed() {
+        if (!isConfirmed) {
+            throw new MethodError(
+                    "serverUnavailable", "the other nodes do not answer this one: try again, or on another node");
         }
     }
 
@@ -183,6 +195,8 @@ public final class CallContext {
             respond(other.name(), other.answer().call(new Arguments(arguments), this));
         } catch (MethodError error) {
             fail(error);
+        } catch (UnavailableException away) {
+            fail(new MethodError("serverPartialFail", "this node cannot reach the mail at the moment"));
         }
     }
 

@@ -32,8 +32,8 @@ public record ChangesMethod(ChangeType type, Ids ids) implements JmapMethod.Answ
         int most = (int) Math.min(MOST, arguments.number("maxChanges", 1).orElse(MOST));
         return context.read(account, view -> {
             String[] states = since.split(ORIGIN_MARK, 2);
-            Position reached = State.since(states[0], view, type);
-            Position origin = states.length == 1 ? reached : State.since(states[1], view, type);
+            Position reached = State.since(states[0], view, type, context);
+            Position origin = states.length == 1 ? reached : State.since(states[1], view, type, context);
             ObjectChanges changes = view.changes(type, origin, reached, most);
             ObjectNode response = Json.object()
                     .put("accountId", Ids.of(account))
@@ -79,7 +79,7 @@ public record ChangesMethod(ChangeType type, Ids ids) implements JmapMethod.Answ
         }
 
         /** The position of a state that a client names. @throws MethodError when this account never had it, or its changes since then are forgotten */
-        public static Position since(String state, AccountView view, ChangeType type) {
+        public static Position since(String state, AccountView view, ChangeType type, CallContext context) {
             if (state.matches("[0-9]{1,18}")) {
                 Position position = new Position(Long.parseLong(state));
                 if (view.earliest(type).isAfter(position)) {
@@ -91,7 +91,9 @@ public record ChangesMethod(ChangeType type, Ids ids) implements JmapMethod.Answ
                 // meant other objects.
                 boolean isOwn =
                         position.equals(Position.NONE) || !view.created().isAfter(position);
-                if (isOwn && !position.isAfter(view.position())) {
+                if (position.isAfter(view.position())) {
+                    context.requireConfirmed(); // Else the client drops its cache for this node's older mail.
+                } else if (isOwn) {
                     return position;
                 }
             }

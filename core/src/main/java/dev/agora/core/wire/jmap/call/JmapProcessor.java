@@ -44,11 +44,15 @@ public final class JmapProcessor {
         return method != null && method.writes();
     }
 
-    /** Carries out a request; the response lacks {@code sessionState}, which the caller adds. */
-    public ObjectNode process(JmapRequest request, User user) {
+    /**
+     * Carries out a request; the response lacks {@code sessionState}, which the caller adds.
+     *
+     * @param isConfirmed whether the other nodes have just confirmed that this one shows the newest mail
+     */
+    public ObjectNode process(JmapRequest request, User user, boolean isConfirmed) {
         Allowance held = room.of(user.account());
         try {
-            return process(request, new CallContext(mail, user, request.using(), held, isCurrent));
+            return process(request, new CallContext(mail, user, request.using(), held, isCurrent, isConfirmed));
         } finally {
             held.giveBack();
         }

@@ -89,7 +89,7 @@ record EmailQueryChanges(EmailQuery query) {
 
     private static QueryDifference difference(
             AccountView view, String since, boolean looksAtThreads, boolean isFixed, CallContext context) {
-        Position state = ChangesMethod.State.since(since, view, ChangeType.EMAIL);
+        Position state = ChangesMethod.State.since(since, view, ChangeType.EMAIL, context);
         ObjectChanges changes = changes(view, ChangeType.EMAIL, state, context);
         Set<Long> created = new HashSet<>(changes.created());
         Set<Long> updated = new TreeSet<>(isFixed ? List.of() : changes.updated());

@@ -23,8 +23,8 @@ final class MailboxQueryChanges {
         MailboxSelection selection = new MailboxSelection(arguments);
         String since = arguments.requiredText("sinceQueryState");
         return context.read(account, view -> {
-            ObjectChanges changes =
-                    view.changes(ChangeType.MAILBOX, ChangesMethod.State.since(since, view, ChangeType.MAILBOX));
+            ObjectChanges changes = view.changes(
+                    ChangeType.MAILBOX, ChangesMethod.State.since(since, view, ChangeType.MAILBOX, context));
             List<MailboxObject> all = view.mailboxes();
             Set<MailboxId> updated =
                     changes.updated().stream().map(MailboxId::new).collect(Collectors.toSet());

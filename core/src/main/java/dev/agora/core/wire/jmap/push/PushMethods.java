@@ -25,6 +25,7 @@ import dev.agora.core.wire.jmap.call.GetMethod;
 import dev.agora.core.wire.jmap.call.JmapMethod;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.MethodError;
+import dev.agora.core.wire.jmap.call.Patch;
 import dev.agora.core.wire.jmap.call.QuotaState;
 import dev.agora.core.wire.jmap.call.Results;
 import dev.agora.core.wire.jmap.call.SetCall;
@@ -151,7 +152,7 @@ public final class PushMethods {
         });
         call.updateEach((id, patch) -> {
             Subscription before = call.context().read(call.account(), view -> find(view, id));
-            Subscription after = updated(before, patch);
+            Subscription after = updated(before, Patch.changes(json(before).put("id", id), patch));
             SmallObjects.put(call, ObjectKind.PUSH_SUBSCRIPTION, number(id), Optional.of(after.encode()));
             boolean isAsAsked =
                     !patch.has(EXPIRES) || Json.date(patch.get(EXPIRES)).equals(Optional.of(after.expires()));

@@ -52,26 +52,27 @@ final class Identities {
 
     /** All identities, that of the account's own address first. */
     static List<ObjectNode> all(AccountView view) {
-        ObjectNode first = Json.object()
-                .put("id", Ids.IDENTITY.of(ObjectChange.ONLY))
-                .put("name", "")
-                .put(EMAIL, view.address())
-                .putNull("replyTo")
-                .putNull("bcc")
-                .put("textSignature", "")
-                .put("htmlSignature", "")
-                .put(MAY_DELETE, false);
+        ObjectNode first = defaults(ObjectChange.ONLY, view.address());
         List<ObjectNode> stored = view.objects(ObjectKind.IDENTITY).stream()
-                .map(object -> first.deepCopy()
-                        .<ObjectNode>setAll(SmallObjects.json(object))
-                        .put("id", Ids.IDENTITY.of(object.id()))
-                        .put(MAY_DELETE, object.id() != ObjectChange.ONLY))
+                .map(object -> defaults(object.id(), view.address()).<ObjectNode>setAll(SmallObjects.json(object)))
                 .toList();
         boolean isFirstStored =
                 stored.stream().anyMatch(identity -> id(identity).equals(id(first)));
         return isFirstStored
                 ? stored
                 : Stream.concat(Stream.of(first), stored.stream()).toList();
+    }
+
+    private static ObjectNode defaults(long id, String email) {
+        return Json.object()
+                .put("id", Ids.IDENTITY.of(id))
+                .put("name", "")
+                .put(EMAIL, email)
+                .putNull("replyTo")
+                .putNull("bcc")
+                .put("textSignature", "")
+                .put("htmlSignature", "")
+                .put(MAY_DELETE, id != ObjectChange.ONLY);
     }
 
     static void set(SetCall call) {
@@ -85,7 +86,7 @@ final class Identities {
                 throw new MethodError("forbiddenFrom", "'" + email + "' is no address of yours");
             }
             long id = SmallObjects.put(call, ObjectKind.IDENTITY, 0, Optional.of(Json.write(object)));
-            ObjectNode made = call.context().read(call.account(), view -> find(view, Ids.IDENTITY.of(id)));
+            ObjectNode made = defaults(id, email); // Not read back: this replica may show it only later.
             object.fieldNames().forEachRemaining(made::remove);
             return made;
         });

@@ -55,7 +55,8 @@ final class SubmissionQuery {
         String since = arguments.requiredText("sinceQueryState");
         return context.read(account, view -> {
             ObjectChanges changes = view.changes(
-                    ChangeType.EMAIL_SUBMISSION, ChangesMethod.State.since(since, view, ChangeType.EMAIL_SUBMISSION));
+                    ChangeType.EMAIL_SUBMISSION,
+                    ChangesMethod.State.since(since, view, ChangeType.EMAIL_SUBMISSION, context));
             return new QueryDifference(
                             changes.destroyed().stream().map(Ids.SUBMISSION::of).toList(),
                             changes.created().stream().map(Ids.SUBMISSION::of).collect(Collectors.toSet()),
