@@ -14,6 +14,7 @@ import dev.agora.core.mime.HeaderBlock;
 import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.mime.Slice;
 import dev.agora.core.model.AccountId;
+import dev.agora.core.model.Freshness;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
 import dev.agora.core.runtime.Sources;
@@ -37,6 +38,7 @@ import org.slf4j.LoggerFactory;
 public final class AnsweringDelivery implements DeliveryService {
     private static final Logger log = LoggerFactory.getLogger(AnsweringDelivery.class);
     private static final Duration BETWEEN = ObjectKind.LIFE;
+    private static final Duration CONFIRMATION = Duration.ofSeconds(30);
     private static final int MOST_REMEMBERED = 1000;
     private static final int MOST_HEADER = 64 * 1024;
     private static final int MOST_AT_ONCE = 32;
@@ -117,7 +119,12 @@ public final class AnsweringDelivery implements DeliveryService {
 
     private void answer(List<AccountId> accounts, String sender, HeaderBlock header) {
         try {
-            accounts.forEach(account -> answer(account, sender, header));
+            // Old rows may hold a vacation that has ended, and lack senders whom other nodes have answered.
+            if (mail.catchUp(CONFIRMATION) == Freshness.NEWEST) {
+                accounts.forEach(account -> answer(account, sender, header));
+            } else {
+                log.debug("this node is behind, so answers for {} wait for the sender's next mail", accounts);
+            }
         } finally {
             free.release();
         }
@@ -129,7 +136,10 @@ public final class AnsweringDelivery implements DeliveryService {
             Vacation vacation = vacation(account);
             String name = AccountView.plain(sender) + " " + vacation.handle();
             String from = VacationRules.addressed(own, header).orElse("");
-            if (!from.isEmpty() && VacationRules.answers(sender, own, header) && remember(account, name)) {
+            if (vacation.isOn(sources.clock().instant())
+                    && !from.isEmpty()
+                    && VacationRules.answers(sender, own, header)
+                    && remember(account, name)) {
                 String domain = from.substring(from.lastIndexOf('@') + 1);
                 String id = HexFormat.of().formatHex(sources.random().bytes(16)) + "@" + domain;
                 Slice message = VacationAnswer.write(

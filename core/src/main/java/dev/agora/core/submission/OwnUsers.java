@@ -6,11 +6,7 @@ import dev.agora.core.mail.DeliveryService.Recipient;
 import dev.agora.core.mail.DeliveryService.Resolution;
 import dev.agora.core.mail.Spool;
 import dev.agora.core.mail.WriteResult;
-import dev.agora.core.mime.Slice;
 import dev.agora.core.model.Reason;
-import java.io.IOException;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,8 +14,6 @@ import java.util.Map;
 
 /** Delivers outgoing mail to this cluster's own users. Without a smarthost, nobody else can be reached. */
 public final class OwnUsers implements Outgoing {
-    private static final int PIECE = 64 * 1024;
-
     private final DeliveryService delivery;
 
     /** Delivers by the way that mail from outside takes. */
@@ -47,20 +41,8 @@ public final class OwnUsers implements Outgoing {
         }
         try (Spool spool = delivery.spool()) {
             spool.submitted();
-            write(letter, spool);
+            letter.message().forEach(spool::write);
             return answer(letter, delivery.deliver(letter.sender(), recipients, spool));
-        }
-    }
-
-    private static void write(Letter letter, Spool spool) {
-        try (OutputStream out = spool.output()) {
-            for (Slice part : letter.message()) {
-                for (int from = 0; from < part.size(); from += PIECE) {
-                    out.write(part.toByteArray(from, Math.min(PIECE, part.size() - from)));
-                }
-            }
-        } catch (IOException impossible) {
-            throw new UncheckedIOException("a spool does not fail", impossible);
         }
     }
 

@@ -31,6 +31,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -144,6 +145,27 @@ class AnsweringDeliveryTest {
         }
 
         awaitAnswers(1);
+    }
+
+    @Test
+    void sendsNothingForAVacationThatEndedMeanwhile() {
+        var _ = node.write(new Command.CreateAccount("eve@example.org", "hash"));
+        List<Recipient> both = Stream.of("anna@example.org", "eve@example.org")
+                .map(address -> ((Resolution.Found) delivery.resolve(address)).recipient())
+                .toList();
+        both.forEach(recipient -> away(recipient.account(), always("away")));
+        var ending = List.of(new ObjectChange(ObjectChange.ONLY, Optional.of(Vacation.OFF.encode())));
+        node.log.before(
+                Command.Deliver.class,
+                () -> node.writeMany(1, _ -> new Command.SetObjects(anna, ObjectKind.VACATION_RESPONSE, ending)));
+
+        try (Spool spool =
+                node.spool("To: anna@example.org, eve@example.org\r\n\r\n".getBytes(StandardCharsets.UTF_8))) {
+            var _ = delivery.deliver("bob@example.com", both, spool);
+        }
+
+        await().atMost(LONG).until(() -> !sent.isEmpty());
+        assertThat(sent.getFirst().message().getFirst().toString()).contains("From: <eve@example.org>");
     }
 
     @Test

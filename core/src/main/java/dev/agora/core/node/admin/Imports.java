@@ -173,6 +173,7 @@ final class Imports implements AutoCloseable {
 
     /** Ends a restore. Until then it can be run again, and mail for unknown addresses is deferred. */
     void restored() throws IOException {
+        resyncOthers.run(); // The certificates came after the import, and no event tells front ends of them.
         note("");
     }
 

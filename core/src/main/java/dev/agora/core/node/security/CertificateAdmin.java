@@ -58,6 +58,7 @@ record CertificateAdmin(
                     "a certificate's private key is stored sealed with the cluster key, and this node has none:"
                             + " set cluster.key on all nodes, or give each node files by tls.cert-path and tls.key-path");
         }
+        catchUp();
         try {
             KeyedChain chain =
                     KeyedChain.of(AdminHandler.required(arguments, "chain"), AdminHandler.required(arguments, "key"));
@@ -76,6 +77,7 @@ record CertificateAdmin(
 
     private JsonNode remove(JsonNode arguments) throws AdminException {
         String named = AdminHandler.required(arguments, "certificate").toLowerCase(Locale.ROOT);
+        catchUp();
         List<StoredCertificate> found =
                 stored.all().stream().filter(row -> isNamed(row, named)).toList();
         if (found.size() != 1) {
@@ -92,6 +94,14 @@ record CertificateAdmin(
                 .chain()
                 .map(chain -> row(chain, "stored"))
                 .orElseGet(() -> JSON.objectNode().put("source", "stored"));
+    }
+
+    /** Certificates of the same names share a row, so a replica that is behind would remove a successor. */
+    private void catchUp() throws AdminException {
+        if (!stored.catchUp()) {
+            throw new AdminException(
+                    "this node cannot confirm which certificates the cluster has; 'agora cluster status' says why");
+        }
     }
 
     private static boolean isNamed(StoredCertificate row, String named) {
