@@ -183,7 +183,7 @@ final class OperationBatcher {
         int effort = 0;
         for (Waiting next = queue.peek(); next != null; next = queue.peek()) {
             boolean fits = batch.isEmpty() || bytes + next.bytes <= MAX_BATCH_BYTES;
-            if (!fits || batch.size() == Position.OPERATIONS_PER_ENTRY || (next.isBarrier() && !passed.isEmpty())) {
+            if (!fits || batch.size() == Position.OPERATIONS_PER_ENTRY || (next.isBarrier() && !batch.isEmpty())) {
                 break;
             }
             if (effort + next.effort > Effort.MOST) {
@@ -210,7 +210,10 @@ final class OperationBatcher {
             return operation.hasDeliver();
         }
 
-        /** Whether it passes no other one: {@link OperationWriter#settle} counts on that. */
+        /**
+         * Whether it begins a batch. So it passes no other one, which {@link OperationWriter#settle} counts on. And a replica that stops at an unknown format has
+         * noted that format already: after its upgrade it would apply earlier operations of the entry under it.
+         */
         boolean isBarrier() {
             return operation.hasFormatVersion();
         }

@@ -154,6 +154,12 @@ class OperationBatcherTest {
     @Test
     void keepsTheBarrierBehindAllBulkChanges() throws Exception {
         assertThat(batchesOf(COPY, STEP, new Command.FormatVersion(LogFormats.FIRST)))
+                .containsExactly(1, 1, 1);
+    }
+
+    @Test
+    void putsNothingBeforeASwitchOfTheFormatInItsEntry() throws Exception {
+        assertThat(batchesOf(SMALL, new Command.FormatVersion(LogFormats.CURRENT.highest()), SMALL))
                 .containsExactly(1, 2);
     }
 
