@@ -131,7 +131,7 @@ final class BlobUpload {
                 }
                 @Nullable WriteState state = await(voter, call);
                 if (state == null) {
-                    if (ticker.nanos() - heard > settings.silence().toNanos()) {
+                    if (isHopeless(call, isLate, heard)) {
                         return false;
                     }
                     LockSupport.parkNanos(PAUSE.toNanos());
@@ -170,6 +170,12 @@ final class BlobUpload {
                 late.release();
             }
         }
+    }
+
+    /** A late voter that is dead or full fetches the blob afterwards, and leaves its place to a slow one. */
+    private boolean isHopeless(Call call, boolean isLate, long heardNanos) {
+        return (isLate && call.answer.isCompletedExceptionally())
+                || ticker.nanos() - heardNanos > settings.silence().toNanos();
     }
 
     private static boolean checksTooLong(NodeId voter, long nanos) {

@@ -1,5 +1,6 @@
 package dev.agora.core.store.write;
 
+import dev.agora.core.model.AccountId;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.OperationId;
 import dev.agora.core.raft.log.LogStatus;
@@ -13,6 +14,7 @@ import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.OperationResult;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -32,6 +34,8 @@ public final class JobKeeper implements AutoCloseable {
     private final OperationWriter writer;
     private final Lane lane = new Lane("jobs");
     private final AtomicBoolean isAtWork = new AtomicBoolean();
+    /** Set by the lane for whoever is at work. */
+    private final AtomicBoolean isLookDue = new AtomicBoolean();
     /** What was applied when there was no job: until more is, there is none. */
     private volatile long noneAt = -1;
     /** How far jobs were at the last look; confined to whoever is at work. */
@@ -46,6 +50,7 @@ public final class JobKeeper implements AutoCloseable {
     }
 
     private void look() {
+        isLookDue.set(true);
         if (store.appliedIndex() != noneAt
                 && replicated.status().role() == LogStatus.Role.LEADER
                 && isAtWork.compareAndSet(false, true)) {
@@ -61,33 +66,36 @@ public final class JobKeeper implements AutoCloseable {
         }
     }
 
-    /** Does those that have not moved since the last look. */
+    /** Does a step of each job in turn, so that a short one does not wait until a large account is removed. */
     private void work() {
+        Map<OperationId, AccountId> adopted = new LinkedHashMap<>();
+        do {
+            if (isLookDue.getAndSet(false)) {
+                adoptIdle(adopted);
+            }
+            adopted.entrySet().removeIf(job -> !goesOn(new Command.Continue(job.getValue(), job.getKey())));
+        } while (!adopted.isEmpty());
+    }
+
+    /** Adds the jobs that have not moved since the last look. */
+    private void adoptIdle(Map<OperationId, AccountId> adopted) {
         long applied = store.appliedIndex();
         List<MailReads.OpenJob> jobs = store.read(MailReads::jobs);
         noneAt = jobs.isEmpty() ? applied : -1;
         Map<OperationId, Integer> now = new HashMap<>();
         for (MailReads.OpenJob job : jobs) {
-            boolean isIdle = seen.getOrDefault(job.id(), job.mark() + 1) == job.mark();
-            if (!isIdle || !isFinished(job)) {
-                now.put(job.id(), job.mark());
+            if (seen.getOrDefault(job.id(), job.mark() + 1) == job.mark()) {
+                adopted.put(job.id(), job.account());
             }
+            now.put(job.id(), job.mark());
         }
         seen = now;
     }
 
-    /** Does steps until the job is at its end; false when the cluster takes none now. */
-    private boolean isFinished(MailReads.OpenJob job) {
-        while (!Thread.currentThread().isInterrupted()) {
-            CommitOutcome<Applied> step = writer.write(new Command.Continue(job.account(), job.id()));
-            if (!(step instanceof CommitOutcome.Committed<Applied>(Applied applied))) {
-                return false;
-            }
-            if (!(applied.result() instanceof OperationResult.Running)) {
-                return true;
-            }
-        }
-        return false;
+    /** Does one step; false when the job is at its end, or the cluster takes no step now. */
+    private boolean goesOn(Command.Continue step) {
+        return writer.write(step) instanceof CommitOutcome.Committed<Applied>(Applied applied)
+                && applied.result() instanceof OperationResult.Running;
     }
 
     /** Ends the lane; a step under way ends by itself. Idempotent. */
