@@ -5,9 +5,11 @@ import java.nio.file.FileSystemLoopException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.nio.file.attribute.UserPrincipal;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -16,17 +18,26 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
-/** A directory with all that is below it, and what of that cannot be read. Links are followed, except those that lead upwards. */
+/** A directory with all that is below it, and what of that cannot be read. Links are followed, except those that lead upwards or to another user's files. */
 final class FileTree {
+    static final String FOREIGN = "it is a link to what another user owns";
+
     private final SortedSet<Path> paths = new TreeSet<>();
     private final Map<Path, String> unreadable = new TreeMap<>();
 
     /** Looks through {@code root}, but not into the directories that are passed over. */
     FileTree(Path root, Predicate<Path> isPassedOver) throws IOException {
+        if (isForeignLink(root)) {
+            throw new IOException(root + " is not read: " + FOREIGN);
+        }
         Path real = Files.isDirectory(root) ? root.toRealPath() : root; // A pipe has no real path.
         Files.walkFileTree(root, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) throws IOException {
+                if (isForeignLink(folder)) {
+                    unreadable.put(folder, FOREIGN);
+                    return FileVisitResult.SKIP_SUBTREE;
+                }
                 // Above the root lies the mail of other people.
                 if (!folder.equals(root) && (isPassedOver.test(folder) || real.startsWith(folder.toRealPath()))) {
                     return FileVisitResult.SKIP_SUBTREE;
@@ -36,9 +47,11 @@ final class FileTree {
             }
 
             @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
+            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
                 if (attributes.isSymbolicLink()) {
                     unreadable.put(file, "it is a link that leads nowhere");
+                } else if (isForeignLink(file)) {
+                    unreadable.put(file, FOREIGN);
                 } else {
                     paths.add(file);
                 }
@@ -53,6 +66,15 @@ final class FileTree {
                 return FileVisitResult.CONTINUE;
             }
         });
+    }
+
+    /** Root runs the import. A user's link must not bring that user the cluster key, or other people's mail. */
+    static boolean isForeignLink(Path path) throws IOException {
+        if (!Files.isSymbolicLink(path)) {
+            return false;
+        }
+        UserPrincipal maker = Files.getOwner(path, LinkOption.NOFOLLOW_LINKS);
+        return !maker.getName().equals("root") && !maker.equals(Files.getOwner(path));
     }
 
     /** The files and directories that are wanted, sorted. */

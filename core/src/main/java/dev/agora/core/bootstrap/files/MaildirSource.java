@@ -71,7 +71,8 @@ final class MaildirSource implements MailSource {
         List<Path> files = new ArrayList<>();
         for (String part : PARTS) {
             Path directory = folder.resolve(part);
-            if (isPart(directory) && Files.isReadable(directory)) { // The tree tells of one that is not.
+            // The tree tells of those that are left out.
+            if (isPart(directory) && Files.isReadable(directory) && !FileTree.isForeignLink(directory)) {
                 try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory, "[!.]*")) {
                     entries.forEach(files::add);
                 }
@@ -127,6 +128,10 @@ final class MaildirSource implements MailSource {
             attributes = Files.readAttributes(file, BasicFileAttributes.class);
             if (!attributes.isRegularFile() || attributes.size() == 0) {
                 reader.leftOut(file.toString(), attributes.isRegularFile() ? "it is empty" : "it is no file");
+                return;
+            }
+            if (FileTree.isForeignLink(file)) {
+                reader.leftOut(file.toString(), FileTree.FOREIGN);
                 return;
             }
             opened = openWhole(file);

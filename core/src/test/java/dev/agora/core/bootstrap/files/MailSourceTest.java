@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
@@ -257,6 +258,29 @@ class MailSourceTest {
                         "left out: it is a link that leads nowhere",
                         "[INBOX]" + EARLY + "A: own",
                         "[Old]" + EARLY + "A: linked");
+    }
+
+    @Test
+    void followsNoLinkOfAUserToAnotherUsersFiles() throws IOException {
+        put("M/cur/1", "A: own");
+        put("boxes/inbox", FROM + "A: own");
+        link("M/cur/2", "/etc/passwd");
+        link("M/new", "/etc");
+        link("M/.Other", "/etc");
+        link("boxes/other", "/etc/passwd");
+        String foreign = "left out: it is a link to what another user owns";
+
+        assertThat(maildir()).containsExactly(foreign, foreign, "[INBOX]" + EARLY + "A: own", foreign);
+        assertThat(read(MailSource.mbox(home.resolve("boxes")))).hasSize(2).contains(foreign);
+        assertThatThrownBy(() -> MailSource.mbox(home.resolve("boxes/other"))).hasMessageContaining("another user");
+    }
+
+    /** Makes a link that does not belong to root, whoever runs the test. */
+    private void link(String name, String target) throws IOException {
+        Path link = Files.createSymbolicLink(home.resolve(name), Path.of(target));
+        if (Files.getOwner(home).getName().equals("root")) {
+            Files.setAttribute(link, "unix:uid", 1000, LinkOption.NOFOLLOW_LINKS);
+        }
     }
 
     @Test
