@@ -103,11 +103,14 @@ public final class AdminClient {
     }
 
     private AdminException noAnswer(Exception failure) {
-        if (Files.isDirectory(dataPath) && !Files.isExecutable(dataPath)) {
-            return new AdminException(
-                    "permission denied: the directory " + dataPath + " belongs to " + owner() + "; run this command as "
-                            + owner() + " or root",
-                    failure);
+        // What lies below a closed directory seems to be absent.
+        for (Path folder = dataPath; folder != null; folder = folder.getParent()) {
+            if (Files.isDirectory(folder) && !Files.isExecutable(folder)) {
+                return new AdminException(
+                        "permission denied: the directory " + folder + " belongs to " + owner(folder)
+                                + "; run this command as " + owner(folder) + " or root",
+                        failure);
+            }
         }
         return new AdminException(
                 "no node answers in " + dataPath
@@ -115,9 +118,9 @@ public final class AdminClient {
                 failure);
     }
 
-    private String owner() {
+    private static String owner(Path folder) {
         try {
-            return Files.getOwner(dataPath).getName();
+            return Files.getOwner(folder).getName();
         } catch (IOException | UnsupportedOperationException unknown) {
             return "the node's user";
         }

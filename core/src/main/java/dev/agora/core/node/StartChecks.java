@@ -4,6 +4,7 @@ import dev.agora.core.config.AgoraConfig;
 import dev.agora.core.config.Origin;
 import dev.agora.core.config.Secret;
 import dev.agora.core.crypto.ClusterKey;
+import dev.agora.core.crypto.TrustAnchors;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.node.security.ClientCertificates;
 import dev.agora.core.raft.directory.DataDirectory;
@@ -16,6 +17,8 @@ import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.store.rocks.RocksStore;
 import dev.agora.core.store.rocks.StoreException;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.security.GeneralSecurityException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -62,17 +65,25 @@ public final class StartChecks {
     }
 
     private static List<Check> checks(AgoraConfig config) {
-        Stream<Check> certificates = Stream.of(config.clientTls(), config.jmap().tls())
+        List<Check> checks = new ArrayList<>();
+        checks.add(() -> {
+            requireData(config);
+            requireKeys(config);
+        });
+        Stream.of(config.clientTls(), config.jmap().tls())
                 .flatMap(Optional::stream)
                 .distinct()
-                .map(files -> () -> ClientCertificates.require(files));
-        return Stream.concat(
-                        Stream.of(() -> {
-                            requireData(config);
-                            requireKeys(config);
-                        }),
-                        certificates)
-                .toList();
+                .forEach(files -> checks.add(() -> ClientCertificates.require(files)));
+        config.jmap().push().trust().ifPresent(file -> checks.add(() -> requirePushTrust(file)));
+        return checks;
+    }
+
+    private static void requirePushTrust(Path file) throws IOException {
+        try {
+            var _ = TrustAnchors.read(file);
+        } catch (IOException | GeneralSecurityException unreadable) {
+            throw new IOException("push.trust = " + file + " must hold certificates in PEM: " + unreadable, unreadable);
+        }
     }
 
     private static void requireData(AgoraConfig config) throws IOException {

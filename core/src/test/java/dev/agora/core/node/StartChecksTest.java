@@ -68,6 +68,15 @@ class StartChecksTest {
         }
     }
 
+    @Test
+    void namesAFileOfAuthoritiesThatHoldsNone() throws IOException {
+        Path text = Files.writeString(folder.resolve("text"), "no certificate");
+
+        assertThat(check("--push.trust=" + text)).isEqualTo(ExitCode.USAGE);
+        assertThat(agora.err()).contains("push.trust");
+        assertThat(check("--push.trust=" + folder.resolve("chain.pem"))).isEqualTo(ExitCode.OK);
+    }
+
     private int check(String... more) {
         Stream<String> usual = Stream.of(
                 "config",

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code agora backup} and {@code agora backup verify}. */
@@ -129,6 +130,9 @@ final class BackupCommand extends NodeCommand implements Runnable {
         @Parameters(paramLabel = "DIR", description = "The directory of the backup.")
         private String directory = "";
 
+        @Option(names = "--json", description = "Print JSON.")
+        private boolean json;
+
         @Override
         public void run() {
             Path path = environment().workingDirectory().resolve(directory).normalize();
@@ -149,9 +153,14 @@ final class BackupCommand extends NodeCommand implements Runnable {
                     meter.count(++files[0]);
                 });
                 meter.end();
-                print(path + ": cluster " + label.get("cluster") + " at entry " + label.get("entry") + ", " + files[0]
-                        + " files, " + (problems.isEmpty() ? "all whole" : problems.size() + " not whole")
-                        + "\n");
+                ObjectNode report = NodeOptions.noArguments()
+                        .put("cluster", label.get("cluster"))
+                        .put("entry", label.get("entry"))
+                        .put("files", files[0]);
+                problems.forEach(report.putArray("problems")::add);
+                String words = path + ": cluster " + label.get("cluster") + " at entry " + label.get("entry") + ", "
+                        + files[0] + " files, " + (problems.isEmpty() ? "all whole" : problems.size() + " not whole");
+                print((json ? report.toPrettyString() : words) + "\n");
             } catch (IOException unreadable) {
                 throw new CommandFailure(NodeOptions.reason(unreadable));
             }

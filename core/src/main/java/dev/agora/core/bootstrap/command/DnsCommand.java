@@ -44,7 +44,7 @@ final class DnsCommand extends Subcommand implements Runnable {
         service("_submissions", 0, SUBMISSIONS_PORT, host);
         service("_jmap", 0, jmap, web);
         service("_autodiscover", 0, jmap, web);
-        environment().out().printf("%-34s CNAME %s.%n", "autoconfig." + domain + ".", host);
+        environment().out().printf("%-34s CNAME %s.%n", "autoconfig." + domain + ".", web);
         environment().out().flush();
     }
 

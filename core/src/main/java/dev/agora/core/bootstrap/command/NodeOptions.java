@@ -42,6 +42,8 @@ class NodeOptions {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
+    private boolean hasPrintedJson;
+
     /** Sends a command without arguments and prints its result. */
     void call(String command, Function<JsonNode, String> words) {
         call(command, noArguments(), words);
@@ -56,7 +58,11 @@ class NodeOptions {
     JsonNode call(Request request, Function<JsonNode, String> words) {
         try {
             JsonNode result = ask(request);
-            AgoraCommand.of(spec).print(json ? result.toPrettyString() + "\n" : words.apply(result));
+            // A parser takes one document, and 'account add --admin' makes two calls.
+            if (!hasPrintedJson) {
+                AgoraCommand.of(spec).print(json ? result.toPrettyString() + "\n" : words.apply(result));
+            }
+            hasPrintedJson = json;
             return result;
         } catch (AdminException refused) {
             throw new CommandFailure(refused.reason());

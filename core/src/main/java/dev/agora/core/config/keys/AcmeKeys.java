@@ -11,16 +11,19 @@ final class AcmeKeys {
     static List<ConfigKey.Row> rows() {
         return List.of(
                 row(
-                        "acme.names",
-                        KeyType.HOST_NAMES,
-                        "",
-                        "Host names of a certificate that the cluster orders and renews by itself (ACME), the same on all nodes; none is ordered when absent. Who sets it agrees to the terms of the authority."),
+                                "acme.names",
+                                KeyType.HOST_NAMES,
+                                "",
+                                "Host names of a certificate that the cluster orders and renews by itself (ACME), the same on all nodes; none is ordered when absent. Who sets it agrees to the terms of the authority.")
+                        .older("certificate.acme.names"),
                 row(
-                        "acme.directory",
-                        KeyType.URL,
-                        "https://acme-v02.api.letsencrypt.org/directory",
-                        "Directory of the authority's ACME server; the default is Let's Encrypt."),
+                                "acme.directory",
+                                KeyType.URL,
+                                "https://acme-v02.api.letsencrypt.org/directory",
+                                "Directory of the authority's ACME server; the default is Let's Encrypt.")
+                        .older("certificate.acme.directory"),
                 row("acme.email", KeyType.TEXT, "", "Address to which the authority may write.")
+                        .older("certificate.acme.email")
                         .between(3, 254),
                 row(
                                 "acme.challenge",
@@ -34,15 +37,17 @@ final class AcmeKeys {
                         "80",
                         "Port on which each node answers http-01, at the address of jmap.bind-addr. Open with acme.names and http-01, or when it is set."),
                 row(
-                        "acme.dns-hook",
-                        KeyType.PATH,
-                        "",
-                        "Program that changes the DNS for dns-01. It is given the word present or cleanup, the name of a TXT record, and its value."),
+                                "acme.dns-hook",
+                                KeyType.PATH,
+                                "",
+                                "Program that changes the DNS for dns-01. It is given the word present or cleanup, the name of a TXT record, and its value.")
+                        .older("certificate.acme.dns-hook"),
                 row(
-                        "acme.trust",
-                        KeyType.PATH,
-                        "",
-                        "Certificates of the authorities that vouch for the ACME server itself, PEM; those of the JDK when absent."),
+                                "acme.trust",
+                                KeyType.PATH,
+                                "",
+                                "Certificates of the authorities that vouch for the ACME server itself, PEM; those of the JDK when absent.")
+                        .older("certificate.acme.trust"),
                 row(
                                 "acme.eab-kid",
                                 KeyType.TEXT,

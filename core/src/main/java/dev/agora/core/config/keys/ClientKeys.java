@@ -93,7 +93,11 @@ final class ClientKeys {
                         .older("lmtp-port"),
                 row("lmtp.bind-addr", KeyType.ADDRESS, "127.0.0.1", "Address on which LMTP listens.")
                         .older("lmtp-bind-addr"),
-                row("lmtp.trusted-ips", KeyType.ADDRESS_RANGES, "", "Addresses that may deliver; loopback always may.")
+                row(
+                                "lmtp.trusted-ips",
+                                KeyType.ADDRESS_RANGES,
+                                "",
+                                "Addresses that may deliver; loopback always may. They are never blocked automatically, not for failed logins either.")
                         .older("lmtp-trusted-ips"),
                 row("lmtp.max-size", KeyType.SIZE, "50MiB", "Largest message taken.")
                         .between(65_536, 1_073_741_824)
@@ -117,10 +121,11 @@ final class ClientKeys {
                 balancers("lmtp", "LMTP"),
                 balancers("jmap", "JMAP"),
                 row(
-                        "proxy.http-ips",
-                        KeyType.ADDRESS_RANGES,
-                        "",
-                        "HTTP proxies in front of JMAP and the web interface; each must add its client to X-Forwarded-For."));
+                                "proxy.http-ips",
+                                KeyType.ADDRESS_RANGES,
+                                "",
+                                "HTTP proxies in front of JMAP and the web interface; each must add its client to X-Forwarded-For.")
+                        .older("admin.trusted-proxies"));
     }
 
     private static ConfigKey.Row balancers(String protocol, String ports) {

@@ -54,10 +54,14 @@ final class Merge {
         if (given.name().startsWith(COORDINATOR) && given.name().length() > COORDINATOR.length()) {
             return Optional.of(given.name());
         }
-        problems.add(ConfigProblem.of(
-                given,
-                WithoutEffect.gone(given.name())
-                        .orElseGet(() -> "there is no such setting" + suggestion(given.name()))));
+        // Its value is not shown: the name may be that of a secret, misspelt.
+        problems.add(WithoutEffect.gone(given.name())
+                .map(why -> ConfigProblem.of(given, why))
+                .orElseGet(() -> new ConfigProblem(
+                        given.origin().toString(),
+                        given.name(),
+                        "",
+                        "there is no such setting" + suggestion(given.name()))));
         return Optional.empty();
     }
 

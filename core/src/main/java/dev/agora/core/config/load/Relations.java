@@ -17,6 +17,15 @@ import java.util.Optional;
 final class Relations {
     private static final int BUS_PORT_DISTANCE = 1000;
     private static final int SMTP_PORT = 25;
+    /** Each listens at the {@code bind-addr} of its table. Those before JMAP's are bound first. */
+    private static final List<String> TCP_PORTS = List.of(
+            "cluster.rpc-port",
+            "cluster.bus-port",
+            "admin.port",
+            "jmap.port",
+            "lmtp.port",
+            "imap.port",
+            "imap.tls-port");
 
     private final Values values;
     private final List<ConfigProblem> warnings = new ArrayList<>();
@@ -52,8 +61,7 @@ final class Relations {
                     "rpc.timeout",
                     "must be shorter than rpc.inactivity-timeout (" + values.text("rpc.inactivity-timeout") + ")");
         }
-        samePorts("imap.port", "imap.tls-port");
-        samePorts("cluster.rpc-port", "cluster.bus-port");
+        portsDiffer();
         if (values.path("push.trust").filter(file -> !Files.isReadable(file)).isPresent()) {
             values.refuse("push.trust", "cannot be read; create the file, correct the path, or leave it out");
         }
@@ -98,11 +106,33 @@ final class Relations {
         }
     }
 
-    private void samePorts(String one, String other) {
-        Optional<Long> port = values.find(other, Long.class);
-        if (port.isPresent() && port.get() != 0 && port.get() == values.number(one)) {
-            values.refuse(one, "is the same port as " + other + "; give them two");
+    /** Else the start would blame another program, after the node has joined. */
+    private void portsDiffer() {
+        for (int index = 0; index < TCP_PORTS.size(); index++) {
+            String one = TCP_PORTS.get(index);
+            for (String other : TCP_PORTS.subList(index + 1, TCP_PORTS.size())) {
+                // A default port that is taken only brings a warning.
+                boolean yields = index < TCP_PORTS.indexOf("jmap.port") && !values.wasSet(other);
+                if (collide(one, other) && !yields) {
+                    boolean isSet = values.wasSet(one);
+                    values.refuse(
+                            isSet ? one : other, "is the same port as " + (isSet ? other : one) + "; give them two");
+                }
+            }
         }
+    }
+
+    private boolean collide(String one, String other) {
+        Optional<Long> port = values.find(one, Long.class).filter(number -> number != 0);
+        String here = addressOf(one);
+        String there = addressOf(other);
+        return port.isPresent()
+                && port.equals(values.find(other, Long.class))
+                && (here.equals(there) || !specific(here) || !specific(there));
+    }
+
+    private String addressOf(String port) {
+        return values.string(port.substring(0, port.indexOf('.')) + ".bind-addr");
     }
 
     private void clusterNeedsKey() {

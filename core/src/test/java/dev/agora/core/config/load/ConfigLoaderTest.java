@@ -280,6 +280,26 @@ class ConfigLoaderTest {
     }
 
     @Test
+    void showsNoValueOfAMisspeltName() {
+        assertThat(problems(load("--cluster.kye=" + KEY)))
+                .singleElement()
+                .asString()
+                .contains("did you mean cluster.key?")
+                .doesNotContain(KEY);
+    }
+
+    @Test
+    void refusesOnePortForTwoListeners() {
+        assertThat(problems(load("--jmap.port=8090")))
+                .singleElement()
+                .asString()
+                .contains("jmap.port = 8090: is the same port as admin.port");
+        assertThat(problems(load("--imap.port=993")).toString()).contains("993: is the same port as imap.tls-port");
+        assertThat(load("--cluster.rpc-port=8090")).as("the default yields").isInstanceOf(LoadResult.Loaded.class);
+        assertThat(load("--jmap.port=8090", "--jmap.bind-addr=192.0.2.1")).isInstanceOf(LoadResult.Loaded.class);
+    }
+
+    @Test
     void reportsAllProblemsOfAllSourcesAtOnce() throws IOException {
         file("node.yml", "cluster:\n  heartbeat: soon\n  rpc-port: 70000\nlmtp:\n  max-size: 1GB of mail\n");
 

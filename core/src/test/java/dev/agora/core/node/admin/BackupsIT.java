@@ -77,8 +77,8 @@ class BackupsIT {
                     .isZero();
             assertThat(target.messages()).hasSize(2);
             assertThat(target.resyncs)
-                    .as("front ends read the blocks anew after the restore and the merge")
-                    .hasValue(2);
+                    .as("front ends read anew after the restore's mail, after its certificates, and after the merge")
+                    .hasValue(3);
         }
     }
 
@@ -153,6 +153,9 @@ class BackupsIT {
             assertThat(blobs()).hasSize(2);
             assertThat(run("backup", "verify", "saved")).isZero();
             assertThat(command.out()).contains("all whole");
+            assertThat(run("backup", "verify", "saved", "--json")).isZero();
+            assertThat(new ObjectMapper().readTree(command.out()).get("problems"))
+                    .isEmpty();
             try (Stream<Path> states = Files.list(home.resolve("saved"))) {
                 assertThat(states.map(file -> file.getFileName().toString()))
                         .containsExactlyInAnyOrder("SHA256SUMS", "backup.lock", "blobs", "state-2");
