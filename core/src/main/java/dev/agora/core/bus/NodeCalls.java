@@ -77,7 +77,7 @@ final class NodeCalls implements Receiver.Calls {
         this.publisher = publisher;
         this.epoch = epoch;
         this.isUp = isUp;
-        this.receiver = new Receiver(parts, listeners, this, publisher.echoes());
+        this.receiver = new Receiver(parts, listeners, this);
         rpc.serveAsync(FETCH, (_, bytes) -> onLane(() -> frames(parse(FetchRequestRecord.parser(), bytes))));
         rpc.serveAsync(
                 HELLO, (caller, bytes) -> onLane(() -> welcome(caller, parse(HelloRequestRecord.parser(), bytes))));

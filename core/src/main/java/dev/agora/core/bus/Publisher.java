@@ -2,7 +2,6 @@ package dev.agora.core.bus;
 
 import dev.agora.core.bus.engine.BusCounter;
 import dev.agora.core.bus.engine.Calm;
-import dev.agora.core.bus.engine.Echoes;
 import dev.agora.core.bus.engine.Journal;
 import dev.agora.core.bus.engine.Outgoing;
 import dev.agora.core.bus.engine.SendWindow;
@@ -57,7 +56,6 @@ final class Publisher {
     private final Repeats overflows = new Repeats(Duration.ofSeconds(10));
     private final Calm calm = new Calm();
     private final Journal journal = new Journal(JOURNAL_FRAMES, JOURNAL_BYTES);
-    private final Echoes echoes = new Echoes(journal);
     private IdentityHashMap<Coordinator, SendWindow> windows = new IdentityHashMap<>();
     private @Nullable LaneTimer nextLook;
     private long nextLookNanos;
@@ -117,11 +115,6 @@ final class Publisher {
             }
         }
         return false;
-    }
-
-    /** The frames sent, as they come back. */
-    Echoes echoes() {
-        return echoes;
     }
 
     /** Frames of the journal. */

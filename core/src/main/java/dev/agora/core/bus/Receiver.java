@@ -2,7 +2,6 @@ package dev.agora.core.bus;
 
 import dev.agora.core.bus.engine.BusBounds;
 import dev.agora.core.bus.engine.BusCounter;
-import dev.agora.core.bus.engine.Echoes;
 import dev.agora.core.bus.engine.Frame;
 import dev.agora.core.bus.engine.PeerView;
 import dev.agora.core.bus.engine.ReceiveEffect;
@@ -33,15 +32,13 @@ final class Receiver {
     private final BusParts parts;
     private final List<BusListener> listeners;
     private final Calls calls;
-    private final Echoes echoes;
     private final ReceivingEngine engine;
     private final Repeats twins = new Repeats(Duration.ofMinutes(1));
 
-    Receiver(BusParts parts, List<BusListener> listeners, Calls calls, Echoes echoes) {
+    Receiver(BusParts parts, List<BusListener> listeners, Calls calls) {
         this.parts = parts;
         this.listeners = listeners;
         this.calls = calls;
-        this.echoes = echoes;
         this.engine = new ReceivingEngine(
                 parts.settings().heartbeat().toNanos(),
                 BusBounds.STANDARD,
@@ -57,30 +54,34 @@ final class Receiver {
 
     /** Takes a payload of the topic. */
     void payload(byte[] payload) {
-        if (echoes.isNext(payload)) {
-            return;
-        }
-        Optional<Frame> frame = open(payload);
-        if (frame.isEmpty()) {
-            return;
-        }
-        if (frame.get().origin().equals(parts.settings().node())) {
-            noteOwn(frame.get());
-        } else {
-            step(new ReceiveEvent.Came(frame.get()));
-        }
+        unseal(payload).ifPresent(opened -> {
+            if (opened.origin().equals(parts.settings().node())) {
+                noteOwn(opened.boot());
+            } else {
+                decode(opened, payload).ifPresent(frame -> step(new ReceiveEvent.Came(frame)));
+            }
+        });
     }
 
     /** Opens a sealed frame; empty and counted when it is refused. */
     Optional<Frame> open(byte[] payload) {
+        return unseal(payload).flatMap(opened -> decode(opened, payload));
+    }
+
+    private Optional<Opened> unseal(byte[] payload) {
         parts.lane().requireOwner();
-        Optional<Opened> opened = parts.sealer().open(payload);
-        Optional<EventBatch> batch = opened.flatMap(frame -> EventCodec.decode(frame.plaintext()));
-        if (opened.isEmpty() || batch.isEmpty()) {
-            parts.counters().count(BusCounter.REFUSED);
-            return Optional.empty();
-        }
-        return Optional.of(new Frame(opened.get().origin(), opened.get().boot(), batch.get(), payload));
+        return parts.sealer().open(payload).or(this::refused);
+    }
+
+    private Optional<Frame> decode(Opened opened, byte[] payload) {
+        return EventCodec.decode(opened.plaintext())
+                .map(batch -> new Frame(opened.origin(), opened.boot(), batch, payload))
+                .or(this::refused);
+    }
+
+    private <T> Optional<T> refused() {
+        parts.counters().count(BusCounter.REFUSED);
+        return Optional.empty();
     }
 
     /** Gives an event to the engine and does what follows. */
@@ -175,10 +176,9 @@ final class Receiver {
         }
     }
 
-    private void noteOwn(Frame frame) {
-        BootId boot = frame.boot();
+    /** Some brokers send a node its own frames back. */
+    private void noteOwn(BootId boot) {
         if (boot.equals(parts.settings().boot())) {
-            echoes.came(frame.sequence());
             return;
         }
         parts.counters().count(BusCounter.UNPROVEN);

@@ -1,7 +1,6 @@
 package dev.agora.core.bus.engine;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -61,11 +60,5 @@ public final class Journal {
             found.add(frame);
         }
         return found;
-    }
-
-    /** Whether a frame of this sequence is kept and has these bytes. */
-    boolean isFrame(long sequence, byte[] frame) {
-        byte[] kept = frames.get(sequence);
-        return kept != null && Arrays.equals(kept, frame);
     }
 }
