@@ -43,6 +43,7 @@ import org.apache.lucene.store.Directory;
 import org.apache.lucene.store.FSDirectory;
 import org.apache.lucene.store.NoLockFactory;
 import org.apache.lucene.util.BytesRef;
+import org.apache.lucene.util.IOFunction;
 import org.jspecify.annotations.Nullable;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 import org.slf4j.Logger;
@@ -159,14 +160,12 @@ final class WordIndex implements AutoCloseable {
     /** Compares the checksums of all files, which Lucene does only when it merges them; {@link #isDamaged} tells the result. Slow; for any thread. */
     void verify() {
         try {
-            IndexSearcher searcher = searchers.acquire();
-            try {
+            var _ = searching(searcher -> {
                 for (LeafReaderContext part : searcher.getIndexReader().leaves()) {
                     part.reader().checkIntegrity();
                 }
-            } finally {
-                searchers.release(searcher);
-            }
+                return true;
+            });
         } catch (CorruptIndexException | InternalError damaged) { // The latter is a bad sector of a mapped file.
             log.warn("the search index is damaged and is made anew; look at this disk: {}", damaged.getMessage());
             isFoundDamaged = true;
@@ -190,14 +189,20 @@ final class WordIndex implements AutoCloseable {
     }
 
     private Progress read(AccountId account) throws IOException {
-        IndexSearcher searcher = searchers.acquire();
-        try {
+        return searching(searcher -> {
             TopDocs found = searcher.search(new TermQuery(EmailDocument.key(account)), 1);
             if (found.scoreDocs.length == 0) {
                 return Progress.NONE;
             }
             Document document = searcher.storedFields().document(found.scoreDocs[0].doc);
             return new Progress(new Position(number(document, POSITION)), number(document, LAST));
+        });
+    }
+
+    private <T> T searching(IOFunction<IndexSearcher, T> search) throws IOException {
+        IndexSearcher searcher = searchers.acquire();
+        try {
+            return search.apply(searcher);
         } finally {
             searchers.release(searcher);
         }
@@ -229,15 +234,8 @@ final class WordIndex implements AutoCloseable {
     boolean has(AccountId account, EmailId email) {
         try {
             // Ids ascend: a new message is above all that are in.
-            if (email.value() > progress(account).last) {
-                return false;
-            }
-            IndexSearcher searcher = searchers.acquire();
-            try {
-                return searcher.getIndexReader().docFreq(EmailDocument.key(account, email)) > 0;
-            } finally {
-                searchers.release(searcher);
-            }
+            return email.value() <= progress(account).last
+                    && searching(searcher -> searcher.getIndexReader().docFreq(EmailDocument.key(account, email)) > 0);
         } catch (IOException failed) {
             throw new UncheckedIOException("the search index cannot be read", failed);
         }
@@ -253,18 +251,15 @@ final class WordIndex implements AutoCloseable {
 
     /** The accounts that have messages in it, as of the last {@link #show}. For all threads. */
     List<AccountId> accounts() throws IOException {
-        List<AccountId> accounts = new ArrayList<>();
-        IndexSearcher searcher = searchers.acquire();
-        try {
+        return searching(searcher -> {
+            List<AccountId> accounts = new ArrayList<>();
             var terms = MultiTerms.getTerms(searcher.getIndexReader(), EmailDocument.ACCOUNT);
             TermsEnum names = terms == null ? TermsEnum.EMPTY : terms.iterator();
             for (BytesRef name = names.next(); name != null; name = names.next()) {
                 accounts.add(new AccountId(Long.parseLong(name.utf8ToString())));
             }
-        } finally {
-            searchers.release(searcher);
-        }
-        return accounts;
+            return accounts;
+        });
     }
 
     /** The messages of an account that are in it, as of the last {@link #show}. */
@@ -274,12 +269,7 @@ final class WordIndex implements AutoCloseable {
 
     /** Whether a message is in without its text, as of the last {@link #show}. */
     boolean hasUnread() throws IOException {
-        IndexSearcher searcher = searchers.acquire();
-        try {
-            return searcher.count(new TermQuery(EmailDocument.UNKNOWN)) > 0;
-        } finally {
-            searchers.release(searcher);
-        }
+        return searching(searcher -> searcher.count(new TermQuery(EmailDocument.UNKNOWN)) > 0);
     }
 
     /** The messages of an account that are in without their text, as of the last {@link #show}. For all threads. */
@@ -375,18 +365,15 @@ final class WordIndex implements AutoCloseable {
         BooleanQuery.Builder query = new BooleanQuery.Builder()
                 .add(new TermQuery(new Term(EmailDocument.ACCOUNT, account.toString())), Occur.FILTER);
         all.forEach(each -> query.add(each, Occur.FILTER));
-        Gathered found = new Gathered();
         try {
-            IndexSearcher searcher = searchers.acquire();
-            try {
+            return searching(searcher -> {
+                Gathered found = new Gathered();
                 searcher.search(query.build(), found);
-            } finally {
-                searchers.release(searcher);
-            }
+                return found;
+            });
         } catch (IOException failed) {
             throw new UncheckedIOException("the search index cannot be read", failed);
         }
-        return found;
     }
 
     /** Saves it. What cannot be saved is read again from the store. */
