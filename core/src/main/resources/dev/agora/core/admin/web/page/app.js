@@ -176,6 +176,10 @@ function draw() {
 
 async function begin() {
   window.addEventListener('hashchange', open);
+  // The first click of two may remove its row, and the second would hit the next one.
+  window.addEventListener('click', event => {
+    if (event.detail > 1 && event.target.closest('.do button, .tools .row button')) event.stopPropagation();
+  }, true);
   window.addEventListener('keydown', event => {
     if (who && (event.ctrlKey || event.metaKey) && !event.altKey && event.key.toLowerCase() === 'k') {
       event.preventDefault();

@@ -97,21 +97,21 @@ async function test(form, type, fields, draw) {
   draw();
 }
 
-async function change(form, type, fields, ifInState, { draw, refresh }) {
+async function change(form, type, fields, before, { draw, refresh }) {
   said = html`<span>Switching; nothing is lost meanwhile.</span>`;
   progress = [];
   draw();
   const watch = setInterval(async () => {
     const [now] = await callAll(['x:Coordinator/get']);
     if (!(now instanceof Error) && progress) {
-      progress = now.nodes;
+      progress = now.nodes.map(row => (row.epoch > (before.epoch ?? 0) ? row : { node: row.node, stage: 'not yet' }));
       draw();
     }
   }, 500);
   let outcome;
   let isInUse = false;
   try {
-    const result = await write('x:Coordinator/set', { ...given(form, type, fields), ifInState });
+    const result = await write('x:Coordinator/set', { ...given(form, type, fields), ifInState: before.state });
     isInUse = result.outcome !== 'rolled back';
     if (isInUse) emptySecrets(form, type);
     outcome = {
@@ -166,7 +166,7 @@ export default {
     const submit = event => {
       event.preventDefault();
       if (event.submitter.value === 'test') test(event.target, type, fields, draw);
-      else change(event.target, type, fields, now.state, context);
+      else if (!progress) change(event.target, type, fields, now, context);
     };
     return html`<h1>Coordinator</h1>
       <p class="lead">Carries what happens on one node to all others, on the topic <code>stwt.agora</code>. Without it nodes tell each other directly, a little slower.

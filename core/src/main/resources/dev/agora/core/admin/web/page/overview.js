@@ -92,18 +92,18 @@ function card(member, status, names) {
 
 function plots(history) {
   if (history instanceof Error) return html`<p class="soft">${history.message}</p>`;
-  const last = (values, unit = '') => values.findLast(value => value !== null)?.toFixed(1).concat(unit) ?? '–';
+  const shown = (value, unit = '') => value?.toFixed(1).concat(unit) ?? '–';
   return html`<section class="plots">
     <article class="card">
-      <strong>${last(history.messagesPerSecond)}</strong> <small>messages a second, all nodes together</small>
+      <strong>${shown(history.messagesPerSecond.at(-1))}</strong> <small>messages a second, all nodes together</small>
       ${plot('Messages a second', [history.messagesPerSecond])}
     </article>
     <article class="card">
-      <strong>${last(history.eventsPerSecond)}</strong> <small>notifications a second, all nodes together</small>
+      <strong>${shown(history.eventsPerSecond.at(-1))}</strong> <small>notifications a second, all nodes together</small>
       ${plot('Notifications a second', [history.eventsPerSecond])}
     </article>
     <article class="card">
-      <strong>${last(history.latencyMedianMillis, ' ms')}</strong> <small>until this node knows what another did, median; above it 99 of 100</small>
+      <strong>${shown(history.latencyMedianMillis.findLast(value => value !== null), ' ms')}</strong> <small>until this node knows what another did, median; above it 99 of 100</small>
       ${plot('Latency of notifications in milliseconds', [history.latencyMedianMillis, history.latencyHighMillis])}
     </article>
   </section>`;
