@@ -65,7 +65,7 @@
         <controlDir>${project.basedir}/src/main/deb/control</controlDir>
         <deb>${project.build.directory}/agora_${project.version}_all.deb</deb>
         <dataSet>
-          <data><src>${archive}</src><type>directory</type><includes>lib/*.jar,lib/native/**,plugins/**,grafana/**,docs/**,benchmarks/**,LICENSE,README.md,SECURITY.md</includes><mapper><type>perm</type><prefix>/usr/share/agora</prefix></mapper></data>
+          <data><src>${archive}</src><type>directory</type><includes>lib/*.jar,lib/native/**,plugins/**,grafana/**,docs/**,benchmarks/**,etc/kafka-broker.xml,agora.cdx.json,THIRD-PARTY.txt,LICENSE,README.md,SECURITY.md</includes><mapper><type>perm</type><prefix>/usr/share/agora</prefix></mapper></data>
           <data><src>${archive}/bin</src><type>directory</type><mapper><type>perm</type><prefix>/usr/share/agora/bin</prefix><filemode>755</filemode></mapper></data>
           <data><src>${archive}/etc/agora.toml</src><type>file</type><mapper><type>perm</type><prefix>/etc/agora</prefix><filemode>640</filemode></mapper></data>
           <data><src>${project.basedir}/src/main/systemd/agora.service</src><type>file</type><mapper><type>perm</type><prefix>/usr/lib/systemd/system</prefix></mapper></data>

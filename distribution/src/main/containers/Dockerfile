@@ -2,7 +2,12 @@
 FROM eclipse-temurin:25-jre
 RUN useradd --uid 10024 --user-group --home-dir /data --no-create-home --shell /usr/sbin/nologin agora \
  && install --directory --owner=agora --group=agora /data
-COPY . /opt/agora
+# The program alone: data/ and etc/agora.toml of an archive that has run hold mail and the cluster key.
+COPY bin /opt/agora/bin
+COPY lib /opt/agora/lib
+COPY plugins /opt/agora/plugins
+COPY etc/kafka-broker.xml /opt/agora/etc/
+COPY LICENSE THIRD-PARTY.txt agora.cdx.json /opt/agora/
 # Halves the time of each start; a node of two forms a cluster for it.
 RUN /opt/agora/bin/warm-start && ln --symbolic /opt/agora/bin/agora /usr/bin/agora
 # Ports from 1024 up, for the user has none of root's rights.
