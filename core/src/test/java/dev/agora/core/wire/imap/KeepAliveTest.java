@@ -20,8 +20,10 @@ import java.util.zip.DeflaterOutputStream;
 import java.util.zip.Inflater;
 import java.util.zip.InflaterInputStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** What a client in IDLE hears while no mail comes. */
+@Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD) // The lines never end, so no read times out.
 final class KeepAliveTest extends OneImapNode {
     private static final String IDLE = "a LOGIN anna secret\r\nb SELECT INBOX\r\nc IDLE";
     private static final String STILL_HERE = "* OK Still here\r\n";
