@@ -106,9 +106,10 @@ public final class AdminClient {
         // What lies below a closed directory seems to be absent.
         for (Path folder = dataPath; folder != null; folder = folder.getParent()) {
             if (Files.isDirectory(folder) && !Files.isExecutable(folder)) {
+                String owner = owner(folder);
                 return new AdminException(
-                        "permission denied: the directory " + folder + " belongs to " + owner(folder)
-                                + "; run this command as " + owner(folder) + " or root",
+                        "permission denied: the directory " + folder + " belongs to " + owner + "; run this command as "
+                                + (owner.equals("root") ? owner : owner + " or root"),
                         failure);
             }
         }
