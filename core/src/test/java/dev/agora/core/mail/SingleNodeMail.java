@@ -138,7 +138,7 @@ public final class SingleNodeMail implements AutoCloseable {
         blobFiles = new AgingFiles(folder.resolve("blobs"));
         blobs = new Blobs(
                 blobFiles.files,
-                new Blobs.Replica(self, store, store, log, new NoOtherNodes(), writer),
+                new Blobs.Replica(self, store, store, log, new NoOtherNodes(), writer, Optional.empty()),
                 BlobSettings.standard(limit, limit),
                 Sources.system());
         store.onBlobs(blobs);

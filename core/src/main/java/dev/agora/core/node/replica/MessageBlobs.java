@@ -1,6 +1,7 @@
 package dev.agora.core.node.replica;
 
 import dev.agora.core.config.AgoraConfig;
+import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.raft.RaftNode;
 import dev.agora.core.runtime.Closing;
 import dev.agora.core.runtime.Sources;
@@ -12,11 +13,15 @@ import dev.agora.core.store.rocks.StoreCheck;
 import dev.agora.core.store.write.OperationWriter;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Optional;
 
 /** Starts the large blobs of one node, in {@code blobs} of its data directory, and the repair of the small ones in its store. */
 public final class MessageBlobs {
     /** Calls of {@code rpc.timeout} that may be lost in a row before a node counts as silent. */
     private static final int SILENT_CALLS = 5;
+
+    /** A front end's copies take at most this, and at most a quarter of what was free at its start. */
+    private static final long MOST_CACHED_BYTES = 1L << 30;
 
     private MessageBlobs() {}
 
@@ -28,7 +33,13 @@ public final class MessageBlobs {
         BlobFiles files = BlobFiles.open(config.dataPath().resolve(BlobFiles.FOLDER), sources.ticker());
         RaftNode raft = replication.raft();
         Blobs.Replica replica = new Blobs.Replica(
-                replication.node(), replication.store(), replication.served(), raft.log(), raft.rpc(), writer);
+                replication.node(),
+                replication.store(),
+                replication.served(),
+                raft.log(),
+                raft.rpc(),
+                writer,
+                frontEnd(config, raft));
         BlobSettings settings = BlobSettings.standard(timeout, timeout.multipliedBy(SILENT_CALLS));
         Blobs blobs = closing.add("blobs", new Blobs(files, replica, settings, sources));
         replication.store().onBlobs(blobs);
@@ -44,5 +55,12 @@ public final class MessageBlobs {
         StoreCheck check = closing.add("store check", StoreCheck.start(replication.store()));
         raft.prepareRemoval(holder -> blobs.needOf(holder).or(() -> check.needOf(holder)));
         return blobs;
+    }
+
+    private static Optional<Blobs.FrontEnd> frontEnd(AgoraConfig config, RaftNode raft) {
+        long share = config.dataPath().toFile().getUsableSpace() / 4;
+        return config.cluster().replica() == ReplicaKind.NONE
+                ? Optional.of(new Blobs.FrontEnd(raft.serving()::node, Math.min(MOST_CACHED_BYTES, share)))
+                : Optional.empty();
     }
 }

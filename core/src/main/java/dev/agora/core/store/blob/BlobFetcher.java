@@ -69,6 +69,7 @@ final class BlobFetcher {
     private final Lane lane;
     private final Repeats ownFailures = new Repeats(Duration.ofSeconds(10));
     private final Semaphore fetches = new Semaphore(2 * MOST_UNASKED, true);
+    private final AtomicLong copiedOfAll = new AtomicLong();
 
     /** Blobs whose next try is due and that nobody waits for. Confined to the lane, as is the number of their tries under way. */
     private final SequencedSet<Missing> due = new LinkedHashSet<>();
@@ -147,14 +148,14 @@ final class BlobFetcher {
         return files.has(blob.blob(), blob.octets());
     }
 
-    private static void awaitWhileItComes(Missing wanted, CompletableFuture<?> end, Duration limit) {
+    private void awaitWhileItComes(Missing wanted, CompletableFuture<?> end, Duration limit) {
         for (int round = 0; round < MOST_WAITS; round++) {
-            long before = wanted.copied.get();
+            long before = progress(wanted);
             try {
                 end.get(limit.toNanos(), TimeUnit.NANOSECONDS);
                 break; // Also when no row names it any more.
             } catch (TimeoutException | ExecutionException late) {
-                if (wanted.copied.get() == before) {
+                if (progress(wanted) == before) {
                     break;
                 }
             } catch (InterruptedException interrupted) {
@@ -162,6 +163,11 @@ final class BlobFetcher {
                 return;
             }
         }
+    }
+
+    /** A fetch that waits for its turn gets nearer with each chunk of the others. */
+    private long progress(Missing wanted) {
+        return wanted.copied.get() + (wanted.isQueued ? copiedOfAll.get() : 0);
     }
 
     private void later(Missing wanted, int millis) {
@@ -251,12 +257,14 @@ final class BlobFetcher {
     }
 
     private boolean fetch(Missing wanted) {
+        wanted.isQueued = true;
         try {
             fetches.acquire();
         } catch (InterruptedException stopping) {
             Thread.currentThread().interrupt();
             return false;
         }
+        wanted.isQueued = false;
         try {
             for (NodeId holder : holders()) {
                 if (fetch(wanted, holder)) {
@@ -313,6 +321,10 @@ final class BlobFetcher {
         holders.remove(replica.self());
         // Not all ask the same one first.
         Collections.rotate(holders, holders.isEmpty() ? 0 : sources.random().below(holders.size()));
+        replica.frontEnd()
+                .flatMap(front -> front.nearest().get())
+                .filter(holders::remove)
+                .ifPresent(holders::addFirst);
         return holders;
     }
 
@@ -360,6 +372,7 @@ final class BlobFetcher {
                     offset += channel.write(data, offset);
                 }
                 missing.copied.addAndGet(1);
+                copiedOfAll.addAndGet(1);
             }
             return true;
         }
@@ -404,6 +417,9 @@ final class BlobFetcher {
 
         /** Why the last try failed on this node itself; published to all threads. */
         private volatile Optional<String> ownFailure = Optional.empty();
+
+        /** Whether its try waits for a place; published to its readers. */
+        private volatile boolean isQueued;
 
         private boolean isRunning;
         private int failures;

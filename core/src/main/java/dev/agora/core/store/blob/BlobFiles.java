@@ -252,6 +252,11 @@ public final class BlobFiles {
         return removed[0] + sweepTemporary(oldest);
     }
 
+    /** Removes a blob although it may be pinned. Whoever has its file open reads on. */
+    void discard(BlobId blob) {
+        var _ = remove(blob, Long.MAX_VALUE);
+    }
+
     private boolean remove(BlobId blob, long oldest) {
         synchronized (pins) {
             Long pinned = pins.get(blob);

@@ -29,6 +29,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -49,6 +51,9 @@ public final class Blobs implements BlobListener, AutoCloseable {
     private final BlobSweeper sweeper;
     private final BlobPrefetch prefetch;
     private final BlobScrub scrub;
+    /** Null on a replica. */
+    private final @Nullable CachedFiles cached;
+
     private final AtomicBoolean isSweeping = new AtomicBoolean();
     /** Looks for missing files that are under way. Until they end, the fetcher does not know of all. */
     private final AtomicInteger looks = new AtomicInteger();
@@ -65,6 +70,9 @@ public final class Blobs implements BlobListener, AutoCloseable {
         this.prefetch = new BlobPrefetch(files, fetcher, replica.rpc, settings.callTimeout());
         prefetch.serve(store, () -> replica.log.status().replicas().contains(replica.self));
         this.scrub = new BlobScrub(store, this::scrub);
+        this.cached = replica.frontEnd
+                .map(front -> new CachedFiles(files, front.mostBytes))
+                .orElse(null);
     }
 
     /** Looks for what is missing, and begins to sweep. To be called when the store tells this of what it applies. */
@@ -98,6 +106,7 @@ public final class Blobs implements BlobListener, AutoCloseable {
 
     /** Takes over a whole file under a name of {@link #newTemporary}; whether a majority of the voters has it on disk now. */
     public boolean keep(Path file, BlobId blob, long octets) throws IOException {
+        used(blob, octets);
         try {
             return upload.store(file, blob, octets);
         } catch (InterruptedException interrupted) {
@@ -208,8 +217,20 @@ public final class Blobs implements BlobListener, AutoCloseable {
 
     /** Whether a blob is here, once it was mended or fetched where that was needed. */
     private boolean obtain(LargeBlob blob) {
+        used(blob.blob(), blob.octets());
         var _ = fetcher.mend(blob);
-        return files.has(blob.blob(), blob.octets()) || fetcher.await(blob, settings.readWait());
+        if (files.has(blob.blob(), blob.octets())) {
+            return true;
+        }
+        boolean hasCome = fetcher.await(blob, settings.readWait());
+        used(blob.blob(), blob.octets()); // Other readers may have pushed it out of the list meanwhile.
+        return hasCome;
+    }
+
+    private void used(BlobId blob, long octets) {
+        if (cached != null) {
+            cached.use(blob, octets);
+        }
     }
 
     private boolean isNamed(LargeBlob blob) {
@@ -272,7 +293,22 @@ public final class Blobs implements BlobListener, AutoCloseable {
      *
      * @param own its replica, whose blobs it keeps; empty on a front end, which keeps what it needed for a while
      * @param served the rows that it reads, of its own replica or another one
+     * @param frontEnd empty on a replica
      */
     public record Replica(
-            NodeId self, Store own, Store served, ReplicatedLog log, NodeRpc rpc, OperationWriter writer) {}
+            NodeId self,
+            Store own,
+            Store served,
+            ReplicatedLog log,
+            NodeRpc rpc,
+            OperationWriter writer,
+            Optional<FrontEnd> frontEnd) {}
+
+    /**
+     * A node that keeps no blob for good.
+     *
+     * @param nearest the replica that serves it
+     * @param mostBytes what its copies may take together
+     */
+    public record FrontEnd(Supplier<Optional<NodeId>> nearest, long mostBytes) {}
 }

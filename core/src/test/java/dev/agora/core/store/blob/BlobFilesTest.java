@@ -12,7 +12,9 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.BeforeEach;
@@ -54,6 +56,21 @@ class BlobFilesTest {
         Files.writeString(files.path(blob), "o", StandardOpenOption.APPEND);
 
         assertThat(files.has(blob, 5)).isTrue();
+    }
+
+    @Test
+    void dropsTheLeastRecentlyUsedCopyOfAFrontEnd() throws IOException {
+        CachedFiles cached = new CachedFiles(files, CachedFiles.FEWEST + 1);
+        List<BlobId> blobs = new ArrayList<>();
+        for (int number = 0; number <= CachedFiles.FEWEST; number++) {
+            blobs.add(place("" + number));
+            cached.use(blobs.getLast(), 1);
+        }
+        cached.use(blobs.getFirst(), 1);
+
+        cached.use(place("x"), 1);
+
+        assertThat(blobs).filteredOn(blob -> !files.has(blob, 1)).containsExactly(blobs.get(1));
     }
 
     @Test

@@ -53,7 +53,7 @@ final class BlobNode implements ReplicatedLog {
                 Duration.ofHours(1),
                 Duration.ofHours(1),
                 Duration.ofHours(1));
-        this.replica = new Blobs.Replica(self, store, store, this, wire.of(self), writer);
+        this.replica = new Blobs.Replica(self, store, store, this, wire.of(self), writer, Optional.empty());
         this.blobs = new Blobs(
                 files,
                 replica,
