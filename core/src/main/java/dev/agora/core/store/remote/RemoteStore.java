@@ -49,6 +49,9 @@ public final class RemoteStore implements Store, AutoCloseable {
     /** The latest place that this node has seen. */
     private final AtomicReference<Place> least = new AtomicReference<>(Place.NONE);
 
+    /** The epoch of the first answer; -1 before it. */
+    private final AtomicLong firstEpoch = new AtomicLong(-1);
+
     private final RowCache cache = new RowCache();
     private final AtomicLong names;
     /** Reads that are over, to be told with the next call. */
@@ -88,7 +91,7 @@ public final class RemoteStore implements Store, AutoCloseable {
     }
 
     /**
-     * Completed, with the reason, when the cluster lacks entries that this node has seen, as after a disk was set back to a snapshot. The node must
+     * Completed, with the reason, when the cluster lacks entries that this node has seen, as after a disk was set back to a snapshot, or may lack some, as in a new epoch. The node must
      * start again then: no replica would serve it, and later its cache would show the lost mail in place of the new one.
      */
     public CompletionStage<String> wentBack() {
@@ -126,6 +129,8 @@ public final class RemoteStore implements Store, AutoCloseable {
                     log.debug("node {} is passed over", node.get(), lost);
                     last = String.valueOf(lost.getMessage());
                     replicas.failed(node.get());
+                } catch (SnapshotExpiredException slow) {
+                    last = "a read took too long between two of its calls";
                 }
             }
             LockSupport.parkNanos(PAUSE.toNanos());
@@ -212,6 +217,11 @@ public final class RemoteStore implements Store, AutoCloseable {
         if (least.getAndUpdate(place::orLater).epoch() < place.epoch()) {
             cache.clear();
         }
+        // Sessions number messages that the new epoch may lack, and no row says that those have gone.
+        long first = firstEpoch.updateAndGet(known -> known < 0 ? place.epoch() : known);
+        if (place.epoch() > first) {
+            wentBack.complete("the cluster began epoch " + place.epoch() + ", which may lack mail of epoch " + first);
+        }
     }
 
     /** Ends what is waited for. Idempotent. */
@@ -220,11 +230,17 @@ public final class RemoteStore implements Store, AutoCloseable {
         threads.shutdownNow();
     }
 
+    /** This node let its snapshot wait too long, as when it fetched large messages meanwhile. The replica is sound, and the read begins again. */
+    private static final class SnapshotExpiredException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
+
     /** A snapshot that a replica holds for one read; for one thread. */
     private final class Snapshot {
         private final NodeId node;
         private final long name;
         private boolean isBegun;
+        private long askedNanos = ticker.nanos();
 
         Snapshot(NodeId node, long name) {
             this.node = node;
@@ -243,8 +259,13 @@ public final class RemoteStore implements Store, AutoCloseable {
                     next = request.getEndedCount() < MOST_ENDED ? over.poll() : null) {
                 request.addEnded(next);
             }
+            long before = askedNanos;
+            askedNanos = ticker.nanos();
             ReadAnswer answer = parse(
                     RemoteStore.this.call(node, ReadServer.READ, request.build().toByteArray(), timeout));
+            if (answer.getKind() == ReadAnswer.Kind.OVER && askedNanos - before > timeout.toNanos() / 2) {
+                throw new SnapshotExpiredException();
+            }
             if (answer.getKind() == ReadAnswer.Kind.BEHIND) {
                 compareWithCluster();
             }

@@ -2,6 +2,7 @@ package dev.agora.core.store.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.model.AccountId;
@@ -21,6 +22,7 @@ import dev.agora.core.store.write.OperationWriter;
 import dev.agora.core.wireformat.read.AwaitRequest;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -28,6 +30,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -136,6 +139,35 @@ class RemoteStoreTest {
         var _ = remote.read(MailReads::hasAccounts);
 
         assertThat(remote.wentBack()).succeedsWithin(LONG).asString().contains("went back");
+    }
+
+    @Test
+    void asksToStartAgainInANewEpoch() {
+        first.write(new Command.CreateAccount("ada@example.org", "hash"));
+        assertThat(remote.read(MailReads::hasAccounts)).isTrue();
+        assertThat(remote.wentBack()).isNotDone();
+
+        first.store.beginEpoch(7, Instant.EPOCH);
+        assertThat(remote.read(MailReads::hasAccounts)).isTrue();
+
+        assertThat(remote.wentBack()).isDone();
+    }
+
+    @Test
+    void blamesNoReplicaForItsOwnSlowRead() {
+        first.write(new Command.CreateAccount("ada@example.org", "hash"));
+        AtomicInteger tries = new AtomicInteger();
+
+        List<StoredAccount> found = remote.read(reads -> {
+            reads.hasAccounts();
+            if (tries.incrementAndGet() == 1) {
+                await().pollDelay(TIMEOUT.multipliedBy(2)).until(() -> true);
+            }
+            return reads.accounts();
+        });
+
+        assertThat(found).hasSize(1);
+        assertThat(choice.failed).isEmpty();
     }
 
     @Test
