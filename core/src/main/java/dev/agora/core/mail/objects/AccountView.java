@@ -110,7 +110,7 @@ public final class AccountView {
 
     /** The mailbox with that name below another one, or at the top. */
     public Optional<MailboxId> child(Optional<MailboxId> parent, String level) {
-        return reads.child(account.id(), parent, level);
+        return reads.child(account.id(), parent, parent.isEmpty() ? MailboxName.canonical(level) : level);
     }
 
     /** A mailbox and those above it, the highest last; empty when there is no such mailbox. */

@@ -110,10 +110,10 @@ final class SortCommand {
             SortedRows rows, SortKey key, MessageRow row, Supplier<Optional<EncodedSummary>> summary) {
         boolean isReversed = key.reverse();
         switch (key.field()) {
-            case ARRIVAL -> rows.number(row.internalDate().toEpochMilli(), isReversed);
+            case ARRIVAL -> rows.number(row.internalDate().getEpochSecond(), isReversed);
             case DATE ->
                 rows.number(
-                        SortFields.sent(envelope(summary), row.internalDate()).toEpochMilli(), isReversed);
+                        SortFields.sent(envelope(summary), row.internalDate()).getEpochSecond(), isReversed);
             case SIZE -> rows.number(row.octets(), isReversed);
             case SUBJECT -> rows.text(SortFields.subject(envelope(summary)), isReversed);
             case FROM ->

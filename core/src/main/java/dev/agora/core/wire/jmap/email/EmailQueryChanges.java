@@ -116,8 +116,12 @@ record EmailQueryChanges(EmailQuery query) {
             view.emails(emails.subList(from, Math.min(from + PORTION, emails.size())))
                     .forEach(email -> threads.add(email.thread()));
         }
-        // Threads that a message left.
-        changes(view, ChangeType.THREAD, state, context).updated().forEach(id -> threads.add(new ThreadId(id)));
+        if (!changes.destroyed().isEmpty() || !changes.returned().isEmpty()) {
+            // Threads that a message left. One may count as created, since it took its position after its messages.
+            ObjectChanges left = changes(view, ChangeType.THREAD, state, context);
+            Stream.concat(left.created().stream(), left.updated().stream())
+                    .forEach(id -> threads.add(new ThreadId(id)));
+        }
         Set<Long> members = new TreeSet<>();
         view.threads(threads, email -> {
             context.takeTurn();

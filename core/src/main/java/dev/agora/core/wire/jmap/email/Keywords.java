@@ -41,8 +41,11 @@ final class Keywords {
     static ObjectNode json(Collection<String> flags) {
         ObjectNode keywords = Json.object();
         for (String flag : flags) {
-            String name = flag.startsWith("\\") ? "$" + flag.substring(1) : flag;
-            keywords.put(LinearText.lower(name), true);
+            String lower = LinearText.lower(flag);
+            // IMAP's keyword $Seen is not its flag \Seen, which counts and filters go by.
+            if (!FLAGS.containsKey(lower)) {
+                keywords.put(lower.startsWith("\\") ? "$" + lower.substring(1) : lower, true);
+            }
         }
         return keywords;
     }

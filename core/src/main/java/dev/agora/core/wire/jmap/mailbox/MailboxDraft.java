@@ -24,7 +24,7 @@ import java.util.function.Function;
 final class MailboxDraft {
     /** IANA's names of roles that a mailbox may have here. */
     private static final Set<String> ROLES =
-            Set.of("all", "archive", "drafts", "flagged", "important", "inbox", "junk", "sent", "subscribed", "trash");
+            Set.of("all", "archive", "drafts", "flagged", "important", "inbox", "junk", "sent", "trash");
 
     private static final String PARENT = "parentId";
     private static final String NAME = "name";
@@ -113,7 +113,7 @@ final class MailboxDraft {
         if (problem.isPresent()) {
             throw MethodError.invalidProperties(problem.get(), NAME);
         }
-        return value.textValue();
+        return LinearText.composed(value.textValue());
     }
 
     private String role(JsonNode value) {

@@ -122,7 +122,7 @@ public final class MailboxMethods {
                     .read(Json.object().put("isSubscribed", true).setAll(object));
             MailboxId id = Results.require(
                     call.context().mail().changeMailbox(call.account(), Optional.empty(), fields, call.condition()));
-            return created(call, id, object);
+            return created(call, id, object).setAll(respelt(fields, object));
         });
         call.updateEach((id, patch) -> {
             MailboxObject present = call.context()
@@ -133,7 +133,7 @@ public final class MailboxMethods {
             Results.require(call.context()
                     .mail()
                     .changeMailbox(call.account(), Optional.of(present.id()), fields, call.condition()));
-            return Optional.empty();
+            return Optional.of(respelt(fields, patch)).filter(changed -> !changed.isEmpty());
         });
         call.destroyEach(
                 call.context().read(call.account(), view -> lowestFirst(view, call.destroys())),
@@ -158,6 +158,15 @@ public final class MailboxMethods {
                 .orElseGet(() -> Json.object().put("id", Ids.of(id)));
         given.fieldNames().forEachRemaining(made::remove);
         return made.put("id", Ids.of(id));
+    }
+
+    /** The name and the role where they are stored otherwise than the client wrote them (RFC 8620 §5.3). */
+    private static ObjectNode respelt(MailboxFields stored, ObjectNode given) {
+        ObjectNode other = Json.object();
+        stored.name().ifPresent(name -> other.put("name", name));
+        stored.role().filter(role -> !role.isEmpty()).ifPresent(role -> other.put("role", role));
+        other.properties().removeIf(property -> property.getValue().equals(given.path(property.getKey())));
+        return other;
     }
 
     private static MailboxId mailbox(String id) {
