@@ -8,6 +8,7 @@ import dev.agora.core.security.Authenticator.LoginOutcome;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.Optional;
 
@@ -60,15 +61,21 @@ public record AccessTokens(SecretSealer sealer, Authenticator accounts, WallCloc
         return contents(token, use).map(Contents::account);
     }
 
+    /** For how long a token for this use is still good; zero when it is none, or is too old. */
+    public Duration validity(String token, Use use) {
+        return contents(token, use)
+                .map(contents -> Duration.between(clock.instant(), contents.end))
+                .orElse(Duration.ZERO);
+    }
+
     private Optional<Contents> contents(String token, Use use) {
-        return open(token, use).map(ByteBuffer::wrap).flatMap(bytes -> {
-            AccountId account = new AccountId(bytes.getLong());
-            long end = bytes.getLong();
-            String credential = StandardCharsets.UTF_8.decode(bytes).toString();
-            return clock.instant().getEpochSecond() < end
-                    ? Optional.of(new Contents(account, credential))
-                    : Optional.empty();
-        });
+        return open(token, use)
+                .map(ByteBuffer::wrap)
+                .map(bytes -> new Contents(
+                        new AccountId(bytes.getLong()),
+                        Instant.ofEpochSecond(bytes.getLong()),
+                        StandardCharsets.UTF_8.decode(bytes).toString()))
+                .filter(contents -> clock.instant().isBefore(contents.end));
     }
 
     private Optional<byte[]> open(String token, Use use) {
@@ -79,5 +86,5 @@ public record AccessTokens(SecretSealer sealer, Authenticator accounts, WallCloc
         }
     }
 
-    private record Contents(AccountId account, String credential) {}
+    private record Contents(AccountId account, Instant end, String credential) {}
 }

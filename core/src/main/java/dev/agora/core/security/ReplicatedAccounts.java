@@ -227,7 +227,9 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
             return !isNewest ? unconfirmed() : isRepeat ? new LoginOutcome.Denied(true) : denied(name);
         }
         verified.put(login, now);
-        history.accepted(client, name);
+        if (!usable.get().isAppPassword) { // Whoever finds a phone must not be trusted to know the main password.
+            history.accepted(client, name);
+        }
         return usable.get().login;
     }
 

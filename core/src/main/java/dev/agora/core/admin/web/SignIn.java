@@ -102,7 +102,12 @@ public final class SignIn {
     boolean mayStay(HttpExchange exchange, User user) {
         try {
             requireSession(exchange, user);
-            return role(user) != AdminRole.NONE;
+            boolean isExpired = session(exchange)
+                    .map(token -> tokens.validity(token, Use.SESSION))
+                    .or(() -> login.validity(exchange, Use.ADMINISTRATION))
+                    .filter(Duration::isZero)
+                    .isPresent();
+            return !isExpired && role(user) != AdminRole.NONE;
         } catch (RequestError over) {
             return false;
         }

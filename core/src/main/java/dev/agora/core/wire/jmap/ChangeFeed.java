@@ -20,6 +20,7 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,10 @@ import org.jspecify.annotations.Nullable;
  * merged until the throttle allows the next push (RFC 8620 §7.3). Confined to its connection but for {@link #hear}.
  */
 final class ChangeFeed implements AutoCloseable {
+    /** A guest of a shared account cannot read these. */
+    private static final Set<ChangeType> OWNERS_ONLY =
+            Set.of(ChangeType.IDENTITY, ChangeType.EMAIL_SUBMISSION, ChangeType.VACATION_RESPONSE);
+
     private final HttpExchange exchange;
     private final AccountId user;
     private final Parts parts;
@@ -135,6 +140,7 @@ final class ChangeFeed implements AutoCloseable {
                     .read(account, view -> {
                         Map<ChangeType, Position> states = new EnumMap<>(ChangeType.class);
                         wanted.types().forEach(type -> states.put(type, view.state(type)));
+                        states.keySet().removeIf(type -> OWNERS_ONLY.contains(type) && !account.equals(user));
                         return states;
                     })
                     .orElse(Map.of());

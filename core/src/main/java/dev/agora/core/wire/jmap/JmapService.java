@@ -173,7 +173,9 @@ public final class JmapService implements HttpService {
             case "jmap/ws" -> {
                 User user = linked(exchange, Use.SOCKET);
                 if (WebSocket.isWanted(exchange, JmapSocket.PROTOCOL)) {
-                    var _ = new JmapSocket(exchange, user, routing, socketEvents, Room.USERS.of(user.account()));
+                    JmapSocket socket =
+                            new JmapSocket(exchange, user, routing, socketEvents, Room.USERS.of(user.account()));
+                    login.linkValidity(exchange, Use.SOCKET).ifPresent(socket::endAfter);
                 }
             }
             default -> throw RequestError.http(404, "there is nothing here: JMAP begins at /.well-known/jmap");

@@ -11,6 +11,7 @@ import dev.agora.core.wire.jmap.call.ChangeTypes;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.RequestError;
 import dev.agora.core.wire.jmap.call.User;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +41,11 @@ final class JmapSocket implements WebSocket.Taker {
         this.changes = changes;
         this.socket = WebSocket.accept(exchange, PROTOCOL, JmapLimits.MOST_REQUEST_OCTETS, room, this);
         this.session = changes.open(exchange, user, socket::end);
+    }
+
+    /** A socket takes all requests, so it must not outlive the token that opened it. */
+    void endAfter(Duration validity) {
+        var _ = exchange.after(validity, socket::end);
     }
 
     @Override

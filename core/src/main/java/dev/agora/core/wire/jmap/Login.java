@@ -9,6 +9,7 @@ import dev.agora.core.wire.http.HttpRequest;
 import dev.agora.core.wire.jmap.call.RequestError;
 import dev.agora.core.wire.jmap.call.User;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
 
@@ -47,20 +48,37 @@ public record Login(Authenticator authenticator, AccessTokens tokens) {
 
     /** The user of JMAP where the URL may have a token for this use, as the session object gives it. */
     User linked(HttpExchange exchange, Use use) throws RequestError {
+        if (!isLinked(exchange, use)) {
+            return user(exchange, Use.PROGRAM);
+        }
+        return known(
+                exchange,
+                tokens.verify(exchange.request().parameter(PARAMETER), use),
+                "this URL has no token, or an old one: fetch the session object anew");
+    }
+
+    private static boolean isLinked(HttpExchange exchange, Use use) {
         HttpRequest request = exchange.request();
-        String token = request.parameter(PARAMETER);
         // A browser adds a password that it remembers, also when another page opens the WebSocket (RFC 6455 §10.2).
         boolean needsToken = use == Use.SOCKET
                 && request.field("Origin").isPresent()
                 && !request.isOfOwnPage()
                 && credentials(exchange, BEARER).isEmpty();
-        if (!needsToken && (token.isEmpty() || request.field("Authorization").isPresent())) {
-            return user(exchange, Use.PROGRAM);
-        }
-        return known(
-                exchange,
-                tokens.verify(token, use),
-                "this URL has no token, or an old one: fetch the session object anew");
+        return needsToken
+                || (!request.parameter(PARAMETER).isEmpty()
+                        && request.field("Authorization").isEmpty());
+    }
+
+    /** For how long the token by which {@link #user} accepted a request is still good; empty for a password. */
+    public Optional<Duration> validity(HttpExchange exchange, Use use) {
+        return credentials(exchange, BEARER).map(token -> tokens.validity(token, use));
+    }
+
+    /** The same for {@link #linked}. */
+    Optional<Duration> linkValidity(HttpExchange exchange, Use use) {
+        return isLinked(exchange, use)
+                ? Optional.of(tokens.validity(exchange.request().parameter(PARAMETER), use))
+                : validity(exchange, Use.PROGRAM);
     }
 
     /** The answer to a user whose credential has ended since the head of the request, which may be a quarter of an hour ago. */

@@ -41,6 +41,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -75,6 +76,8 @@ final class AdminSiteTest {
     private volatile boolean isTailEndless;
     private volatile Runnable duringVerify = () -> {};
 
+    private volatile Duration skipped = Duration.ZERO;
+
     @BeforeEach
     void start(@TempDir Path folder) {
         node = new SingleNodeMail(folder);
@@ -83,7 +86,9 @@ final class AdminSiteTest {
         node.accounts.edit(VIEWER).setRole(AdminRole.VIEWER);
         KeyRing ring = KeyRing.of(TestKeys.named("a key of the administration's tests"));
         tokens = new AccessTokens(
-                new SecretSealer(ring, RandomSource.secure()::bytes), node.accounts, WallClock.system());
+                new SecretSealer(ring, RandomSource.secure()::bytes),
+                node.accounts,
+                () -> Instant.now().plus(skipped));
         Map<String, AdminHandler> handlers = new HashMap<>();
         for (AdminMethod method : AdminMethod.ALL) {
             handlers.put(method.wireName(), _ -> JsonNodeFactory.instance.textNode(method.wireName()));
@@ -431,7 +436,7 @@ final class AdminSiteTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"password", "account", "role", "session"})
+    @ValueSource(strings = {"password", "account", "role", "session", "time"})
     void endsTheEventsOfWhoLostTheRightToThem(String lost) throws Exception {
         isTailEndless = true;
         String cookie = signIn(VIEWER);
@@ -442,6 +447,8 @@ final class AdminSiteTest {
                 client.send(request, HttpResponse.BodyHandlers.ofLines()).body()) {
             if (lost.equals("session")) {
                 send("DELETE", "/session", "", "Cookie", cookie, "Origin", site);
+            } else if (lost.equals("time")) {
+                skipped = EndedSessions.VALIDITY;
             } else {
                 takeAway(lost, VIEWER, AdminRole.NONE);
             }

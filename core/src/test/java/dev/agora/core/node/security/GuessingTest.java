@@ -66,6 +66,21 @@ final class GuessingTest {
     }
 
     @Test
+    void confirmsNoGuessOfWhoHasAnAppPasswordWhileCutOff() {
+        var made = (WriteResult.Done<String>)
+                new AppPasswords(node.store, node.writer, Sources.system()).add(ANN, "phone");
+        assertThat(logins.verify(ANN, "her own", HOME)).isInstanceOf(LoginOutcome.Accepted.class);
+        assertThat(logins.verify(ANN, made.value(), STRANGER)).isInstanceOf(LoginOutcome.Accepted.class);
+        node.log.hasMajority = false;
+        node.log.isolation = Optional.of("no majority is in sight");
+
+        assertThat(logins.verify(ANN, "a guess", STRANGER)).isInstanceOf(LoginOutcome.Unavailable.class);
+
+        assertThat(logins.verify(ANN, "her own", STRANGER)).isInstanceOf(LoginOutcome.Unavailable.class);
+        assertThat(logins.verify(ANN, made.value(), STRANGER)).isInstanceOf(LoginOutcome.Accepted.class);
+    }
+
+    @Test
     void confirmsNoSecondGuessWhileTheNodeIsCutOff() {
         assertThat(logins.verify(ANN, "her own", HOME)).isInstanceOf(LoginOutcome.Accepted.class);
         node.log.hasMajority = false;

@@ -67,6 +67,9 @@ final class JmapNode implements AutoCloseable {
 
     final AccessTokens tokens;
 
+    /** By which tokens expire. */
+    volatile WallClock tokenClock = WallClock.system();
+
     final Sessions sessions;
 
     /** Whether the store seems to be away when a session begins. */
@@ -104,7 +107,7 @@ final class JmapNode implements AutoCloseable {
         pushers.open();
         node.notifier.listen(account, (types, position) -> pushers.changed(account, types, position));
         tokens = new AccessTokens(
-                new SecretSealer(RING, RandomSource.secure()::bytes), authenticator, WallClock.system());
+                new SecretSealer(RING, RandomSource.secure()::bytes), authenticator, () -> tokenClock.instant());
         sessions = new Sessions(node.notifier);
         JmapService service = new JmapService(
                 config(servesOldReads),

@@ -17,6 +17,7 @@ import java.net.http.WebSocketHandshakeException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -98,6 +99,18 @@ final class JmapSocketTest extends OnJmapNode {
 
     private static String create(String mailbox) {
         return "[\"Mailbox/set\",{\"accountId\":\"a1\",\"create\":{\"x\":{\"name\":\"" + mailbox + "\"}}},\"0\"]";
+    }
+
+    /** The clock stands one second before the token's end, so the handshake is never too late. */
+    @Test
+    void endsWithTheTokenThatOpenedIt() throws IOException, InterruptedException {
+        node.tokenClock = () -> Instant.EPOCH;
+        String url = url(SOCKET_URL);
+        node.tokenClock = () -> Instant.EPOCH.plus(Duration.ofDays(1)).minusSeconds(1);
+
+        var _ = open(client.newWebSocketBuilder(), url);
+
+        assertThat(words.next()).isEqualTo("closed 1008");
     }
 
     @Test

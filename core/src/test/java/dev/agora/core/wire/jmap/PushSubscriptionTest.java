@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.model.Ids;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
 import dev.agora.core.model.Position;
@@ -104,6 +105,12 @@ final class PushSubscriptionTest {
 
         assertThat(node.call("PushSubscription/get", "{\"ids\":null}").get("list"))
                 .isEmpty();
+        String id = "'" + Ids.PUSH.of(node.node.mail.position(node.account).value()) + "'";
+        assertThat(node.call("PushSubscription/set", "{'update':{" + id + ":{'types':['Email']}}}")
+                        .findValuesAsText("type"))
+                .containsExactly("notFound");
+        assertThat(node.call("PushSubscription/set", "{'destroy':[" + id + "]}").findValuesAsText("type"))
+                .containsExactly("notFound");
     }
 
     @Test

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agora.core.model.AccountId;
+import dev.agora.core.model.ObjectChange;
+import dev.agora.core.model.ObjectKind;
 import dev.agora.core.security.AccountService.Sharing;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.wire.jmap.call.Json;
@@ -11,6 +13,8 @@ import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -128,6 +132,20 @@ final class SharedAccountTest extends OnJmapNode {
         assertThat(stream.body().collect(Collectors.joining()))
                 .contains("\"a1\"")
                 .doesNotContain("a2");
+    }
+
+    @Test
+    void pushesNothingToAGuestThatOnlyTheOwnerReads() throws IOException {
+        share(Sharing.READ);
+        var stream = node.send(node.request("/jmap/eventsource/?closeafter=state&ping=0"), BodyHandlers.ofLines());
+
+        var identity = new ObjectChange(0, Optional.of(Json.write(Json.object())));
+        node.node.write(new Command.SetObjects(new AccountId(2), ObjectKind.IDENTITY, List.of(identity)));
+        node.node.write(new Command.CreateMailbox(new AccountId(2), "Shared"));
+
+        assertThat(stream.body().collect(Collectors.joining()))
+                .contains("Mailbox")
+                .doesNotContain("Identity");
     }
 
     @Test

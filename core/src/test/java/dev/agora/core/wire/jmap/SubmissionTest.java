@@ -46,6 +46,8 @@ final class SubmissionTest extends OnJmapNode {
                 "From: boss@example.org: anna@example.org;\r\n",
                 "From: <@x,boss@example.org:anna@example.org>\r\n",
                 "From: ( () \") boss@example.org (\") <anna@example.org>\r\n",
+                "From: =?utf-8?q?Boss(?= <boss@example.org> ) <anna@example.org>\r\n",
+                "From: =?utf-8?q?=42oss\"?= <boss@example.org> (\" <anna@example.org>\r\n",
                 " From: boss@example.org\r\n" + FROM,
                 FROM + "From\013: boss@example.org\r\n",
                 FROM + "From\0: boss@example.org\r\n");

@@ -3,7 +3,6 @@ package dev.agora.core.wire.jmap.push;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.crypto.WebPushCipher;
-import dev.agora.core.mail.objects.AccountView;
 import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.mail.objects.SmallObject;
 import dev.agora.core.model.AccountId;
@@ -151,14 +150,17 @@ public final class PushMethods {
             return object.has(KEYS) ? created : created.putNull(KEYS);
         });
         call.updateEach((id, patch) -> {
-            Subscription before = call.context().read(call.account(), view -> find(view, id));
+            Subscription before = find(call, id);
             Subscription after = updated(before, Patch.changes(json(before).put("id", id), patch));
             SmallObjects.put(call, ObjectKind.PUSH_SUBSCRIPTION, number(id), Optional.of(after.encode()));
             boolean isAsAsked =
                     !patch.has(EXPIRES) || Json.date(patch.get(EXPIRES)).equals(Optional.of(after.expires()));
             return isAsAsked ? Optional.empty() : Optional.of(Json.object().put(EXPIRES, Json.date(after.expires())));
         });
-        call.destroyEach(id -> SmallObjects.put(call, ObjectKind.PUSH_SUBSCRIPTION, number(id), Optional.empty()));
+        call.destroyEach(id -> {
+            var _ = find(call, id);
+            SmallObjects.put(call, ObjectKind.PUSH_SUBSCRIPTION, number(id), Optional.empty());
+        });
     }
 
     /** Nobody sees the subscriptions of a revoked password, and they would keep their places for a week. */
@@ -180,9 +182,12 @@ public final class PushMethods {
         return Ids.PUSH.number(id).orElseThrow(() -> missing(id));
     }
 
-    private static Subscription find(AccountView view, String id) {
-        return view.object(ObjectKind.PUSH_SUBSCRIPTION, number(id))
+    /** One of another credential is not there for this one. */
+    private static Subscription find(SetCall call, String id) {
+        return call.context()
+                .read(call.account(), view -> view.object(ObjectKind.PUSH_SUBSCRIPTION, number(id)))
                 .map(stored -> Subscription.decode(stored.value()))
+                .filter(found -> found.credential().equals(call.context().user().credential()))
                 .orElseThrow(() -> missing(id));
     }
 

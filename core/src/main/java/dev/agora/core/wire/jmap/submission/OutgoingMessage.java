@@ -41,6 +41,9 @@ record OutgoingMessage(Outgoing.Letter letter, ObjectNode envelope) {
     /** RFC 5322 §3.4. Mail programs disagree on who wrote {@code boss@example.org <ann@example.org>}, and on all else that this leaves out. */
     private static final Pattern AUTHORS = Pattern.compile("(?:W(?:@W|<W@W>W)(?:,|\\z))++".replace("W", WORDS));
 
+    /** An encoded word that hides nothing. A parser that decodes first would not see a quote or a parenthesis in one, and find another address behind it. */
+    private static final Pattern ENCODED = Pattern.compile("=\\?[\\w*-]++\\?[BbQq]\\?[^?\"()\\\\]*+\\?=");
+
     /** An address that is its own name, without the quotes that it would need; some mail programs write that. */
     private static final Pattern REPEATED = Pattern.compile("\\A\\s*+([^\\s<>]++)\\s*+(?=<\\1>)");
 
@@ -112,7 +115,8 @@ record OutgoingMessage(Outgoing.Letter letter, ObjectNode envelope) {
                             .about("from");
                 }
                 String value = REPEATED.matcher(field.raw()).replaceFirst("");
-                if (!AUTHORS.matcher(value).matches()) {
+                if (!AUTHORS.matcher(value).matches()
+                        || ENCODED.matcher(value).replaceAll("").contains("=?")) {
                     throw new MethodError(
                                     "invalidEmail",
                                     field.name() + " must be addresses, each alone or as \"Name\" <address>")
