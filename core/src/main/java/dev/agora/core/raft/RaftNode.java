@@ -109,7 +109,13 @@ public final class RaftNode implements AutoCloseable {
                         lane, around.applier(), parts.replica(), proven, serving, readiness, around.sources()));
         this.keeper = new GroupKeeper(directory, settings, membership, lane, ratis, group, ticker);
         this.recovery = new Recovery(driver, rpc, lane);
-        this.compaction = new LogCompaction(ratis, group, around.applier(), parts.incoming(), parts.outgoing());
+        this.compaction = new LogCompaction(
+                ratis,
+                group,
+                around.applier(),
+                parts.incoming(),
+                parts.outgoing(),
+                () -> membership.view().self().metadata().isShortOfSpace());
         this.progress = new ProgressWatch(ratis, group, readiness, membership, ticker);
     }
 

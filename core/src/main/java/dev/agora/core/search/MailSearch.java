@@ -38,6 +38,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -104,6 +105,9 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
     /** Published to searching threads; null until it was needed. */
     private volatile @Nullable WordIndex index;
 
+    /** Published to the lane. */
+    private volatile BooleanSupplier isShortOfSpace = () -> false;
+
     /** An index in a folder of its own, opened when it is needed first. */
     public MailSearch(Path folder, Store store, MessageSource source) {
         this(folder, store, source, START);
@@ -119,6 +123,11 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
         var _ = lane.after(start, this::follow);
         var _ = lane.every(BETWEEN_SAVES, this::save);
         var _ = checks.every(BETWEEN_CHECKS, this::verify);
+    }
+
+    /** From now on, reads only the accounts that are searched while {@code isShort} says so: the backlog of an import would fill the disk. */
+    public void spareSpaceWhile(BooleanSupplier isShort) {
+        isShortOfSpace = isShort;
     }
 
     @Override
@@ -274,7 +283,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
         long begun = ticker.nanos();
         Duration rest = REST;
         try {
-            if (readSome()) {
+            if (!isShortOfSpace.getAsBoolean() && readSome()) {
                 boolean isBusy = store.appliedIndex() != applied;
                 rest = isBusy ? restAfter(Duration.ofNanos(ticker.nanos() - begun)) : Duration.ZERO;
             }

@@ -56,7 +56,8 @@ public record MailServices(
                 .read(new MessageRow.Source(
                         email.content().blob(), email.content().header()))
                 .found();
-        WordSearch search = replication.rows().search(config, closing, source, parts.relay);
+        WordSearch search =
+                replication.rows().search(config, closing, source, parts.relay, replication::isShortOfSpace);
         DeliveryService delivery = new ReplicatedDelivery(
                 store,
                 parts.writer,

@@ -31,6 +31,7 @@ public final class MessageBlobs {
             throws IOException {
         Duration timeout = config.raft().rpcTimeout();
         BlobFiles files = BlobFiles.open(config.dataPath().resolve(BlobFiles.FOLDER), sources.ticker());
+        files.spareSpaceWhile(replication::isShortOfSpace);
         RaftNode raft = replication.raft();
         Blobs.Replica replica = new Blobs.Replica(
                 replication.node(),

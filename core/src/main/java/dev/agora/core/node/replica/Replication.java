@@ -30,6 +30,11 @@ public record Replication(
         return secret.secrets(served());
     }
 
+    /** Whether this node's own disk is below {@code data.min-free}. */
+    public boolean isShortOfSpace() {
+        return membership.view().self().metadata().isShortOfSpace();
+    }
+
     /** Why the disks have no room for new mail, if so. */
     public Optional<String> noSpace() {
         return disk.refusal();

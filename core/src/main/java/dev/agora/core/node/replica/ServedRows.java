@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -100,12 +101,18 @@ public record ServedRows(
     }
 
     /** The search of these rows; an index of its own is in {@code search} of the data directory. */
-    public WordSearch search(AgoraConfig config, Closing closing, MessageSource source, ChangeRelay relay) {
+    public WordSearch search(
+            AgoraConfig config,
+            Closing closing,
+            MessageSource source,
+            ChangeRelay relay,
+            BooleanSupplier isShortOfSpace) {
         if (remote.isPresent()) {
             return new RemoteSearch(remote.get(), timeout);
         }
         MailSearch search =
                 closing.add("search", new MailSearch(config.dataPath().resolve(DataDirectory.SEARCH), store, source));
+        search.spareSpaceWhile(isShortOfSpace);
         relay.tellOfMail(search);
         erasure.ifPresent(ofReplica -> ofReplica.start(search::erase));
         RemoteSearch.serve(raft.rpc(), search, store);

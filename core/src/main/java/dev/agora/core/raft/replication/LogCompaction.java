@@ -9,6 +9,7 @@ import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Repeats;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.function.BooleanSupplier;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
@@ -45,6 +46,7 @@ public final class LogCompaction implements AutoCloseable {
     private final LogApplier applier;
     private final IncomingSnapshots incoming;
     private final SnapshotCheck outgoing;
+    private final BooleanSupplier isShortOfSpace;
     private final Lane lane = new Lane("log-compaction");
     private final Repeats failures = new Repeats(Duration.ofMinutes(10));
     /** What was committed at the last look; a member that lacks it by now is behind. */
@@ -55,7 +57,13 @@ public final class LogCompaction implements AutoCloseable {
 
     /** Does nothing until it is started. */
     public LogCompaction(
-            RatisLog ratis, RatisGroup group, LogApplier applier, IncomingSnapshots incoming, SnapshotCheck outgoing) {
+            RatisLog ratis,
+            RatisGroup group,
+            LogApplier applier,
+            IncomingSnapshots incoming,
+            SnapshotCheck outgoing,
+            BooleanSupplier isShortOfSpace) {
+        this.isShortOfSpace = isShortOfSpace;
         this.outgoing = outgoing;
         this.incoming = incoming;
         this.ratis = ratis;
@@ -89,12 +97,17 @@ public final class LogCompaction implements AutoCloseable {
             long bytes = bytesBehindSnapshot(division);
             boolean isBroken = outgoing.isDamaged(division.getStateMachine().getLatestSnapshot())
                     && applier.damage().isEmpty();
+            // A log that is kept for another member must not keep this one from taking mail.
+            boolean hasRoom = !isShortOfSpace.getAsBoolean();
             boolean isNeeded = !isBroken
+                    && hasRoom
                     && group.feedsFollowerBelow(division, committedBefore, SILENCE)
                     && bytes <= Math.max(MOST_BYTES, snapshotBytes(division));
             ratis.postponeSnapshots(isNeeded);
             wantingLooks = applier.wantsCheckpoint() ? wantingLooks + 1 : 0;
-            if (isBroken || (!isNeeded && isDue(bytes, PERIOD.multipliedBy(wantingLooks), slowest < committedBefore))) {
+            if (isBroken
+                    || (!isNeeded
+                            && isDue(bytes, PERIOD.multipliedBy(wantingLooks), hasRoom && slowest < committedBefore))) {
                 takeSnapshot(division);
             }
         } catch (IOException failed) {

@@ -75,6 +75,9 @@ final class BlobFetcher {
     private final SequencedSet<Missing> due = new LinkedHashSet<>();
 
     private int unasked;
+    /** Looks again whether the disk has room for them. */
+    private @Nullable LaneTimer nextLook;
+
     private final Map<BlobId, Missing> missing = new ConcurrentHashMap<>();
 
     /** Damaged blobs that the others were asked for in vain: not each reader is to wait for that again. */
@@ -184,6 +187,13 @@ final class BlobFetcher {
     }
 
     private void attemptDue() {
+        if (files.isShortOfSpace()) {
+            if (nextLook != null) {
+                nextLook.cancel();
+            }
+            nextLook = lane.after(Duration.ofMillis(FIRST_PAUSE_MILLIS), this::attemptDue);
+            return;
+        }
         while (unasked < MOST_UNASKED && !due.isEmpty()) {
             if (attempt(due.removeFirst(), () -> lane.execute(this::unaskedEnded))) {
                 unasked++;
@@ -236,6 +246,7 @@ final class BlobFetcher {
         if (isOver) {
             missing.remove(wanted.blob.blob(), wanted);
             wanted.arrived.complete(true);
+            files.dropIncoming(wanted.blob.blob());
         } else if (isComing) {
             later(wanted, FIRST_PAUSE_MILLIS);
         } else {

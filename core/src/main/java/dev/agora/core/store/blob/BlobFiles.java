@@ -12,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -27,6 +28,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -63,6 +65,9 @@ public final class BlobFiles {
     /** Folders whose name is on the disk. */
     private final Set<Path> syncedFolders = ConcurrentHashMap.newKeySet();
 
+    /** Published to all threads. */
+    private volatile BooleanSupplier isShort = () -> false;
+
     private final AtomicLong names = new AtomicLong();
 
     /** Whether files were damaged when they were read last. */
@@ -90,6 +95,15 @@ public final class BlobFiles {
             }
         }
         return files;
+    }
+
+    /** From now on, no blob comes in unasked while {@code isShort} says so: the rest of the disk is for the log and the store. */
+    public void spareSpaceWhile(BooleanSupplier isShort) {
+        this.isShort = isShort;
+    }
+
+    boolean isShortOfSpace() {
+        return isShort.getAsBoolean();
     }
 
     /** Where a blob is, seen from a data directory or a backup: {@code blobs/ab/cdef…}. */
@@ -124,6 +138,19 @@ public final class BlobFiles {
             return 0;
         }
         return octets;
+    }
+
+    /** Removes what other nodes had begun to send of a blob, if it is here now. */
+    void dropIncoming(BlobId blob) {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(temporary, blob + "-*")) {
+            for (Path file : files) {
+                if (Files.exists(path(blob))) {
+                    Files.deleteIfExists(file);
+                }
+            }
+        } catch (IOException | DirectoryIteratorException failed) {
+            log.debug("an unfinished copy of blob {} is left to the sweep", blob, failed);
+        }
     }
 
     /** Where a blob is or will be. */

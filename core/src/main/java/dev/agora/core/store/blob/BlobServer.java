@@ -64,6 +64,10 @@ final class BlobServer {
             return WriteState.STORED;
         }
         if (running == null) {
+            if (files.isShortOfSpace()) {
+                throw new UncheckedIOException(
+                        new IOException("the disk is short of space; blob " + chunk.blob() + " is fetched later"));
+            }
             append(incoming, chunk);
         }
         if (!chunk.isLast()) {

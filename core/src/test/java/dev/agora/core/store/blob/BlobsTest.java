@@ -28,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -131,6 +132,35 @@ class BlobsTest {
         assertThat(read).contains(ByteBuffer.wrap(bytes));
         await().atMost(PATIENCE)
                 .until(() -> nodes.get(2).blobs.needOf(new NodeId(1)).isEmpty());
+    }
+
+    @Test
+    void takesNoBlobUntilItsDiskHasRoomAgain() throws IOException {
+        AtomicBoolean isShort = new AtomicBoolean(true);
+        BlobNode cramped = nodes.get(2);
+        cramped.files.spareSpaceWhile(isShort::get);
+        wire.cut.add(new NodeId(2));
+        assertThat(nodes.get(0).keep(bytes)).isFalse();
+        LargeBlob blob = blob(bytes);
+        nodes.forEach(node -> node.name(blob));
+        await().during(Duration.ofSeconds(1)).atMost(PATIENCE).until(() -> !cramped.files.has(blob.blob(), OCTETS));
+
+        isShort.set(false);
+
+        await().atMost(PATIENCE).until(() -> cramped.files.has(blob.blob(), OCTETS));
+    }
+
+    @Test
+    void removesAnAbandonedUploadOnceTheBlobIsHere() throws IOException {
+        wire.cut.add(new NodeId(3));
+        assertThat(nodes.get(0).keep(bytes)).isTrue();
+        LargeBlob blob = blob(bytes);
+        Path begun = Files.write(nodes.get(2).files.incoming(blob.blob(), new NodeId(9)), new byte[1]);
+        nodes.forEach(node -> node.name(blob));
+
+        wire.cut.clear();
+
+        await().atMost(PATIENCE).until(() -> !Files.exists(begun));
     }
 
     @Test
