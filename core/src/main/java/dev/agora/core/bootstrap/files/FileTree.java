@@ -27,8 +27,10 @@ final class FileTree {
 
     /** Looks through {@code root}, but not into the directories that are passed over. */
     FileTree(Path root, Predicate<Path> isPassedOver) throws IOException {
-        if (isForeignLink(root)) {
-            throw new IOException(root + " is not read: " + FOREIGN);
+        for (Path way = root.toAbsolutePath(); way != null; way = way.getParent()) {
+            if (isForeignLink(way)) {
+                throw new IOException(way + " is not read: " + FOREIGN);
+            }
         }
         Path real = Files.isDirectory(root) ? root.toRealPath() : root; // A pipe has no real path.
         Files.walkFileTree(root, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, new SimpleFileVisitor<>() {

@@ -102,7 +102,7 @@ record KeyedRequests(MailObjects mail, Sources sources) {
         WriteResult<List<Outcome>> written = write(account, name, id, mine);
         Optional<SmallObject> found = object(account, written);
         boolean isStored = written instanceof WriteResult.Done<List<Outcome>>(List<Outcome> outcomes, var _)
-                && outcomes.getLast().refusal().isEmpty();
+                && outcomes.stream().allMatch(outcome -> outcome.refusal().isEmpty());
         if (written instanceof WriteResult.Unknown || (isStored && found.isEmpty())) {
             Thread.ofVirtual().name("keyed-request").start(() -> withdraw(account, name, id, mine));
         }
@@ -136,13 +136,17 @@ record KeyedRequests(MailObjects mail, Sources sources) {
         return write(account, "withdrawal of " + nonce, found.get().id(), withdrawn) instanceof WriteResult.Done;
     }
 
+    /** The object that was written, which is newer than those that were removed with it. */
     private Optional<SmallObject> object(AccountId account, WriteResult<List<Outcome>> written) {
         return written instanceof WriteResult.Done<List<Outcome>>(List<Outcome> outcomes, var _)
                 ? mail.read(
                                 account,
                                 view -> view.object(
                                         ObjectKind.KEYED_REQUEST,
-                                        outcomes.getLast().id()))
+                                        outcomes.stream()
+                                                .mapToLong(Outcome::id)
+                                                .max()
+                                                .orElse(0)))
                         .flatMap(Function.identity())
                 : Optional.empty();
     }
@@ -152,13 +156,12 @@ record KeyedRequests(MailObjects mail, Sources sources) {
         List<ObjectChange> changes = new ArrayList<>();
         long now = sources.clock().instant().getEpochSecond();
         claims(account).stream()
-                .takeWhile(object -> read(object).path(UNTIL).asLong() < now)
+                .filter(object -> read(object).path(UNTIL).asLong() < now)
                 .forEach(old -> changes.add(new ObjectChange(old.id(), Optional.empty())));
         changes.add(new ObjectChange(id, Optional.of(Json.write(value))));
         return mail.setObjectsOnce(operation(name), account, ObjectKind.KEYED_REQUEST, changes);
     }
 
-    /** The oldest first. */
     private List<SmallObject> claims(AccountId account) {
         return mail.read(account, view -> view.objects(ObjectKind.KEYED_REQUEST))
                 .orElse(List.of());

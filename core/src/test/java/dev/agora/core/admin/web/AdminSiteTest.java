@@ -445,12 +445,10 @@ final class AdminSiteTest {
                 .build();
         try (Stream<String> lines =
                 client.send(request, HttpResponse.BodyHandlers.ofLines()).body()) {
-            if (lost.equals("session")) {
-                send("DELETE", "/session", "", "Cookie", cookie, "Origin", site);
-            } else if (lost.equals("time")) {
-                skipped = EndedSessions.VALIDITY;
-            } else {
-                takeAway(lost, VIEWER, AdminRole.NONE);
+            switch (lost) {
+                case "session" -> send("DELETE", "/session", "", "Cookie", cookie, "Origin", site);
+                case "time" -> skipped = EndedSessions.VALIDITY;
+                default -> takeAway(lost, VIEWER, AdminRole.NONE);
             }
 
             assertThat(CompletableFuture.supplyAsync(lines::toList)).succeedsWithin(Duration.ofSeconds(30));

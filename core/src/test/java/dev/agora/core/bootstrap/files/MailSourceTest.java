@@ -273,6 +273,8 @@ class MailSourceTest {
         assertThat(maildir()).containsExactly(foreign, foreign, "[INBOX]" + EARLY + "A: own", foreign);
         assertThat(read(MailSource.mbox(home.resolve("boxes")))).hasSize(2).contains(foreign);
         assertThatThrownBy(() -> MailSource.mbox(home.resolve("boxes/other"))).hasMessageContaining("another user");
+        assertThatThrownBy(() -> MailSource.mbox(home.resolve("M/.Other/passwd")))
+                .hasMessageContaining("another user");
     }
 
     /** Makes a link that does not belong to root, whoever runs the test. */

@@ -49,6 +49,18 @@ final class LaggingNodeTest extends OneImapNode {
     }
 
     @Test
+    void changesAMessageThatItHadNotAppliedYet() throws IOException {
+        try (Socket socket = connect()) {
+            ask(socket, "a LOGIN anna secret\r\nb APPEND INBOX {1+}\r\nx\r\nc SELECT INBOX", "Selected\r\n");
+            awaitAnnounced();
+            copyElsewhere();
+
+            assertThat(ask(socket, "d UID STORE 2 +FLAGS (\\Seen)", "STORE completed\r\n"))
+                    .contains("2 FETCH (UID 2 FLAGS (");
+        }
+    }
+
+    @Test
     void showsNothingOldWhileItIsBehindTheOthers() throws IOException {
         startImpatient();
         node.log.unapplied = 1;

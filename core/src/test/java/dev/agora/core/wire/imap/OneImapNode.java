@@ -8,6 +8,7 @@ import dev.agora.core.mail.ReplicatedMail;
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.FlagMode;
+import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Sources;
@@ -92,6 +93,13 @@ abstract class OneImapNode {
                 node.inbox(account).id(),
                 UidSet.range(1, 1),
                 new Command.Change.SetFlags(FlagMode.ADD, List.of("\\Flagged"), Optional.empty()))));
+    }
+
+    /** Another node copies the first message within the inbox; this one has not applied that yet. */
+    void copyElsewhere() {
+        MailboxId inbox = node.inbox(account).id();
+        node.log.others.add(entry(
+                new Command.ChangeMessages(account, inbox, UidSet.range(1, 1), new Command.Change.CopyTo(inbox))));
     }
 
     private static byte[] entry(Command command) {

@@ -48,7 +48,7 @@ final class AppendCommand {
         if (client.hasSelected(mailbox.id())
                 && result instanceof WriteResult.Done<AppendedUids>(AppendedUids made, var _)) {
             client.news.made(mailbox.id(), made.uids());
-            client.news.tellAllOrOwe(false);
+            client.news.tellAfterWrite(false);
         }
         client.answerBy(append.tag(), result, "TRYCREATE", made -> {
             acknowledge(all, made);

@@ -115,7 +115,15 @@ public final class Commands {
     private boolean isReadyFor(ImapCommand.OfMailbox command) {
         return client.mayTouchMail(command.tag())
                 && (!(command instanceof ImapCommand.OfMessages messages) || client.news.tellBefore(messages))
-                && (!changesOnlyUnknownUids(command) || client.isNewest(command.tag()));
+                && (!changesOnlyUnknownUids(command) || learnsAllUids(command.tag()));
+    }
+
+    private boolean learnsAllUids(String tag) {
+        boolean isNewest = client.isNewest(tag);
+        if (isNewest) {
+            client.news.tellAll(true);
+        }
+        return isNewest && !client.connection.isClosing();
     }
 
     /** The client may have such UIDs from another node. An OK would make it forget a change that nobody made. */

@@ -30,7 +30,7 @@ final class CopyCommand {
         WriteResult<CopiedUids> result = client.mail.copy(client.account(), mailbox.id(), there, id);
         if (id.equals(mailbox.id()) && result instanceof WriteResult.Done<CopiedUids>(CopiedUids copied, var _)) {
             client.news.made(id, copied.target());
-            client.news.tellAllOrOwe(copy.uid());
+            client.news.tellAfterWrite(copy.uid());
         }
         client.answerBy(copy.tag(), result, "TRYCREATE", copied -> tell(copy.tag(), copied, "COPY completed"));
     }
@@ -51,7 +51,7 @@ final class CopyCommand {
             tell("*", done.value(), "Moved");
         }
         // A long MOVE that is refused may have moved some messages (RFC 6851 §3.3).
-        client.news.tellAllOrOwe(move.uid());
+        client.news.tellAfterWrite(move.uid());
         client.answer(move.tag(), result, "TRYCREATE", _ -> mailbox.updates().highestModSeq() + "MOVE completed");
     }
 
@@ -67,7 +67,7 @@ final class CopyCommand {
         if (target.isPresent()
                 && !command.uid()
                 && !uids.without(mailbox.present()).isEmpty()) {
-            client.news.tellAllOrOwe(false);
+            client.news.tellAll(false);
             client.out.tagged(tag, "NO [EXPUNGEISSUED] Some of the messages have been deleted");
             return Optional.empty();
         }

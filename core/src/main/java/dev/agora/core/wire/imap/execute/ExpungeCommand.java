@@ -21,7 +21,7 @@ final class ExpungeCommand {
         WriteResult<Long> result =
                 expunge(expunge.uids().map(mailbox::namedByUid).orElseGet(mailbox::uids));
         if (result instanceof WriteResult.Done<Long>) {
-            client.news.tellAllOrOwe(expunge.uid());
+            client.news.tellAfterWrite(expunge.uid());
         }
         client.answer(
                 expunge.tag(),

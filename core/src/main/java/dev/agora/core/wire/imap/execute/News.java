@@ -181,7 +181,7 @@ final class News {
     }
 
     /** Tells all that changed in the selected mailbox, also what there was no word of yet: the client asked. */
-    private void tellAll(boolean withUid) {
+    void tellAll(boolean withUid) {
         var _ = arrived();
         if (client.hasSelected()) {
             client.selected().updates().tell(new Updates.Manner(true, withUid || notifications != null, true));
@@ -189,14 +189,15 @@ final class News {
     }
 
     /** The same, but later when the store does not answer: a client whose write gets no reply repeats it. */
-    void tellAllOrOwe(boolean withUid) {
+    void tellAfterWrite(boolean withUid) {
+        owedSinceNanos = client.services.sources().ticker().nanos(); // The cluster has just answered.
         tellOrOwe(() -> tellAll(withUid));
     }
 
     /** NOOP and CHECK: tells all that any node has acknowledged. They have no reply for a refusal, so a node that may lack some of it says that in words. */
     void poll(String tag, String command) {
         boolean isNewest = !client.hasSelected() || client.mail.catchUp() == Freshness.NEWEST;
-        tellAllOrOwe(false);
+        tellOrOwe(() -> tellAll(false));
         if (isNewest && !isOwed) {
             client.ok(tag, command);
         } else {
@@ -208,7 +209,7 @@ final class News {
     void idling(boolean waits) {
         isIdling = waits;
         if (waits && wantsMessages()) {
-            tellAllOrOwe(false);
+            tellOrOwe(() -> tellAll(false));
         }
     }
 

@@ -41,7 +41,7 @@ final class ReplaceCommand {
             // RFC 8508 §4.3: the client learns of the new message before the old one goes.
             client.out.untagged("OK [APPENDUID " + made.uidValidity() + " " + made.uids() + "] Replacement is there");
             client.news.made(target.get().id(), made.uids());
-            client.news.tellAllOrOwe(replace.uid());
+            client.news.tellAfterWrite(replace.uid());
         }
         client.answer(
                 replace.tag(), result, "EXPUNGEISSUED", _ -> mailbox.updates().highestModSeq() + "REPLACE completed");

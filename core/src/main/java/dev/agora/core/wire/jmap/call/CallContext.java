@@ -6,11 +6,13 @@ import dev.agora.core.mail.objects.AccountAccess;
 import dev.agora.core.mail.objects.AccountView;
 import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.model.AccountId;
+import dev.agora.core.model.Freshness;
 import dev.agora.core.model.Ids;
 import dev.agora.core.runtime.Allowance;
 import dev.agora.core.runtime.Turns;
 import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.runtime.Workspace;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -23,11 +25,11 @@ import org.jspecify.annotations.Nullable;
 /** One request while its calls are carried out. Confined to the thread that carries them out. */
 public final class CallContext {
     private static final long SMALL_OCTETS = 16 * 1024;
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
 
     private final MailObjects mail;
     private final User user;
     private final BiPredicate<AccountId, String> isCurrent;
-    private final boolean isConfirmed;
     private final Allowance room;
     private final Workspace workspace;
     private final Set<Capability> using;
@@ -36,6 +38,7 @@ public final class CallContext {
     private final Turns turns = new Turns();
     private String callId = "";
     private @Nullable JmapMethod method;
+    private boolean isConfirmed;
     private boolean isUncertain;
     /** Octets that the present call holds. */
     private long held;
@@ -88,6 +91,12 @@ public final class CallContext {
             throw new MethodError(
                     "serverUnavailable", "the other nodes do not answer this one: try again, or on another node");
         }
+    }
+
+    /** The same, but asks the others again first, and outwaits an election. Not to be called within a read. */
+    public void awaitConfirmed() {
+        isConfirmed = isConfirmed || mail.catchUp(PATIENCE) == Freshness.NEWEST;
+        requireConfirmed();
     }
 
     /** The method that is carried out. */
