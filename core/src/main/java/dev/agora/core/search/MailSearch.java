@@ -193,7 +193,8 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
     private void bring(AccountId account, Position wanted, CompletableFuture<Void> ready) {
         try {
             WordIndex open = open();
-            if (wanted.isAfter(complete.getOrDefault(account, Position.NONE)) && !readPortion(open, account).isLast) {
+            if (wanted.isAfter(complete.getOrDefault(account, Position.NONE))
+                    && !readPortion(open, account, () -> false).isLast) {
                 lane.execute(() -> bring(account, wanted, ready));
                 return;
             }
@@ -244,8 +245,8 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
         }
     }
 
-    /** Reads on in an account; returns what it has read. */
-    private Portion readPortion(WordIndex open, AccountId account) throws IOException {
+    /** Reads on in an account; returns what it has read. A portion of large messages may fetch gigabytes, so {@code mustPause} is asked before each. */
+    private Portion readPortion(WordIndex open, AccountId account, BooleanSupplier mustPause) throws IOException {
         Position from = open.position(account);
         Position known = complete.getOrDefault(account, Position.NONE);
         Portion portion = store.read(reads -> Portion.of(
@@ -259,6 +260,9 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
         for (StoredEmail email : portion.added) {
             if (open.has(account, email.id())) {
                 continue;
+            }
+            if (mustPause.getAsBoolean()) {
+                return new Portion(from, false, Set.of(), List.of());
             }
             Optional<MessageBytes> bytes = source.read(email);
             if (bytes.isPresent()) {
@@ -319,7 +323,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
             }
             boolean hasMail = store.read(reads -> state(reads, account)).isAfter(Position.NONE);
             if (hasMail) {
-                Portion portion = readPortion(open(), account);
+                Portion portion = readPortion(open(), account, isShortOfSpace);
                 if (!portion.isLast) {
                     waiting.addFirst(account);
                     return true;

@@ -8,6 +8,7 @@ import dev.agora.core.mail.MessageRow;
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BlobId;
+import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.EmailId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.directory.DataDirectory;
@@ -27,6 +28,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -70,6 +72,29 @@ final class SearchRecoveryTest {
             try (MailSearch search = search(node, source(node))) {
                 await().atMost(LONG).until(() -> finds(search, account, "harbour"));
             }
+        }
+    }
+
+    @Test
+    void pausesWithinAPortionWhileTheDiskIsShort() {
+        AtomicInteger read = new AtomicInteger();
+        AtomicInteger refusalsLeft = new AtomicInteger(Integer.MAX_VALUE);
+        try (SingleNodeMail node = new SingleNodeMail(data);
+                MailSearch search = search(node, email -> {
+                    read.incrementAndGet();
+                    return source(node).read(email);
+                })) {
+            search.spareSpaceWhile(() -> read.get() > 0 && refusalsLeft.getAndDecrement() > 0);
+            AccountId account =
+                    ((OperationResult.AccountChanged) node.write(new Command.CreateAccount("anna", "hash"))).account();
+            node.fill(account, 10, number -> "\r\n" + number);
+            search.changed(account, Set.of(ChangeType.EMAIL), node.mail.position(account));
+            await().atMost(LONG).until(() -> refusalsLeft.get() < Integer.MAX_VALUE - 1);
+            assertThat(read).hasValue(1);
+
+            refusalsLeft.set(0);
+
+            await().atMost(LONG).until(() -> read.get() >= 10);
         }
     }
 

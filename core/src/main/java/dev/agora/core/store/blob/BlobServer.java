@@ -65,8 +65,8 @@ final class BlobServer {
         }
         if (running == null) {
             if (files.isShortOfSpace()) {
-                throw new UncheckedIOException(
-                        new IOException("the disk is short of space; blob " + chunk.blob() + " is fetched later"));
+                throw new IllegalStateException(
+                        "the disk is short of space; blob " + chunk.blob() + " is fetched later");
             }
             append(incoming, chunk);
         }
