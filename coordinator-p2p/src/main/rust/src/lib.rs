@@ -1,4 +1,4 @@
-//! A C interface of five functions over Eclipse Zenoh, made for one caller: `dev.agora.coordinator.p2p.ZenohNative`.
+//! A C interface of four functions over Eclipse Zenoh, made for one caller: `dev.agora.coordinator.p2p.ZenohNative`.
 //!
 //! Contract: every entry catches panics; an error is UTF-8 text ended by a zero byte in the caller's buffer; sessions are named
 //! by numbers that are looked up, so a closed or made-up number is refused and never followed. After `agora_zenoh_close` has
@@ -66,7 +66,7 @@ pub extern "C" fn agora_zenoh_abi() -> u32 {
 }
 
 /// Opens a session with a JSON5 configuration, subscribes to `topic` and reports peers. Returns the session's number, or 0
-/// with the reason in `err`. Callbacks come from Zenoh's threads, also before this returns.
+/// with the reason in `err`. Callbacks come from Zenoh's threads, also before this returns; after it has returned 0, none does.
 ///
 /// # Safety
 /// `config` and `topic` must point to as many readable bytes as said, `err` to `err_cap` writable ones or be null.
@@ -81,12 +81,13 @@ pub unsafe extern "C" fn agora_zenoh_open(
     err: *mut u8,
     err_cap: usize,
 ) -> u64 {
+    let gate = Arc::new(Gate(RwLock::new(true)));
     let opened = guarded(|| {
         let config = unsafe { text(config, config_len) }?;
         let topic = unsafe { text(topic, topic_len) }?;
         let on_message = on_message.ok_or("the message callback is null")?;
         let on_peer = on_peer.ok_or("the peer callback is null")?;
-        open(&config, topic, on_message, on_peer)
+        open(&config, topic, on_message, on_peer, gate.clone())
     });
     match opened {
         Ok(bus) => {
@@ -95,6 +96,7 @@ pub unsafe extern "C" fn agora_zenoh_open(
             number
         }
         Err(reason) => {
+            gate.shut();
             unsafe { report(&reason, err, err_cap) };
             0
         }
@@ -122,14 +124,6 @@ pub unsafe extern "C" fn agora_zenoh_put(session: u64, data: *const u8, len: usi
     }
 }
 
-/// The number of peers that have a transport now, or -2 for a session that is not open.
-#[unsafe(no_mangle)]
-pub extern "C" fn agora_zenoh_peers(session: u64) -> i32 {
-    let Some(bus) = find(session) else { return UNKNOWN_SESSION };
-    let count = guarded(|| Ok(bus.session.info().peers_zid().wait().count()));
-    count.map_or(FAILED, |n| i32::try_from(n).unwrap_or(i32::MAX))
-}
-
 /// Closes a session; a second call does nothing. When it returns no callback is running and none will.
 /// Must not be called from a callback.
 #[unsafe(no_mangle)]
@@ -150,10 +144,9 @@ pub extern "C" fn agora_zenoh_close(session: u64) {
     }
 }
 
-fn open(config: &str, topic: String, on_message: OnMessage, on_peer: OnPeer) -> Result<Bus, String> {
+fn open(config: &str, topic: String, on_message: OnMessage, on_peer: OnPeer, gate: Arc<Gate>) -> Result<Bus, String> {
     let config = Config::from_json5(config).map_err(|e| format!("configuration: {e}"))?;
     let key = KeyExpr::try_from(topic).map_err(|e| format!("topic: {e}"))?;
-    let gate = Arc::new(Gate(RwLock::new(true)));
     let session = zenoh::open(config).wait().map_err(|e| e.to_string())?;
 
     let messages = gate.clone();

@@ -75,7 +75,7 @@ final class ZenohNative implements ZenohLibrary {
                     error,
                     (long) ERROR_BYTES);
             if (number == 0) {
-                // the arena stays: a callback of the refused session may still be under way
+                arena.close();
                 throw new ZenohFailure(error.getString(0));
             }
             return new NativeSession(number, arena);

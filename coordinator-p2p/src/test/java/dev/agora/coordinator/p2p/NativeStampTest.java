@@ -26,7 +26,8 @@ class NativeStampTest {
             "src/lib.rs",
             "zenoh-link-tls/exclusive.rs",
             "zenoh-link-tls/handshakes.rs",
-            "zenoh-link-tls/link.patch");
+            "zenoh-link-tls/link.patch",
+            "zenoh-transport/transport.patch");
 
     @Test
     void everyLibraryAndItsSourcesMatchItsStamp() throws Exception {
