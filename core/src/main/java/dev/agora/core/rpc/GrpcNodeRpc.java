@@ -58,16 +58,12 @@ public final class GrpcNodeRpc implements NodeRpc, AutoCloseable {
         this.dispatcher = dispatcher;
         this.deaths = new DeathCheck(addresses);
         this.inactivity = inactivity;
-        this.tls = context(tls);
-    }
-
-    private static SslContext context(TlsMaterial material) {
-        return RpcChannel.tls(NodeTrust.keyManager(material), NodeTrust.trustManager(material));
+        this.tls = NodeTrust.client(tls);
     }
 
     /** Goes on with another certificate and other authorities: the next calls open new connections, calls under way end on the old ones. */
     public void renew(TlsMaterial changed) {
-        tls = context(changed);
+        tls = NodeTrust.client(changed);
         byNode.keySet().forEach(this::forget);
     }
 

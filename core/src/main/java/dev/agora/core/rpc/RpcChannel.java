@@ -5,9 +5,6 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import javax.net.ssl.KeyManager;
-import javax.net.ssl.SSLException;
-import javax.net.ssl.TrustManager;
 import org.apache.ratis.thirdparty.io.grpc.CallOptions;
 import org.apache.ratis.thirdparty.io.grpc.ClientStreamTracer;
 import org.apache.ratis.thirdparty.io.grpc.ConnectivityState;
@@ -15,12 +12,10 @@ import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
 import org.apache.ratis.thirdparty.io.grpc.Metadata;
 import org.apache.ratis.thirdparty.io.grpc.Status;
 import org.apache.ratis.thirdparty.io.grpc.StatusRuntimeException;
-import org.apache.ratis.thirdparty.io.grpc.netty.GrpcSslContexts;
 import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.apache.ratis.thirdparty.io.grpc.stub.ClientCalls;
 import org.apache.ratis.thirdparty.io.grpc.stub.StreamObserver;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContextBuilder;
 
 /**
  * One connection to another node, kept and re-used until nobody used it for long; gRPC re-opens it when it is needed or broke. A host name is
@@ -28,7 +23,6 @@ import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContextBuilder;
  * node that moved under its name is found. Safe for all threads.
  */
 final class RpcChannel {
-    private static final long KEEP_ALIVE_SECONDS = 60;
     /** Fixed, because gRPC finds a size of its own by sending pings beside the calls. */
     private static final int WINDOW_BYTES = 4 * 1024 * 1024;
 
@@ -50,26 +44,14 @@ final class RpcChannel {
                 .overrideAuthority(serverName)
                 .proxyDetector(target -> null)
                 .directExecutor() // Whoever waits for an answer is woken by the thread that read it.
-                .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
+                .keepAliveTime(RpcMethods.PING_AFTER.toSeconds(), TimeUnit.SECONDS)
+                .keepAliveTimeout(RpcMethods.PING_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
                 .idleTimeout(inactivity.toNanos(), TimeUnit.NANOSECONDS)
                 .disableRetry()
                 .flowControlWindow(WINDOW_BYTES)
                 .maxInboundMessageSize(NodeRpc.MAX_MESSAGE_BYTES + 1024);
         this.channel = builder.build();
         watch(channel.getState(false));
-    }
-
-    /** TLS 1.3 with this node's certificate. */
-    static SslContext tls(KeyManager key, TrustManager trust) {
-        try {
-            return GrpcSslContexts.configure(SslContextBuilder.forClient())
-                    .keyManager(key)
-                    .trustManager(trust)
-                    .protocols("TLSv1.3")
-                    .build();
-        } catch (SSLException impossible) {
-            throw new IllegalStateException("TLS 1.3 is not available", impossible);
-        }
     }
 
     /** Whether it was made with that TLS, and not with one that was given up since. */

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import org.apache.ratis.thirdparty.io.grpc.Drainable;
 import org.apache.ratis.thirdparty.io.grpc.KnownLength;
 import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
@@ -14,6 +15,12 @@ import org.apache.ratis.thirdparty.io.grpc.MethodDescriptor;
 public final class RpcMethods {
     /** Name of the gRPC service whose methods are ours. */
     public static final String SERVICE = "agora.NodeRpc";
+
+    /** After so long a silence either end of a connection sends a ping; gRPC allows no shorter time. */
+    public static final Duration PING_AFTER = Duration.ofSeconds(10);
+
+    /** A connection that stays silent for so long after a ping is closed. */
+    public static final Duration PING_TIMEOUT = Duration.ofSeconds(4);
 
     private RpcMethods() {}
 

@@ -8,9 +8,11 @@ import dev.agora.core.crypto.KeyRing;
 import dev.agora.core.crypto.TestKeys;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.raft.peer.PeerTls;
 import dev.agora.core.rpc.GrpcNodeRpc;
 import dev.agora.core.rpc.RpcDispatcher;
 import dev.agora.core.runtime.RandomSource;
+import dev.agora.spi.TlsMaterial;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -22,6 +24,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import org.apache.ratis.thirdparty.io.grpc.ConnectivityState;
+import org.apache.ratis.thirdparty.io.grpc.ManagedChannel;
+import org.apache.ratis.thirdparty.io.grpc.netty.NettyChannelBuilder;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,11 +43,14 @@ class NodeRpcSilenceIT {
 
     private final Set<Socket> clients = ConcurrentHashMap.newKeySet();
 
-    /** What these clients send is lost. */
+    private final Set<Socket> servers = ConcurrentHashMap.newKeySet();
+
+    /** What comes from these sockets is lost, and so is their end. */
     private final Set<Socket> cut = ConcurrentHashMap.newKeySet();
 
     private TestCluster cluster;
     private ServerSocket entrance;
+    private TlsMaterial material;
     private GrpcNodeRpc rpc;
 
     @BeforeEach
@@ -55,12 +63,9 @@ class NodeRpcSilenceIT {
         ClusterAuthority authority =
                 new ClusterAuthority(KeyRing.of(TestKeys.named("a key of the raft tests")), RandomSource.secure());
         HostPort address = new HostPort("127.0.0.1", entrance.getLocalPort());
+        material = authority.issue(SEVEN, List.of());
         rpc = new GrpcNodeRpc(
-                SEVEN,
-                authority.issue(SEVEN, List.of()),
-                node -> Optional.of(address),
-                new RpcDispatcher(),
-                Duration.ofMinutes(5));
+                SEVEN, material, node -> Optional.of(address), new RpcDispatcher(), Duration.ofMinutes(5));
         assertThat(echo(LONG)).succeedsWithin(LONG);
     }
 
@@ -89,14 +94,28 @@ class NodeRpcSilenceIT {
         await().atMost(LONG).until(() -> clients.stream().allMatch(Socket::isClosed));
     }
 
+    /** One test for the three limits, because each takes 14 s. */
     @Test
-    void closesAConnectionWhoseCallerIsNotHeard() {
-        cut.addAll(clients);
+    void closesBothEndsOfAConnectionThatIsNotHeard() {
+        ManagedChannel asRatisOpensIt = NettyChannelBuilder.forAddress("127.0.0.1", entrance.getLocalPort())
+                .overrideAuthority(ClusterAuthority.serverName(ONE))
+                .sslContext(new PeerTls(material).client())
+                .build();
+        try {
+            await().atMost(LONG).until(() -> asRatisOpensIt.getState(true) == ConnectivityState.READY);
+            List<Socket> serverEnds = List.copyOf(servers);
+            cut.addAll(clients);
+            cut.addAll(servers);
 
-        CompletableFuture<byte[]> lost = echo(Duration.ofHours(1));
+            CompletableFuture<byte[]> lost = echo(Duration.ofHours(1));
 
-        await().atMost(LONG).until(lost::isCompletedExceptionally);
-        assertThat(echo(LONG)).succeedsWithin(LONG);
+            await().atMost(LONG).until(lost::isCompletedExceptionally);
+            await().atMost(LONG).until(() -> asRatisOpensIt.getState(false) != ConnectivityState.READY);
+            await().atMost(LONG).until(() -> serverEnds.stream().allMatch(Socket::isClosed));
+            assertThat(echo(LONG)).succeedsWithin(LONG);
+        } finally {
+            asRatisOpensIt.shutdownNow();
+        }
     }
 
     private CompletableFuture<byte[]> echo(Duration limit) {
@@ -109,6 +128,7 @@ class NodeRpcSilenceIT {
                 Socket client = entrance.accept();
                 Socket server = new Socket(InetAddress.getLoopbackAddress(), port);
                 clients.add(client);
+                servers.add(server);
                 Thread.ofVirtual().start(() -> copy(client, server));
                 Thread.ofVirtual().start(() -> copy(server, client));
             }
@@ -118,8 +138,7 @@ class NodeRpcSilenceIT {
     }
 
     private void copy(Socket from, Socket to) {
-        try (from;
-                to) {
+        try (from) {
             byte[] bytes = new byte[4096];
             for (int count = from.getInputStream().read(bytes);
                     count >= 0;
@@ -127,6 +146,9 @@ class NodeRpcSilenceIT {
                 if (!cut.contains(from)) {
                     to.getOutputStream().write(bytes, 0, count);
                 }
+            }
+            if (!cut.contains(from)) {
+                to.close();
             }
         } catch (IOException ended) {
             assertThat(from.isClosed() || to.isClosed()).isTrue();

@@ -27,6 +27,7 @@ final class Faults {
             new HalvesCut(),
             new OneWayCut(),
             new FlappingCut(),
+            new ConnectionsForgotten(),
             new PacketsLost(Network.Loss.RANDOM, false),
             new PacketsLost(Network.Loss.RANDOM, true),
             new PacketsLost(Network.Loss.LARGE, false),

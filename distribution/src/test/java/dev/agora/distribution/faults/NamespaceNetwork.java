@@ -7,6 +7,8 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A network namespace of Linux for each node, joined by a bridge in one more, which this test reaches too. Cuts are rules of nftables at the
@@ -18,6 +20,9 @@ final class NamespaceNetwork implements Network {
             add table inet faults
             add chain inet faults input { type filter hook input priority 0; policy accept; }
             """;
+    /** The local port, and the peer's address and port, in a line of {@code ss}. */
+    private static final Pattern ENDS = Pattern.compile(":(\\d+) +(?:\\[::ffff:)?([\\d.]+)]?:(\\d+)");
+
     private static final int TEST_HOST = 254;
     private static final int MOVED_BY = 100;
     private static final AtomicInteger COUNT = new AtomicInteger();
@@ -122,6 +127,22 @@ final class NamespaceNetwork implements Network {
     @Override
     public void cut(int from, int to) throws IOException {
         drop(from, to, "");
+    }
+
+    @Override
+    public void forgetConnections() throws IOException {
+        for (int node = 1; node <= nodes; node++) {
+            Matcher connection =
+                    ENDS.matcher(Tool.run("ip", "netns", "exec", space(node), "ss", "-Htn", "state", "established"));
+            StringBuilder drops = new StringBuilder();
+            while (connection.find()) {
+                if (!connection.group(2).equals(address(TEST_HOST))) {
+                    drops.append("add rule inet faults input tcp dport %s ip saddr %s tcp sport %s drop\n"
+                            .formatted(connection.group(1), connection.group(2), connection.group(3)));
+                }
+            }
+            rules(node, drops.toString());
+        }
     }
 
     @Override

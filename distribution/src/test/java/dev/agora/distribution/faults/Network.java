@@ -26,6 +26,9 @@ interface Network extends AutoCloseable {
         cut(other, one);
     }
 
+    /** Drops for good what the present TCP connections between nodes send, as a firewall does that has lost its table. New connections and datagrams pass. */
+    void forgetConnections() throws IOException;
+
     /** Which packets get lost. */
     enum Loss {
         /** One in five, by chance: a bad cable. */

@@ -145,6 +145,11 @@ final class ProxyNetwork implements Network {
     }
 
     @Override
+    public void forgetConnections() {
+        links.values().forEach(each -> each.tcp().halfOpen());
+    }
+
+    @Override
     public void lose(int from, int to, Loss loss) throws IOException {
         throw new IOException("proxies cannot lose single packets: run this fault as root, with iproute2 and nftables");
     }

@@ -13,13 +13,11 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import javax.net.ssl.SSLEngine;
-import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSessionContext;
 import javax.net.ssl.X509ExtendedTrustManager;
 import javax.security.auth.x500.X500Principal;
 import org.apache.ratis.thirdparty.io.grpc.netty.GrpcHttp2ConnectionHandler;
-import org.apache.ratis.thirdparty.io.grpc.netty.GrpcSslContexts;
 import org.apache.ratis.thirdparty.io.grpc.netty.InternalProtocolNegotiator;
 import org.apache.ratis.thirdparty.io.grpc.netty.InternalProtocolNegotiators;
 import org.apache.ratis.thirdparty.io.netty.buffer.ByteBufAllocator;
@@ -28,9 +26,7 @@ import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandler;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerAdapter;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.ApplicationProtocolNegotiator;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.ClientAuth;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
-import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContextBuilder;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslHandler;
 import org.apache.ratis.thirdparty.io.netty.util.AsciiString;
 
@@ -58,8 +54,8 @@ public final class PeerTls {
     public PeerTls(TlsMaterial tls) {
         trust = NodeTrust.trustManager(tls);
         issuer = NodeTrust.issuer(tls);
-        server = new Present(server(tls));
-        client = new Present(client(tls));
+        server = new Present(NodeTrust.server(tls));
+        client = new Present(NodeTrust.client(tls));
     }
 
     /**
@@ -68,8 +64,8 @@ public final class PeerTls {
      */
     public void renew(TlsMaterial tls) {
         trust = NodeTrust.trustManager(tls);
-        server.now = server(tls);
-        client.now = client(tls);
+        server.now = NodeTrust.server(tls);
+        client.now = NodeTrust.client(tls);
         X500Principal before = issuer;
         issuer = NodeTrust.issuer(tls);
         for (Channel channel : incoming) {
@@ -117,7 +113,7 @@ public final class PeerTls {
         }
     }
 
-    /** What connections to other nodes are made with. */
+    /** What Ratis' connections to other nodes are made with; each gets a {@link SilenceLimit}. */
     public SslContext client() {
         return client;
     }
@@ -130,25 +126,6 @@ public final class PeerTls {
     /** The same as a part of gRPC's server, which keeps the connections in sight. */
     InternalProtocolNegotiator.ProtocolNegotiator negotiator() {
         return new Watch(InternalProtocolNegotiators.serverTls(server));
-    }
-
-    private static SslContext server(TlsMaterial tls) {
-        return build(SslContextBuilder.forServer(NodeTrust.keyManager(tls)).clientAuth(ClientAuth.REQUIRE), tls);
-    }
-
-    private static SslContext client(TlsMaterial tls) {
-        return build(SslContextBuilder.forClient().keyManager(NodeTrust.keyManager(tls)), tls);
-    }
-
-    private static SslContext build(SslContextBuilder builder, TlsMaterial tls) {
-        try {
-            return GrpcSslContexts.configure(builder)
-                    .trustManager(NodeTrust.trustManager(tls))
-                    .protocols("TLSv1.3")
-                    .build();
-        } catch (SSLException impossible) {
-            throw new IllegalStateException("TLS 1.3 is not available", impossible);
-        }
     }
 
     /** Another context each time: sessions of the one before cannot be resumed, so nobody returns by one who is trusted no more. */
@@ -182,6 +159,9 @@ public final class PeerTls {
 
         @Override
         public SSLEngine newEngine(ByteBufAllocator allocator, String host, int port) {
+            if (isClient()) {
+                SilenceLimit.addToDialled();
+            }
             return now.newEngine(allocator, host, port);
         }
 

@@ -53,7 +53,9 @@ public final class RpcPort implements GrpcServices.Customizer {
     @Override
     public NettyServerBuilder customize(NettyServerBuilder builder, EnumSet<GrpcServices.Type> types) {
         return builder.protocolNegotiator(tls.negotiator())
-                .keepAliveTime(SilenceLimit.PING_AFTER.toSeconds(), TimeUnit.SECONDS)
+                .keepAliveTime(RpcMethods.PING_AFTER.toSeconds(), TimeUnit.SECONDS)
+                .permitKeepAliveTime(RpcMethods.PING_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                .permitKeepAliveWithoutCalls(true)
                 .directExecutor()
                 .callExecutor(RpcPort::executor)
                 .fallbackHandlerRegistry(new Methods())
