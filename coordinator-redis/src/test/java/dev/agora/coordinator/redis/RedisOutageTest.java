@@ -23,6 +23,8 @@ import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What becomes of links to one server when it, or the way to it, fails. */
 class RedisOutageTest {
@@ -90,18 +92,21 @@ class RedisOutageTest {
         receiver.awaitGaps(1);
     }
 
-    @Test
-    void aLinkThatSwallowsEveryByteIsFoundAndReplaced() throws IOException {
+    @ParameterizedTest
+    @CsvSource({"200, 4000, 600", "700, 2000, 2000"})
+    void aLinkThatSwallowsEveryByteIsFoundAndReplaced(String ping, String timeout, String silence) throws IOException {
         RedisProcess server = opened(RedisProcess.start());
         TcpFaultProxy proxy = opened(TcpFaultProxy.to(new InetSocketAddress("127.0.0.1", server.port()), 1));
         TestNode publisher = node(1, server.url());
-        TestNode receiver = node(2, "redis://127.0.0.1:" + proxy.address().getPort());
+        String url = "redis://127.0.0.1:" + proxy.address().getPort();
+        TestNode receiver =
+                opened(TestNode.started(2, provider, quick("url", url, "pingInterval", ping, "timeout", timeout)));
         receiver.awaitHears(publisher, "before");
 
         proxy.halfOpen();
 
         receiver.awaitGaps(1);
-        assertThat(receiver.gaps().getFirst()).contains("no answer for 600 ms");
+        assertThat(receiver.gaps().getFirst()).contains("no answer for " + silence + " ms");
         receiver.awaitUp();
         publisher.deliver("after");
         receiver.awaitText("after");
