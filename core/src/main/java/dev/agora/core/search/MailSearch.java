@@ -201,7 +201,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
             open.show();
             searched.put(account, wanted);
             ready.complete(null);
-        } catch (IOException | RuntimeException failed) {
+        } catch (IOException | RuntimeException | Error failed) { // All later searches of the account wait for it.
             ready.completeExceptionally(failed);
         }
     }
@@ -459,6 +459,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
                 | IndexNotFoundException
                 | NoSuchFileException
                 | EOFException
+                | InternalError // A bad sector of a mapped file.
                 | IllegalArgumentException unusable) {
             log.warn("the search index in {} cannot be used ({}): it is made anew", folder, unusable.toString());
             DurableFiles.deleteTree(folder);

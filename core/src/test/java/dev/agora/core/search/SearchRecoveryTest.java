@@ -76,6 +76,25 @@ final class SearchRecoveryTest {
     }
 
     @Test
+    void searchesAgainAfterAFaultOfAMappedFile() {
+        AtomicInteger read = new AtomicInteger();
+        try (SingleNodeMail node = new SingleNodeMail(data);
+                MailSearch search = search(node, email -> {
+                    if (read.getAndIncrement() == 0) {
+                        throw new InternalError("a fault occurred in an unsafe memory access");
+                    }
+                    return source(node).read(email);
+                })) {
+            search.spareSpaceWhile(() -> true); // So that only searches read mail.
+            AccountId account = accountWith(node, "harbour");
+            assertThat(search.find(account, new Words(Words.Field.TEXT, "harbour"), LONG))
+                    .isEmpty();
+
+            assertThat(finds(search, account, "harbour")).isTrue();
+        }
+    }
+
+    @Test
     void pausesWithinAPortionWhileTheDiskIsShort() {
         AtomicInteger read = new AtomicInteger();
         AtomicInteger refusalsLeft = new AtomicInteger(Integer.MAX_VALUE);

@@ -3,6 +3,7 @@ package dev.agora.core.bus.switching;
 import dev.agora.core.bus.ClusterBus;
 import dev.agora.core.bus.CoordinatorLoader;
 import dev.agora.core.membership.CoordinatorState;
+import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.store.row.CoordinatorValue;
 import dev.agora.spi.Coordinator;
 import dev.agora.spi.CoordinatorException;
@@ -69,7 +70,12 @@ final class CoordinatorSlots {
      * that failed is tried again later: the operator may mend the server, or free the address.
      */
     Optional<Trouble> use(CoordinatorValue value) {
-        Optional<Map<String, String>> given = fields.open(value);
+        Optional<Map<String, String>> given;
+        try {
+            given = fields.open(value);
+        } catch (UnavailableException away) {
+            return inUseIsLost(value.type(), unread(away));
+        }
         if (given.isEmpty()) {
             // The key may still come, with a row that another node stores.
             return inUseIsLost(value.type(), new Trouble(FOREIGN_KEY, false));
@@ -81,7 +87,12 @@ final class CoordinatorSlots {
     /** Opens a stored value beside, or in the place of the one in use when both listen on one address; empty when it is open. */
     Optional<Trouble> openBeside(long epoch, CoordinatorValue value) {
         String type = value.type();
-        Optional<Map<String, String>> given = fields.open(value);
+        Optional<Map<String, String>> given;
+        try {
+            given = fields.open(value);
+        } catch (UnavailableException away) {
+            return Optional.of(unread(away));
+        }
         Optional<Trouble> trouble = given.isEmpty()
                 ? Optional.of(new Trouble(FOREIGN_KEY, true))
                 : attempt(
@@ -138,6 +149,10 @@ final class CoordinatorSlots {
         }
         inUse = wanted;
         return trouble;
+    }
+
+    private static Trouble unread(UnavailableException away) {
+        return new Trouble("the keys of its fields cannot be read now: " + away.getMessage(), false);
     }
 
     /** Puts a stand-in in use. A retry that fails as before changes nothing, and is not logged. */

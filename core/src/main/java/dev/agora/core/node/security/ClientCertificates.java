@@ -71,6 +71,9 @@ public final class ClientCertificates implements BusListener, AutoCloseable {
     /** What was said last of a failure, so that it is said once; confined to the lane, or to the start before it. */
     private String lastProblem = "";
 
+    /** Whether the last read of the stored ones ended in an exception; confined likewise. */
+    private boolean hasReadFailed;
+
     private ClientCertificates(Parts parts, TlsFiles files, FileUse use) {
         this.stored = parts.stored;
         this.clock = parts.clock;
@@ -278,6 +281,9 @@ public final class ClientCertificates implements BusListener, AutoCloseable {
             say(problem);
         }
         arrange(); // One of the stored ones may have expired.
+        if (hasReadFailed) {
+            lookAtStored();
+        }
     }
 
     private void lookAtFiles() throws IOException {
@@ -301,7 +307,9 @@ public final class ClientCertificates implements BusListener, AutoCloseable {
 
     private void lookAtStored() {
         if (use != FileUse.ALONE) {
+            hasReadFailed = true;
             List<StoredCertificate> all = stored.all();
+            hasReadFailed = false;
             known = CertificateRank.best(
                     all.stream().flatMap(one -> one.chain().stream()).toList());
             unreadable = all.stream()

@@ -3,7 +3,7 @@ package dev.agora.core.node.security;
 import dev.agora.core.certificate.KeyedChain;
 import dev.agora.core.certificate.StoredCertificates;
 import dev.agora.core.runtime.Lane;
-import dev.agora.core.store.remote.StoreUnreachableException;
+import dev.agora.core.runtime.UnavailableException;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
@@ -47,7 +47,7 @@ final class FileSharing implements AutoCloseable {
                 log.info("the certificate for {} in this node's files is stored for all nodes", names);
                 announce.accept(file);
             }
-        } catch (IOException | StoreUnreachableException notNow) {
+        } catch (IOException | UnavailableException notNow) {
             String problem = String.valueOf(notNow.getMessage());
             if (!problem.equals(lastProblem)) {
                 log.info(

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.bus.engine.BusCounter;
+import dev.agora.core.crypto.ClusterKey;
 import dev.agora.core.crypto.SecretSealer;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.store.remote.StoreUnreachableException;
 import dev.agora.core.store.row.CoordinatorValue;
 import dev.agora.spi.CoordinatorHealth;
 import dev.agora.spi.PeerAddress;
@@ -15,6 +17,7 @@ import dev.agora.spi.tck.LogLines;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -53,6 +56,19 @@ class CoordinatorSlotsTest {
         assertThat(health()).isEqualTo("Zenoh up");
         assertThat(ports.taken()).isEqualTo(1);
         assertThat(zenoh.broker().connections()).isEqualTo(1);
+    }
+
+    @Test
+    void reportsAPassingTroubleWhileTheKeysCannotBeRead() {
+        Supplier<List<ClusterKey>> away = () -> {
+            throw new StoreUnreachableException("no replica answers");
+        };
+        CoordinatorSlots cutOff = new CoordinatorSlots(
+                node.bus, node.maker, new CoordinatorFields(new SecretSealer(away, RandomSource.seeded(1)::bytes)));
+        Trouble passing = new Trouble("the keys of its fields cannot be read now: no replica answers", false);
+
+        assertThat(cutOff.openBeside(2, value("Zenoh", Map.of()))).contains(passing);
+        assertThat(cutOff.use(value("Zenoh", Map.of()))).contains(passing);
     }
 
     @Test
