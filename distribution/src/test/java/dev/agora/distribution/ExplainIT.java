@@ -58,6 +58,10 @@ class ExplainIT {
             cluster.node(3).kill();
             awaitWords(node, "3 node: it is down: ");
             awaitWords(node, "'agora cluster remove 3'");
+            Awaitility.await("readiness names the dead node")
+                    .ignoreExceptionsInstanceOf(IOException.class)
+                    .atMost(LIMIT)
+                    .until(() -> readiness(node, "members").startsWith("node 3: it is down: "));
         }
     }
 

@@ -61,6 +61,7 @@ class WebIT {
                 refusesAStaleForm(page, cluster);
 
                 switchesTheCoordinator(page, cluster, broker);
+                showsAnothersRollBack(page, cluster.node(2));
                 showsADeadNode(page, cluster);
                 assertThat(page.faults()).isEmpty();
 
@@ -102,6 +103,14 @@ class WebIT {
         page.press("Switch all nodes");
         page.awaitText("All nodes use it.");
         removesAStoredSecret(page, broker);
+    }
+
+    private static void showsAnothersRollBack(WebPage page, NodeProcess node) throws IOException {
+        page.go("Tasks");
+        page.go("Cluster › Coordinator");
+        assertThatThrownBy(() -> node.run("coordinator", "set", "--type", "Redis", "--field=url=redis://127.0.0.1:1"))
+                .hasMessageContaining("rolled back");
+        page.awaitText("The last switch was rolled back. Node ");
     }
 
     private static void showsADeadNode(WebPage page, ProcessCluster cluster) throws IOException {

@@ -139,8 +139,8 @@ public record AdminMethod(
                     StateCheck.ARGUMENT),
             read(
                     "x:AppPassword/get",
-                    "The app passwords of an account: their names, and when each was made.",
-                    "{\"address\":\"ada@example.org\"}"),
+                    "The app passwords of an account: their names, and when each was made. With local it does not ask the others whether this node knows all.",
+                    "{\"address\":\"ada@example.org\",\"local\":false}"),
             change(
                     "x:AppPassword/add",
                     "Makes a password for one device, good for mail alone. The answer has it; it is not shown again.",

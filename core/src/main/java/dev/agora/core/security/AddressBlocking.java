@@ -128,7 +128,7 @@ public final class AddressBlocking implements BusListener, AutoCloseable {
         return table.blocking(address, _ -> true).isEmpty();
     }
 
-    /** Whether an MTA may deliver from an address: only the block of an administrator keeps it out, an automatic one does not. */
+    /** Whether an address may deliver mail and check health. Only an administrator's block forbids that, not an automatic one. */
     public boolean mayDeliver(InetAddress address) {
         return table.blocking(address, block -> !FailureKind.isReason(block.reason()))
                 .isEmpty();
@@ -147,11 +147,13 @@ public final class AddressBlocking implements BusListener, AutoCloseable {
 
     /** Lifts a block on all nodes; empty when that range is not blocked. */
     public Optional<BlockAnswer> unblock(AddressRange range) {
-        Instant now = clock.instant();
-        if (table.word(range).filter(word -> word.isInForce(now)).isEmpty()) {
-            return Optional.empty();
-        }
-        return Optional.of(say(new BlockChange(range.toString(), false, now, "", table.nextVersion(range))));
+        return inForce(range)
+                .map(_ -> say(new BlockChange(range.toString(), false, clock.instant(), "", table.nextVersion(range))));
+    }
+
+    /** The block of exactly this range; empty when there is none now. */
+    public Optional<BlockChange> inForce(AddressRange range) {
+        return table.word(range).filter(word -> word.isInForce(clock.instant()));
     }
 
     /** The widest blocked range that keeps all of {@code range} out; empty when there is none. */

@@ -45,10 +45,18 @@ public record AppPasswords(Store store, OperationWriter writer, Sources sources)
 
     /** The app passwords of an account, the oldest first. */
     public WriteResult<List<Listed>> list(String address) {
-        return withAccount(
-                address,
-                account -> new WriteResult.Done<>(
-                        objects(account).stream().map(AppPasswords::listed).toList(), Position.NONE));
+        return withAccount(address, _ -> listHere(address));
+    }
+
+    /** The same as far as this node knows them, without waiting for another one. */
+    public WriteResult<List<Listed>> listHere(String address) {
+        return new NamedAccounts(store, writer)
+                .findHere(address)
+                .then(found -> new WriteResult.Done<>(
+                        objects(found.value().id()).stream()
+                                .map(AppPasswords::listed)
+                                .toList(),
+                        Position.NONE));
     }
 
     /** Removes an app password and returns what was listed of it. Its sessions end on all nodes. */

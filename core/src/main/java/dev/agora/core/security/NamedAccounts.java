@@ -20,6 +20,11 @@ public record NamedAccounts(Store store, OperationWriter writer) {
             return new WriteResult.Unavailable<>("this node cannot confirm with the others which accounts there are;"
                     + " 'agora cluster status' says why");
         }
+        return findHere(named);
+    }
+
+    /** The same as far as this node knows. */
+    WriteResult<StoredAccount> findHere(String named) {
         String address = LinearText.lower(named);
         Optional<StoredAccount> account = store.read(reads -> reads.account(address));
         if (account.isEmpty()) {

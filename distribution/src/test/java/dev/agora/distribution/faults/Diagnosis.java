@@ -23,7 +23,7 @@ record Diagnosis(String words, boolean showsAtStart) {
             case "large-packets-lost-follower", "large-packets-lost-leader" -> atOnce("packets to it are lost");
             case "node-cut", "node-cut-long", "halves-cut" -> atOnce("network to it is cut", "may be cut off itself");
             case "one-way-cut" -> atOnce("packets to it are lost", "its own datagrams arrive");
-            case "disk-full" -> atOnce("^space:");
+            case "disk-full" -> atOnce("^space:.*Make room");
             case "disk-failed" -> atOnce("^store:.*Input/output");
             case "disk-stalled-follower", "disk-stalled-leader" -> atOnce("^(flush|disk):");
             case "clock-jump" -> atOnce("set NTP");

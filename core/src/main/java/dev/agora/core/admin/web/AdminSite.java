@@ -10,6 +10,8 @@ import dev.agora.core.wire.http.HttpService;
 import dev.agora.core.wire.jmap.JsonBody;
 import dev.agora.core.wire.jmap.call.JmapRequest;
 import dev.agora.core.wire.jmap.call.RequestError;
+import java.net.InetAddress;
+import java.util.function.Predicate;
 
 /** Routes administrators' HTTP requests to their handlers. Safe for all threads; may block. */
 public final class AdminSite implements HttpService {
@@ -21,10 +23,18 @@ public final class AdminSite implements HttpService {
     private final SignIn signIn;
     private final AdminApi api;
     private final AdminStream events;
+    private final Predicate<InetAddress> mayConnect;
     private final WebFiles files = new WebFiles();
 
-    /** Serves these; {@code open} answers what needs no login. */
-    public AdminSite(HttpService open, SignIn signIn, AdminApi api, AdminStream events) {
+    /**
+     * Serves these.
+     *
+     * @param open answers what needs no login. Health checks are open to blocked addresses too: a balancer may share its address with a client that guesses passwords
+     * @param mayConnect whether an address is served all else
+     */
+    public AdminSite(
+            HttpService open, SignIn signIn, AdminApi api, AdminStream events, Predicate<InetAddress> mayConnect) {
+        this.mayConnect = mayConnect;
         this.open = open;
         this.signIn = signIn;
         this.api = api;
@@ -43,10 +53,14 @@ public final class AdminSite implements HttpService {
 
     private HttpBody route(HttpExchange exchange) throws RequestError {
         String path = exchange.request().path();
-        if (path.startsWith("/healthz/") || path.equals("/metrics")) {
+        if (path.startsWith("/healthz/")) {
             return open.begin(exchange);
         }
+        requireUnblocked(exchange);
         switch (path) {
+            case "/metrics" -> {
+                return open.begin(exchange);
+            }
             case "/api" -> {
                 RequestError.requireMethod(exchange.request(), "POST");
                 Administrator who = signIn.require(exchange);
@@ -72,7 +86,10 @@ public final class AdminSite implements HttpService {
             case "/events" -> {
                 RequestError.requireMethod(exchange.request(), "GET");
                 Administrator who = signIn.require(exchange);
-                EventFeed.begin(exchange, events, () -> signIn.mayStay(exchange, who.user()));
+                EventFeed.begin(
+                        exchange,
+                        events,
+                        () -> mayConnect.test(exchange.peer()) && signIn.mayStay(exchange, who.user()));
             }
             default -> {
                 RequestError.requireMethod(exchange.request(), "GET");
@@ -82,15 +99,20 @@ public final class AdminSite implements HttpService {
         return HttpBody.IGNORED;
     }
 
+    private void requireUnblocked(HttpExchange exchange) throws RequestError {
+        if (!mayConnect.test(exchange.peer())) {
+            throw RequestError.http(403, "your address is blocked");
+        }
+    }
+
     /** Tells who is signed in, signs in, or signs out. */
     private HttpBody session(HttpExchange exchange) throws RequestError {
         switch (exchange.request().method()) {
             case "POST" -> {
-                return body(
-                        exchange,
-                        MOST_OCTETS_OF_STRANGERS,
-                        Allowance.UNBOUNDED,
-                        given -> signIn.begin(exchange, given));
+                return body(exchange, MOST_OCTETS_OF_STRANGERS, Allowance.UNBOUNDED, given -> {
+                    requireUnblocked(exchange); // The sender may have held the body back.
+                    signIn.begin(exchange, given);
+                });
             }
             case "DELETE" -> signIn.end(exchange);
             default -> {

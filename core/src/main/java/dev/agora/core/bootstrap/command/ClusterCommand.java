@@ -9,13 +9,14 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
-/** {@code agora cluster status|explain|leave|remove|recover|verify|key}. */
+/** {@code agora cluster status|explain|tasks|leave|remove|recover|verify|key}. */
 @Command(
         name = "cluster",
         description = "Shows and changes the cluster and its key.",
         subcommands = {
             ClusterCommand.Status.class,
             ExplainCommand.class,
+            TasksCommand.class,
             ClusterCommand.Leave.class,
             ClusterCommand.Remove.class,
             RecoverCommand.class,

@@ -8,6 +8,7 @@ import dev.agora.core.model.HostPort;
 import dev.agora.core.node.security.NodeSecurity;
 import dev.agora.core.runtime.Closing;
 import dev.agora.core.runtime.Sources;
+import dev.agora.core.security.AddressBlocking;
 import dev.agora.core.security.AddressRanges;
 import dev.agora.core.security.ProtocolWatch;
 import dev.agora.core.wire.http.HttpServer;
@@ -41,8 +42,10 @@ record AdminListener(HttpServer server, String scheme, String host) {
                         ProtocolWatch.none(),
                         sources));
         server.behindHttp(AddressRanges.parse(config.proxy().httpIps()));
-        server.admit(security.blocking()::mayConnect);
-        security.blocking().onBlocked(server::expel);
+        // The site keeps an automatically blocked address to its health checks. Its guesses under way get no answer.
+        AddressBlocking blocking = security.blocking();
+        server.admit(blocking::mayDeliver);
+        blocking.onBlocked(() -> server.expel(blocking::mayConnect));
         server.start();
         return new AdminListener(server, isEncrypted ? "https" : "http", admin.bindAddr());
     }

@@ -12,6 +12,7 @@ import dev.agora.core.admin.AdminTransfer;
 import dev.agora.core.admin.ArgumentCheck;
 import dev.agora.core.admin.web.AdminApi;
 import dev.agora.core.admin.web.AdminSite;
+import dev.agora.core.admin.web.HealthCheck;
 import dev.agora.core.admin.web.HealthService;
 import dev.agora.core.admin.web.SignIn;
 import dev.agora.core.config.AgoraConfig;
@@ -28,7 +29,6 @@ import dev.agora.core.node.metrics.History;
 import dev.agora.core.node.metrics.MetricsService;
 import dev.agora.core.node.replica.Replication;
 import dev.agora.core.node.security.NodeSecurity;
-import dev.agora.core.node.status.Health;
 import dev.agora.core.node.status.NodeStatus;
 import dev.agora.core.node.verify.DigestServer;
 import dev.agora.core.node.verify.Verification;
@@ -44,8 +44,10 @@ import dev.agora.core.store.write.OperationWriter;
 import dev.agora.core.wire.http.HttpService;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Opens a node's admin socket and its HTTP port for administration. Runs on the thread that starts the node. */
 public final class Administration {
@@ -97,7 +99,7 @@ public final class Administration {
                 parts.accounts::role,
                 this::cluster);
         AdminServer.Commands commands = commands(trail, signIn, sources);
-        Health health = parts.status.vitals().health();
+        Supplier<List<HealthCheck>> health = parts.status::checks;
         HttpService open = new MetricsService(
                 MetricsSetup.start(config, closing, parts, health),
                 config.metrics().readers(),
@@ -106,7 +108,8 @@ public final class Administration {
                 open,
                 signIn,
                 new AdminApi(parts.services.objects(), commands, signIn, trail, () -> isBehind(parts)),
-                parts.tail::stream);
+                parts.tail::stream,
+                parts.security.blocking()::mayConnect);
         web = Optional.of(AdminListener.start(config, closing, parts.security, site, sources));
         closing.add("admin socket", AdminServer.start(config.dataPath(), commands, trail));
     }

@@ -20,7 +20,9 @@ record AppPasswordAdmin(AppPasswords passwords) {
 
     private JsonNode list(JsonNode arguments) throws AdminException {
         ArrayNode list = JSON.arrayNode();
-        for (AppPasswords.Listed one : value(passwords.list(AdminHandler.required(arguments, "address")))) {
+        String address = AdminHandler.required(arguments, "address");
+        boolean isLocal = arguments.path("local").asBoolean();
+        for (AppPasswords.Listed one : value(isLocal ? passwords.listHere(address) : passwords.list(address))) {
             list.add(json(one));
         }
         return list;

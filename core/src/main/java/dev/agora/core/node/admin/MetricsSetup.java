@@ -1,5 +1,6 @@
 package dev.agora.core.node.admin;
 
+import dev.agora.core.admin.web.HealthCheck;
 import dev.agora.core.bus.ClusterBus;
 import dev.agora.core.config.AgoraConfig;
 import dev.agora.core.model.Release;
@@ -7,18 +8,20 @@ import dev.agora.core.node.metrics.MeterSources;
 import dev.agora.core.node.metrics.NodeMetrics;
 import dev.agora.core.node.replica.Replication;
 import dev.agora.core.node.security.NodeSecurity;
-import dev.agora.core.node.status.Health;
 import dev.agora.core.role.ClusterTotals;
 import dev.agora.core.role.TaskName;
 import dev.agora.core.runtime.Closing;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /** Connects a node's metrics to the counters of its parts. */
 final class MetricsSetup {
     private MetricsSetup() {}
 
-    static NodeMetrics start(AgoraConfig config, Closing closing, Administration.Parts parts, Health health) {
+    static NodeMetrics start(
+            AgoraConfig config, Closing closing, Administration.Parts parts, Supplier<List<HealthCheck>> health) {
         Replication replication = parts.replication();
         MeterSources sources = new MeterSources(
                 Release.VERSION,
@@ -40,7 +43,7 @@ final class MetricsSetup {
         return metrics;
     }
 
-    private static Map<String, Boolean> checks(Health health) {
+    private static Map<String, Boolean> checks(Supplier<List<HealthCheck>> health) {
         return health.get().stream()
                 .collect(Collectors.toMap(
                         check -> check.name(), check -> check.trouble().isEmpty()));

@@ -28,11 +28,6 @@ public record MetricsService(NodeMetrics metrics, Readers readers, HttpService o
         return HttpBody.IGNORED;
     }
 
-    @Override
-    public void listens(int port) {
-        others.listens(port);
-    }
-
     private static void answer(HttpExchange exchange, int status, String text) {
         exchange.send(status, Map.of("Content-Type", FORMAT), text.getBytes(StandardCharsets.UTF_8));
     }

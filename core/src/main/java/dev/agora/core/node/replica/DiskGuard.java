@@ -29,6 +29,9 @@ import org.slf4j.LoggerFactory;
 public final class DiskGuard implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(DiskGuard.class);
     private static final int LOOKS_PER_SECOND = 4;
+    private static final String REMEDY =
+            ". Make room on the short disk or enlarge it; mail is then taken again by itself";
+
     /** A node that has just started has better things to write, and so has a disk that has just failed. */
     private static final Duration BALLAST_DELAY = Duration.ofSeconds(20);
 
@@ -166,7 +169,7 @@ public final class DiskGuard implements AutoCloseable {
         refusal.ifPresentOrElse(
                 reason -> parts.raft
                         .readiness()
-                        .hinder(Kind.NO_SPACE, reason + "; this disk has " + words(space, reserve)),
+                        .hinder(Kind.NO_SPACE, reason + "; this disk has " + words(space, reserve) + REMEDY),
                 () -> parts.raft.readiness().clear(Kind.NO_SPACE));
         boolean mayRest = ticker.nanos() - handedOverAt < HAND_OVER_PAUSE.toNanos();
         if (isShort

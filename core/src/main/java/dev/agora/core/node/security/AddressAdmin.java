@@ -67,9 +67,17 @@ public record AddressAdmin(AddressBlocking blocking, MemberAddresses members) {
 
     private JsonNode block(JsonNode arguments) throws AdminException {
         AddressRange range = range(arguments);
+        Optional<BlockChange> before = blocking.inForce(range);
         BlockAnswer answer = blocking.block(range, time(arguments), reason(arguments));
         ObjectNode result = row(answer.change(), answer.isStored());
         warn(result, range);
+        before.filter(old -> old.until().isAfter(answer.change().until()))
+                .ifPresent(old -> result.withArray("warnings")
+                        .add("it replaces a block that would have lasted "
+                                + (old.until().equals(BlockChange.FOREVER)
+                                        ? "until it is lifted"
+                                        : "until " + old.until())
+                                + ": " + old.reason()));
         return result;
     }
 

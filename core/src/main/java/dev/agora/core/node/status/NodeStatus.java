@@ -3,6 +3,7 @@ package dev.agora.core.node.status;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.admin.web.HealthCheck;
 import dev.agora.core.bus.BusHealth;
 import dev.agora.core.bus.ClusterBus;
 import dev.agora.core.bus.PeerHealth;
@@ -27,8 +28,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The state of the cluster as this node sees it, for {@code cluster status}. Safe for all threads. */
 public record NodeStatus(
@@ -66,7 +69,7 @@ public record NodeStatus(
         log.listeners().forEach(listener -> listeners.add(listener.value()));
         ArrayNode members = status.putArray("members");
         membership.view().members().forEach(member -> members.add(member(member)));
-        troubles(status, log, silent);
+        troubles(log, silent, this::toldBy).write(status);
         status.set("coordinator", coordinator());
         status.set("feeds", feeds());
         ObjectNode events = status.putObject("bus");
@@ -81,8 +84,17 @@ public record NodeStatus(
         return status;
     }
 
-    /** Adds what is wrong on any node; the {@code silent} ones have left a call unanswered. */
-    private void troubles(ObjectNode status, LogStatus log, Map<NodeId, Long> silent) {
+    /** What {@code /healthz/ready} and the metrics show: this node's own checks, and what gossip says of the others. Asks no other node. */
+    public List<HealthCheck> checks() {
+        TroubleList seen = troubles(raft.status(), Map.of(), _ -> Stream.empty());
+        List<HealthCheck> all = new ArrayList<>(vitals.health().get());
+        all.add(new HealthCheck("members", false, seen.words(Trouble.SILENT)));
+        all.add(new HealthCheck(Trouble.FLAPPING, false, seen.words(Trouble.FLAPPING)));
+        return all;
+    }
+
+    /** What this node finds wrong with the others, and what they have {@code told}; the {@code silent} ones have left a call unanswered. */
+    private TroubleList troubles(LogStatus log, Map<NodeId, Long> silent, Function<NodeId, Stream<Trouble>> told) {
         MembershipView view = membership.view();
         Set<NodeId> answering = view.members().stream()
                 .filter(member -> member.state() == MemberState.ALIVE && !silent.containsKey(member.id()))
@@ -99,26 +111,24 @@ public record NodeStatus(
                 absence(member, silent, mayBeCutOff, hasLeader).trouble().ifPresent(add);
             }
             if (member.state() == MemberState.ALIVE) {
-                ofLive(member.id()).forEach(add);
+                flapping(member.id()).ifPresent(add);
+                told.apply(member.id()).forEach(add);
             }
         }
         view.unseen(log.replicas()).forEach(node -> list.warn(node, Absence.unseen(node, hasLeader)));
-        list.write(status);
+        return list;
     }
 
-    /** What this node finds wrong with a live one, and what that one says of itself. */
-    private List<Trouble> ofLive(NodeId node) {
-        List<Trouble> troubles = new ArrayList<>();
-
+    private Optional<Trouble> flapping(NodeId node) {
         long downs = happenings.downs(node, Duration.ofMinutes(1));
-        if (downs >= FLAPS) {
-            troubles.add(new Trouble(
-                    "flapping",
-                    false,
-                    "it was down " + downs + " times within a minute; look at its log, and at the network to it"));
-        }
-        vitals.of(node).ifPresent(answer -> answer.path("troubles").forEach(told -> troubles.add(Trouble.of(told))));
-        return troubles;
+        String words = "it was down " + downs + " times within a minute; look at its log, and at the network to it";
+        return downs < FLAPS ? Optional.empty() : Optional.of(new Trouble(Trouble.FLAPPING, false, words));
+    }
+
+    private Stream<Trouble> toldBy(NodeId node) {
+        return vitals.of(node).stream()
+                .flatMap(answer -> answer.path("troubles").valueStream())
+                .map(Trouble::of);
     }
 
     private Absence absence(Member member, Map<NodeId, Long> silent, boolean mayBeCutOff, boolean hasLeader) {

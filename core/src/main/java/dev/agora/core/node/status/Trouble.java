@@ -21,6 +21,9 @@ record Trouble(String kind, boolean stopsMail, String reason) {
     /** One that gossip holds for alive, and that has left a call unanswered. */
     static final String UNANSWERED = "answer";
 
+    /** One that goes down again and again. */
+    static final String FLAPPING = "flapping";
+
     static Stream<Trouble> of(HealthCheck check) {
         return check.trouble().stream().map(reason -> new Trouble(check.name(), check.isNeeded(), reason));
     }

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -39,6 +40,15 @@ final class TroubleList {
 
     private void list(NodeId node, Trouble trouble) {
         all.add(trouble.json().put("node", node.value()));
+    }
+
+    /** The troubles of one kind in a sentence; empty when there are none. */
+    Optional<String> words(String kind) {
+        return all.valueStream()
+                .filter(trouble -> trouble.path("kind").asText().equals(kind))
+                .map(trouble -> "node " + trouble.path("node").asText() + ": "
+                        + trouble.path("reason").asText())
+                .reduce((one, other) -> one + "; " + other);
     }
 
     void write(ObjectNode status) {

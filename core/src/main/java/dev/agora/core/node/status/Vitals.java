@@ -60,7 +60,7 @@ public final class Vitals {
     }
 
     /** How this node is. */
-    public Health health() {
+    Health health() {
         return health;
     }
 

@@ -142,9 +142,12 @@ public class TcpServer implements AutoCloseable {
 
     /** Cuts the open connections of those whom the gate does not admit any more. */
     public void expel() {
-        for (NettyConnection connection : connections) {
-            expelUnlessAdmitted(connection);
-        }
+        expel(gate);
+    }
+
+    /** The same by a stricter gate, once: who is cut may connect again. */
+    public void expel(PeerGate stricter) {
+        connections.forEach(connection -> expelUnlessAdmitted(connection, stricter));
     }
 
     /** The port of a listener; empty when it is not bound. */
@@ -196,8 +199,8 @@ public class TcpServer implements AutoCloseable {
                 });
     }
 
-    private void expelUnlessAdmitted(NettyConnection connection) {
-        if (!gate.admits(connection.peer())) {
+    private void expelUnlessAdmitted(NettyConnection connection, PeerGate judge) {
+        if (!judge.admits(connection.peer())) {
             log.debug(
                     "{}: connection {} of {} is cut, its address is blocked", name, connection.id(), connection.peer());
             connection.cut();
@@ -243,7 +246,7 @@ public class TcpServer implements AutoCloseable {
         }
         connection.install(protocol.apply(connection), listener.implicitTls(), isSecured);
         // A block may have come between the look above and the entry into the set that expel() walks through.
-        expelUnlessAdmitted(connection);
+        expelUnlessAdmitted(connection, gate);
     }
 
     /** Counts a connection until it closes; refuses it when it is one too many. */

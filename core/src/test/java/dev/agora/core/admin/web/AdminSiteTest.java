@@ -74,6 +74,7 @@ final class AdminSiteTest {
     private HttpServer server;
     private String site;
     private volatile boolean isTailEndless;
+    private volatile boolean isBlocked;
     private volatile Runnable duringVerify = () -> {};
 
     private volatile Duration skipped = Duration.ZERO;
@@ -124,7 +125,8 @@ final class AdminSiteTest {
                         events.awaitClosed();
                     }
                     return JsonNodeFactory.instance.nullNode();
-                });
+                },
+                _ -> !isBlocked);
         server = new HttpServer(
                 new ListenerConfig("admin", new HostPort("127.0.0.1", 0), false, "admin.port", true),
                 TlsContextSource.none(),
@@ -151,6 +153,15 @@ final class AdminSiteTest {
             request.headers(fields);
         }
         return client.send(request.build(), HttpResponse.BodyHandlers.ofString());
+    }
+
+    /** Sends a request as a page of this site does. */
+    private HttpResponse<String> api(String cookie, String request) throws IOException, InterruptedException {
+        return send("POST", "/api", request, "Cookie", cookie, "Origin", site);
+    }
+
+    private int sessionStatus(String field, String value) throws IOException, InterruptedException {
+        return send("GET", "/session", "", field, value).statusCode();
     }
 
     /** Signs in as a page of this site does; returns the cookie. */
@@ -181,9 +192,8 @@ final class AdminSiteTest {
     void carriesOutCallsOfAnAdministrator() throws Exception {
         String cookie = signIn(ADMIN);
 
-        HttpResponse<String> done =
-                send("POST", "/api", calling("x:BlockedAddress/block"), "Cookie", cookie, "Origin", site);
-        HttpResponse<String> refused = send("POST", "/api", calling("x:Account/add"), "Cookie", cookie, "Origin", site);
+        HttpResponse<String> done = api(cookie, calling("x:BlockedAddress/block"));
+        HttpResponse<String> refused = api(cookie, calling("x:Account/add"));
 
         assertThat(response(done).path(1).path("value").asText()).isEqualTo("x:BlockedAddress/block");
         assertThat(response(refused).path(0).asText()).isEqualTo("error");
@@ -196,15 +206,14 @@ final class AdminSiteTest {
 
     @Test
     void recordsWhyASwitchWasRolledBack() throws Exception {
-        send("POST", "/api", calling("x:Coordinator/set"), "Cookie", signIn(ADMIN), "Origin", site);
+        api(signIn(ADMIN), calling("x:Coordinator/set"));
 
         assertThat(calls).containsExactly(ADMIN + " x:Coordinator/set refused: it was rolled back; node 3: no plug-in");
     }
 
     @Test
     void offersNothingOverHttpThatIsForTheCommandLineAlone() throws Exception {
-        HttpResponse<String> answer =
-                send("POST", "/api", calling("x:Cluster/leave"), "Cookie", signIn(ADMIN), "Origin", site);
+        HttpResponse<String> answer = api(signIn(ADMIN), calling("x:Cluster/leave"));
 
         assertThat(response(answer).path(1).path("type").asText()).isEqualTo("unknownMethod");
     }
@@ -213,19 +222,24 @@ final class AdminSiteTest {
     void letsAViewerSeeAndNotChange() throws Exception {
         String cookie = signIn(VIEWER);
 
-        assertThat(send("POST", "/api", calling("x:Cluster/get"), "Cookie", cookie, "Origin", site)
-                        .statusCode())
-                .isEqualTo(200);
-        assertThat(send("POST", "/api", calling("x:Account/add"), "Cookie", cookie, "Origin", site)
-                        .statusCode())
-                .isEqualTo(403);
+        assertThat(api(cookie, calling("x:Cluster/get")).statusCode()).isEqualTo(200);
+        assertThat(api(cookie, calling("x:Account/add")).statusCode()).isEqualTo(403);
+    }
+
+    @Test
+    void answersABlockedAddressOnlyItsHealthChecks() throws Exception {
+        String cookie = signIn(ADMIN);
+        isBlocked = true;
+
+        assertThat(send("GET", "/healthz/live", "").statusCode()).isEqualTo(200);
+        assertThat(sessionStatus("Cookie", cookie)).isEqualTo(403);
     }
 
     @Test
     void refusesABlockThatWouldShutOutItsSender() throws Exception {
         String block = calling("x:BlockedAddress/block").replace("{}", "{\"address\":\"0.0.0.0/0\"}");
 
-        HttpResponse<String> answer = send("POST", "/api", block, "Cookie", signIn(ADMIN), "Origin", site);
+        HttpResponse<String> answer = api(signIn(ADMIN), block);
 
         assertThat(answer.statusCode()).isEqualTo(403);
         assertThat(answer.body()).contains("127.0.0.1", "agora address block");
@@ -284,8 +298,8 @@ final class AdminSiteTest {
         node.accounts.edit(ADMIN).setPassword("another password");
         node.accounts.edit(VIEWER).setRole(AdminRole.NONE);
 
-        assertThat(send("GET", "/session", "", "Cookie", admin).statusCode()).isEqualTo(401);
-        assertThat(send("GET", "/session", "", "Cookie", viewer).statusCode()).isEqualTo(403);
+        assertThat(sessionStatus("Cookie", admin)).isEqualTo(401);
+        assertThat(sessionStatus("Cookie", viewer)).isEqualTo(403);
     }
 
     @Test
@@ -297,9 +311,8 @@ final class AdminSiteTest {
 
         assertThat(answer.body()).isEqualTo("{}");
         assertThat(answer.headers().firstValue("Set-Cookie").orElseThrow()).contains("Max-Age=0");
-        assertThat(send("GET", "/session", "", "Cookie", cookie).statusCode()).isEqualTo(401);
-        assertThat(send("GET", "/session", "", "Cookie", otherBrowser).statusCode())
-                .isEqualTo(200);
+        assertThat(sessionStatus("Cookie", cookie)).isEqualTo(401);
+        assertThat(sessionStatus("Cookie", otherBrowser)).isEqualTo(200);
     }
 
     @Test
@@ -310,7 +323,7 @@ final class AdminSiteTest {
         send("DELETE", "/session", "", "Cookie", cookie, "Origin", site);
         node.accounts.edit(ADMIN).setEnabled(true);
 
-        assertThat(send("GET", "/session", "", "Cookie", cookie).statusCode()).isEqualTo(401);
+        assertThat(sessionStatus("Cookie", cookie)).isEqualTo(401);
     }
 
     /** A sender can hold back the end of a request, or put slow calls first, for minutes. */
@@ -320,7 +333,7 @@ final class AdminSiteTest {
         duringVerify = () -> takeAway(lost, ADMIN, AdminRole.VIEWER);
         String both = calling("x:Cluster/verify").replace("]]", "],[\"x:Account/setRole\",{},\"1\"]]");
 
-        HttpResponse<String> answer = send("POST", "/api", both, "Cookie", signIn(ADMIN), "Origin", site);
+        HttpResponse<String> answer = api(signIn(ADMIN), both);
 
         assertThat(answer.body()).contains("\"type\":\"forbidden\"");
         assertThat(calls).hasSize(2).last().asString().startsWith(ADMIN + " x:Account/setRole refused");
@@ -341,14 +354,9 @@ final class AdminSiteTest {
         String own = tokens.issue(ada.account(), ada.credential(), AccessTokens.Use.ADMINISTRATION, Duration.ofDays(1));
         String basic = Base64.getEncoder().encodeToString((ADMIN + ":" + PASSWORD).getBytes(StandardCharsets.UTF_8));
 
-        assertThat(send("GET", "/session", "", "Authorization", "Basic " + basic)
-                        .statusCode())
-                .isEqualTo(200);
-        assertThat(send("GET", "/session", "", "Authorization", "Bearer " + own).statusCode())
-                .isEqualTo(200);
-        assertThat(send("GET", "/session", "", "Authorization", "Bearer " + token)
-                        .statusCode())
-                .isEqualTo(401);
+        assertThat(sessionStatus("Authorization", "Basic " + basic)).isEqualTo(200);
+        assertThat(sessionStatus("Authorization", "Bearer " + own)).isEqualTo(200);
+        assertThat(sessionStatus("Authorization", "Bearer " + token)).isEqualTo(401);
     }
 
     @Test
@@ -405,14 +413,7 @@ final class AdminSiteTest {
             throw new StoreClosedException();
         };
 
-        send(
-                "POST",
-                "/api",
-                calling("x:Cluster/verify") + " ".repeat(900_000),
-                "Cookie",
-                signIn(ADMIN),
-                "Origin",
-                site);
+        api(signIn(ADMIN), calling("x:Cluster/verify") + " ".repeat(900_000));
 
         assertThat(calls).contains("counted true").anyMatch(call -> call.contains("verify refused: it failed"));
     }
@@ -492,7 +493,7 @@ final class AdminSiteTest {
         String cookie = signIn(ADMIN);
         node.log.unapplied = 1;
 
-        var answer = send("POST", "/api", calling("x:Account/delete"), "Cookie", cookie, "Origin", site);
+        var answer = api(cookie, calling("x:Account/delete"));
 
         assertThat(answer.body()).contains("forbidden");
     }

@@ -51,6 +51,16 @@ class AddressAdminTest {
     }
 
     @Test
+    void warnsWhoShortensAnothersBlock() throws AdminException {
+        call("block", address("192.0.2.7").put("reason", "spam"));
+
+        JsonNode shorter = call("block", address("192.0.2.7").put("forMillis", 60_000));
+
+        assertThat(shorter.path("warnings").toString()).contains("would have lasted until it is lifted: spam");
+        assertThat(call("block", address("192.0.2.7")).path("warnings")).isEmpty();
+    }
+
+    @Test
     void findsABlockByAnAddressInAnySpelling() throws AdminException {
         call("block", address("2001:db8::/64"));
         call("block", address("192.0.2.0/24"));

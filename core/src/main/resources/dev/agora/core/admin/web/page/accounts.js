@@ -81,7 +81,7 @@ export default {
   async load() {
     const address = open;
     const asked = pager.args;
-    const [status, accounts, passwords] = await callAll(['x:Cluster/get'], ['x:Account/get', { ...asked, local: true }], ...(address ? [['x:AppPassword/get', { address }]] : []));
+    const [status, accounts, passwords] = await callAll(['x:Cluster/get'], ['x:Account/get', { ...asked, local: true }], ...(address ? [['x:AppPassword/get', { address, local: true }]] : []));
     const isLater = isSought && accounts.next && !accounts.list.some(account => account.address === address);
     isSought = false;
     if (!isLater) return [Object.assign(accounts, { asked }), new Map([[address, passwords]]), status];

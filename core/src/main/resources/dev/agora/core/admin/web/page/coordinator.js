@@ -25,6 +25,9 @@ let basis; // The coordinator as it was when editing began: the form keeps showi
 const place = type => (ORDER.indexOf(type) < 0 ? ORDER.length : ORDER.indexOf(type));
 const words = key => capital(key.replace(/[A-Z]/g, letter => ` ${letter.toLowerCase()}`).replace(/\b(tls|url|urls|id|ca)\b/gi, word => word.toUpperCase()));
 
+const stages = (nodes, epochBefore) => nodes.map(row => (row.epoch > epochBefore ? row : { node: row.node, stage: 'not yet' }));
+const refusals = reasons => Object.entries(reasons ?? {}).map(([node, reason]) => `Node ${node}: ${reason}. `);
+
 const isList = type => type === 'list' || type === 'addresses';
 
 function range({ type, minimum, maximum, unit, default: usual }) {
@@ -104,7 +107,7 @@ async function change(form, type, fields, before, { draw, refresh }) {
   const watch = setInterval(async () => {
     const [now] = await callAll(['x:Coordinator/get']);
     if (!(now instanceof Error) && progress) {
-      progress = now.nodes.map(row => (row.epoch > (before.epoch ?? 0) ? row : { node: row.node, stage: 'not yet' }));
+      progress = stages(now.nodes, before.epoch ?? 0);
       draw();
     }
   }, 500);
@@ -117,7 +120,7 @@ async function change(form, type, fields, before, { draw, refresh }) {
     outcome = {
       switched: html`<b>Done.</b> All nodes use it.`,
       unchanged: html`It is in use like that already.`,
-      'rolled back': html`<b class="bad">Rolled back;</b> everything is as before. ${Object.entries(result.reasons ?? {}).map(([node, reason]) => `Node ${node}: ${reason}. `)}`,
+      'rolled back': html`<b class="bad">Rolled back;</b> everything is as before. ${refusals(result.reasons)}`,
     }[result.outcome];
   } catch (refused) {
     outcome = html`<b class="bad">${refused instanceof Unknown ? 'Outcome unknown' : 'Not switched'}.</b> ${refused.message}`;
@@ -132,9 +135,16 @@ async function change(form, type, fields, before, { draw, refresh }) {
   draw();
 }
 
-function steps(names) {
-  if (!progress) return nothing;
-  return html`<ol class="steps">${progress.map(row => html`<li class=${row.stage === 'in use' ? 'done' : ''}>${names.get(row.node) ?? row.node}: ${row.stage}${row.reason ? `, ${row.reason}` : ''}</li>`)}</ol>`;
+/** What this page did not ask for: a switch that somebody else has begun, or the last one if it was rolled back. */
+function elsewhere({ target, last, nodes }, names) {
+  if (target) {
+    return html`<p class="notice">A switch to ${KINDS[target['@type']]?.[0] ?? target['@type']} is under way.</p>${steps(stages(nodes, target.epoch - 1), names)}`;
+  }
+  return last?.outcome === 'rolled back' ? html`<p class="notice">The last switch was rolled back. ${refusals(last.reasons)}</p>` : nothing;
+}
+
+function steps(rows, names) {
+  return html`<ol class="steps">${rows.map(row => html`<li class=${row.stage === 'in use' ? 'done' : ''}>${names.get(row.node) ?? row.node}: ${row.stage}${row.reason ? `, ${row.reason}` : ''}</li>`)}</ol>`;
 }
 
 export default {
@@ -172,6 +182,7 @@ export default {
       <p class="lead">Carries what happens on one node to all others, on the topic <code>stwt.agora</code>. Without it nodes tell each other directly, a little slower.
         In use: ${KINDS[inUse]?.[0] ?? inUse}${status.coordinator.state === 'off' ? '' : `, ${status.coordinator.state}`}.</p>
       ${status.coordinator.remark ? html`<p class="notice">Remark: ${status.coordinator.remark}.</p>` : nothing}
+      ${latest.problem ? html`<p class="notice bad">The stored coordinator cannot be read: ${latest.problem}.</p>` : nothing}
       <form @submit=${submit} @input=${() => { if (mayChange) basis ??= latest; }}>
         <fieldset class="kinds"><legend>Kind</legend>${usable.map(each => html`<label><input type="radio" name="@type" value=${each.type}
           .checked=${each.type === type.type} @change=${choose}>${KINDS[each.type]?.[0] ?? each.type}
@@ -184,7 +195,7 @@ export default {
         </fieldset>
       </form>
       <p class="said" role="status">${said}</p>
-      ${steps(names)}
+      ${progress ? steps(progress, names) : said === nothing || latest.target ? elsewhere(latest, names) : nothing}
       <h2>Plug-ins of this node</h2>
       <div class="wide"><table>
         <thead><tr><th>Type</th><th>Found in</th></tr></thead>

@@ -67,6 +67,8 @@ function noteNewest(status) {
 
 function card(member, status, names) {
   const silence = status.troubles.find(({ node, kind }) => node === member.id && kind === 'node');
+  // Gossip cuts a long reason short, and the remedy comes last.
+  const busFault = status.troubles.find(({ node, kind }) => node === member.id && kind === 'coordinator')?.reason ?? (member.coordinatorReason && `coordinator: ${member.coordinatorReason}`);
   const isLate = status.troubles.some(({ node, kind }) => node === member.id && kind === 'answer');
   const tone = { alive: isLate ? 'warn' : '', suspect: 'warn' }[member.state] ?? 'bad';
   const { index } = member.state === 'alive' ? newest[0] : newest.at(-1);
@@ -85,7 +87,7 @@ function card(member, status, names) {
     <p class="id">node ${member.id}${member.id === status.node ? ', this one' : ''}</p>
     ${silence ? html`<p class="why">${capital(named(silence.reason, names))}.</p>` : nothing}
     ${member.state === 'alive' && !vitals && !isLate ? html`<p class="id">It has not said lately how it is.</p>` : nothing}
-    ${member.coordinatorReason ? html`<p class="why">Coordinator: ${named(member.coordinatorReason, names)}.</p>` : nothing}
+    ${busFault ? html`<p class="why">${capital(named(busFault, names))}.</p>` : nothing}
     <dl>${facts.map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`)}</dl>
   </article>`;
 }
