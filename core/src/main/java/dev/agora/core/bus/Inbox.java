@@ -2,8 +2,8 @@ package dev.agora.core.bus;
 
 import dev.agora.core.bus.engine.BusCounter;
 import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.SoleTask;
 import dev.agora.spi.Payload;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
@@ -17,11 +17,10 @@ final class Inbox {
     private final int maxPayloads;
     private final long maxBytes;
     private final Consumer<byte[]> taker;
-    private final Runnable onDrop;
+    private final SoleTask onDrop;
     private final BusCounters counters;
     private final AtomicLong payloads = new AtomicLong();
     private final AtomicLong bytes = new AtomicLong();
-    private final AtomicBoolean dropping = new AtomicBoolean();
 
     /** @param onDrop told on the lane, once for all payloads dropped since it was told before */
     Inbox(Lane lane, int maxPayloads, long maxBytes, Consumer<byte[]> taker, Runnable onDrop, BusCounters counters) {
@@ -29,7 +28,7 @@ final class Inbox {
         this.maxPayloads = maxPayloads;
         this.maxBytes = maxBytes;
         this.taker = taker;
-        this.onDrop = onDrop;
+        this.onDrop = new SoleTask(lane, onDrop);
         this.counters = counters;
     }
 
@@ -40,7 +39,8 @@ final class Inbox {
         long waitingBytes = bytes.addAndGet(size);
         if (waiting > maxPayloads || waitingBytes > maxBytes) {
             left(size);
-            drop();
+            counters.count(BusCounter.DROPPED);
+            onDrop.plan();
             return;
         }
         lane.runHereOrExecute(() -> {
@@ -52,15 +52,5 @@ final class Inbox {
     private void left(int size) {
         payloads.decrementAndGet();
         bytes.addAndGet(-size);
-    }
-
-    private void drop() {
-        counters.count(BusCounter.DROPPED);
-        if (dropping.compareAndSet(false, true)) {
-            lane.execute(() -> {
-                dropping.set(false);
-                onDrop.run();
-            });
-        }
     }
 }

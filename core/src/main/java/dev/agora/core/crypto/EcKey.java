@@ -30,8 +30,7 @@ final class EcKey {
     private static final ASN1ObjectIdentifier CURVE = SECObjectIdentifiers.secp256r1;
 
     static final ECDomainParameters DOMAIN = new ECDomainParameters(CustomNamedCurves.getByOID(CURVE));
-    private static final AlgorithmIdentifier ALGORITHM =
-            new AlgorithmIdentifier(X9ObjectIdentifiers.id_ecPublicKey, CURVE);
+    static final AlgorithmIdentifier ALGORITHM = new AlgorithmIdentifier(X9ObjectIdentifiers.id_ecPublicKey, CURVE);
 
     private final BigInteger scalar;
     private final byte[] point;

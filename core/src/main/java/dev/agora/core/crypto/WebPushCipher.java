@@ -1,24 +1,20 @@
 package dev.agora.core.crypto;
 
-import java.math.BigInteger;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.AlgorithmParameters;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPair;
 import java.security.KeyPairGenerator;
-import java.security.interfaces.ECPublicKey;
 import java.security.spec.ECGenParameterSpec;
-import java.security.spec.ECParameterSpec;
-import java.security.spec.ECPoint;
-import java.security.spec.ECPublicKeySpec;
-import java.util.Arrays;
+import java.security.spec.X509EncodedKeySpec;
 import javax.crypto.Cipher;
 import javax.crypto.KeyAgreement;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
-import org.bouncycastle.util.BigIntegers;
+import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
+import org.bouncycastle.util.Arrays;
 
 /**
  * Encrypts a push message as one record of {@code aes128gcm}, so that the push service cannot read it. Stateless; safe
@@ -32,7 +28,6 @@ public final class WebPushCipher {
     static final int MOST_BYTES = 3993;
 
     private static final int POINT_BYTES = 65;
-    private static final int NUMBER_BYTES = 32;
     private static final int RECORD_BYTES = 4096;
     private static final int TAG_BITS = 128;
     private static final int KEY_BYTES = 16;
@@ -65,8 +60,10 @@ public final class WebPushCipher {
             throw new IllegalArgumentException("a message has at most " + MOST_BYTES + " bytes, secret and salt have "
                     + SECRET_BYTES + ": " + message.length + ", " + secret.length + ", " + salt.length);
         }
-        byte[] sender = point((ECPublicKey) own.getPublic());
-        byte[] info = join("WebPush: info\0".getBytes(StandardCharsets.US_ASCII), client, sender);
+        byte[] sender = SubjectPublicKeyInfo.getInstance(own.getPublic().getEncoded())
+                .getPublicKeyData()
+                .getBytes();
+        byte[] info = Arrays.concatenate("WebPush: info\0".getBytes(StandardCharsets.US_ASCII), client, sender);
         byte[] input = Hkdf.derive(agree(own, client), secret, info, Hkdf.KEY_BYTES);
         byte[] key = Hkdf.derive(input, salt, label("Content-Encoding: aes128gcm\0"), KEY_BYTES);
         byte[] nonce = Hkdf.derive(input, salt, label("Content-Encoding: nonce\0"), NONCE_BYTES);
@@ -78,7 +75,8 @@ public final class WebPushCipher {
         try {
             Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
             cipher.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(key, "AES"), new GCMParameterSpec(TAG_BITS, nonce));
-            return join(head, sender, cipher.doFinal(join(message, new byte[] {LAST_RECORD})));
+            return Arrays.concatenate(
+                    head, sender, cipher.doFinal(Arrays.concatenate(message, new byte[] {LAST_RECORD})));
         } catch (GeneralSecurityException broken) {
             throw new IllegalStateException("this JDK has no AES-GCM", broken);
         }
@@ -93,35 +91,14 @@ public final class WebPushCipher {
             if (client.length != POINT_BYTES || client[0] != UNCOMPRESSED) {
                 throw new IllegalArgumentException("a public key has " + POINT_BYTES + " bytes and begins with 4");
             }
-            AlgorithmParameters curve = AlgorithmParameters.getInstance("EC");
-            curve.init(new ECGenParameterSpec("secp256r1"));
-            ECPoint point = new ECPoint(
-                    new BigInteger(1, Arrays.copyOfRange(client, 1, 1 + NUMBER_BYTES)),
-                    new BigInteger(1, Arrays.copyOfRange(client, 1 + NUMBER_BYTES, POINT_BYTES)));
+            X509EncodedKeySpec point =
+                    new X509EncodedKeySpec(new SubjectPublicKeyInfo(EcKey.ALGORITHM, client).getEncoded());
             KeyAgreement agreement = KeyAgreement.getInstance("ECDH");
             agreement.init(own.getPrivate());
-            agreement.doPhase(
-                    KeyFactory.getInstance("EC")
-                            .generatePublic(new ECPublicKeySpec(point, curve.getParameterSpec(ECParameterSpec.class))),
-                    true);
+            agreement.doPhase(KeyFactory.getInstance("EC").generatePublic(point), true);
             return agreement.generateSecret();
-        } catch (GeneralSecurityException wrong) {
+        } catch (GeneralSecurityException | IOException wrong) {
             throw new IllegalArgumentException("this is no public key on P-256", wrong);
         }
-    }
-
-    private static byte[] point(ECPublicKey key) {
-        byte[] point = new byte[POINT_BYTES];
-        point[0] = UNCOMPRESSED;
-        BigIntegers.asUnsignedByteArray(key.getW().getAffineX(), point, 1, NUMBER_BYTES);
-        BigIntegers.asUnsignedByteArray(key.getW().getAffineY(), point, 1 + NUMBER_BYTES, NUMBER_BYTES);
-        return point;
-    }
-
-    private static byte[] join(byte[]... parts) {
-        ByteBuffer all = ByteBuffer.allocate(
-                Arrays.stream(parts).mapToInt(part -> part.length).sum());
-        Arrays.stream(parts).forEach(all::put);
-        return all.array();
     }
 }

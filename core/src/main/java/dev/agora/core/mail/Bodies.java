@@ -6,22 +6,20 @@ import dev.agora.core.mail.MessageRead.Unavailable;
 import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.mime.Summary;
 import dev.agora.core.model.BlobId;
-import dev.agora.core.model.Sha256;
 import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.blob.BlobCondition;
+import dev.agora.core.store.blob.BlobFiles;
 import dev.agora.core.store.blob.Blobs;
 import dev.agora.core.store.command.Body;
 import dev.agora.core.store.command.NewMessage;
 import dev.agora.core.store.row.LargeBlob;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.security.DigestInputStream;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -102,7 +100,7 @@ public final class Bodies {
         Files.copy(file, copy);
         long octets = Files.size(copy);
         try {
-            if (!digest.equals(digestOf(copy))) {
+            if (!digest.equals(BlobFiles.digest(copy))) {
                 return Optional.empty();
             }
             MessageBytes mapped = mapped(copy);
@@ -112,13 +110,6 @@ public final class Bodies {
             throw new IOException("message " + digest + " did not reach a majority of the voters: try again");
         } finally {
             Files.deleteIfExists(copy);
-        }
-    }
-
-    private static BlobId digestOf(Path file) throws IOException {
-        try (DigestInputStream input = new DigestInputStream(Files.newInputStream(file), Sha256.begin())) {
-            input.transferTo(OutputStream.nullOutputStream());
-            return BlobId.of(input.getMessageDigest().digest());
         }
     }
 

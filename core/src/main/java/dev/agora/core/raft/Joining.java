@@ -1,6 +1,5 @@
 package dev.agora.core.raft;
 
-import com.google.protobuf.InvalidProtocolBufferException;
 import dev.agora.core.config.RaftConfig;
 import dev.agora.core.membership.Membership;
 import dev.agora.core.model.NodeId;
@@ -11,16 +10,14 @@ import dev.agora.core.raft.directory.Identity;
 import dev.agora.core.raft.directory.Records;
 import dev.agora.core.raft.formation.Founding;
 import dev.agora.core.rpc.NodeRpc;
+import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.wireformat.raft.JoinAnswer;
 import dev.agora.core.wireformat.raft.JoinRequest;
 import java.util.Optional;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Asks members of a cluster to take this node in, one call at a time. Confined to the raft lane. */
 final class Joining {
-    private static final Logger log = LoggerFactory.getLogger(Joining.class);
 
     private final RaftConfig settings;
     private final DataDirectory directory;
@@ -68,25 +65,24 @@ final class Joining {
                 .setReady(isRunning)
                 .setApplied(applied);
         identity.cluster().ifPresent(cluster -> request.setCluster(Records.write(cluster)));
-        rpc.call(node, GroupKeeper.JOIN, request.build().toByteArray(), settings.rpcTimeout())
-                .whenComplete((bytes, failure) -> lane.execute(() -> {
+        rpc.callForRecord(
+                        node,
+                        GroupKeeper.JOIN,
+                        request.build().toByteArray(),
+                        JoinAnswer.parser(),
+                        settings.rpcTimeout())
+                .whenComplete((answer, failure) -> lane.execute(() -> {
                     asking = false;
                     if (failure != null) {
-                        hears.waits("waits for node " + node + ", asked to join: " + failure.getMessage());
+                        hears.waits("waits for node " + node + ", asked to join: "
+                                + Causes.unwrapped(failure).getMessage());
                     } else {
-                        answered(node, bytes);
+                        answered(node, answer);
                     }
                 }));
     }
 
-    private void answered(NodeId node, byte[] bytes) {
-        JoinAnswer answer;
-        try {
-            answer = JoinAnswer.parseFrom(bytes);
-        } catch (InvalidProtocolBufferException garbage) {
-            log.warn("node {} gave an unreadable answer to {}", node, GroupKeeper.JOIN, garbage);
-            return;
-        }
+    private void answered(NodeId node, JoinAnswer answer) {
         switch (answer.getKind()) {
             case START -> hears.starts(new ClusterEpoch(Records.cluster(answer.getCluster()), answer.getEpoch()), node);
             case FOUND -> hears.founds(Records.read(answer.getFounding()));

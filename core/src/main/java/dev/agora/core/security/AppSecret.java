@@ -72,7 +72,7 @@ public final class AppSecret {
         return LinearText.lower(SEPARATORS.matcher(password).replaceAll(""));
     }
 
-    private static String sha256(String text) {
+    static String sha256(String text) {
         return HexFormat.of().formatHex(Sha256.of(text.getBytes(StandardCharsets.UTF_8)));
     }
 }

@@ -33,13 +33,12 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Accounts and credentials in the replicated store. Verified passwords are remembered for a short while under a hash with a secret of this
- * process that covers the stored hash, so a changed password is never answered from memory on any node.
+ * process that covers the stored hash, so a changed password is never answered from memory on any node. May block. Safe for all threads.
  */
-public final class ReplicatedAccounts implements AccountService, Authenticator {
+public final class ReplicatedAccounts implements Authenticator {
     /** Bytes a password may have in UTF-8. */
     static final int MAX_PASSWORD_BYTES = 1024;
 
@@ -101,7 +100,7 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
         this.decoy = PasswordHash.fittingNothing(random);
     }
 
-    @Override
+    /** Creates an account with an INBOX; {@code address} is {@code user@domain}. */
     public WriteResult<AccountId> add(String address, String password) {
         Function<String, WriteResult<AccountId>> create =
                 hash -> answer(writer.write(new Command.CreateAccount(lower(address), hash)));
@@ -109,7 +108,7 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
     }
 
     /** Refuses an address whose mail goes to another account than {@code owner}, because that one has it in the other spelling of its domain. */
-    private Optional<WriteResult<AccountId>> takenSpelling(String address, String owner) {
+    Optional<WriteResult<AccountId>> takenSpelling(String address, String owner) {
         return DomainSpelling.other(lower(address))
                 .filter(other -> store.read(reads -> reads.account(other))
                         .filter(account -> !account.address().equals(owner))
@@ -119,22 +118,22 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
                         "'" + address + "' is another spelling of '" + other + "', which an account has already"));
     }
 
-    @Override
+    /** Changes the account that has this address. */
     public AccountEditor edit(String address) {
-        return new Editor(lower(address), null);
+        return new AccountEditor(this, writer, lower(address), null);
     }
 
-    @Override
+    /** Lets the user {@code with} use the account too, or ends that. */
     public WriteResult<AccountId> share(String address, String with, Sharing sharing) {
         return find(address).then(owner -> new Shares(store, writer).set(owner.value(), lower(with), sharing));
     }
 
-    @Override
+    /** The account with this address. An alias is refused, here and by {@link #edit} and {@link #share}: see {@link NamedAccounts}. */
     public WriteResult<StoredAccount> find(String address) {
         return new NamedAccounts(store, writer).find(address);
     }
 
-    @Override
+    /** The role of an account, as far as this node knows; none when there is no such account. */
     public AdminRole role(AccountId account) {
         return store.read(reads -> role(reads, account));
     }
@@ -145,12 +144,12 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
                 .orElse(AdminRole.NONE);
     }
 
-    @Override
+    /** A page of the accounts whose address or alias has a text, as far as this node knows. */
     public Listing<Account> list(Listing.Request request) {
         return store.read(reads -> reads.accountPage(request).map(account -> listed(reads, account)));
     }
 
-    @Override
+    /** The accounts with these ids that exist, as far as this node knows. */
     public List<Account> byIds(List<AccountId> ids) {
         return store.read(reads -> ids.stream()
                 .flatMap(id -> reads.account(id).stream())
@@ -308,12 +307,12 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
                 .orElseGet(LoginOutcome.Denied::new);
     }
 
-    @Override
+    /** The account as if it had logged in, as far as this node knows; for an administrator who gives it a token. */
     public LoginOutcome vouch(String address) {
         return usable(address).map(ReplicatedAccounts::accepted).orElseGet(LoginOutcome.Denied::new);
     }
 
-    @Override
+    /** Waits until this node shows what the cluster had acknowledged; false when it cannot learn that, and what it shows may be old. */
     public boolean catchUp() {
         return writer.catchUp();
     }
@@ -328,8 +327,7 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
         verified.invalidateAll();
     }
 
-    private WriteResult<AccountId> withHash(
-            String address, String password, Function<String, WriteResult<AccountId>> write) {
+    WriteResult<AccountId> withHash(String address, String password, Function<String, WriteResult<AccountId>> write) {
         Optional<String> problem = problem(address, password);
         if (problem.isPresent()) {
             return new WriteResult.Refused<>(Reason.INVALID, problem.get());
@@ -363,20 +361,20 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
     }
 
     /** Letters may have marks, but composed where they can be: mail to the composed address would miss the other one (RFC 6532 §3.1). */
-    private static boolean isAddress(String text) {
+    static boolean isAddress(String text) {
         return text.length() <= MAX_ADDRESS_CHARACTERS
                 && ADDRESS.matcher(text).matches()
                 && LinearText.composed(text).equals(text);
     }
 
-    private static String notAnAddress(String text) {
+    static String notAnAddress(String text) {
         return "'" + text + "' is no account address: give user@domain, without '+', at most " + MAX_ADDRESS_CHARACTERS
                 + " characters";
     }
 
     /** Names a stored hash, alike on all nodes, without telling it: it has a salt of 128 random bits. */
     private static String credential(String hash) {
-        return HexFormat.of().formatHex(Sha256.of(("credential " + hash).getBytes(StandardCharsets.UTF_8)));
+        return AppSecret.sha256("credential " + hash);
     }
 
     private String cacheKey(String name, String password, String hash) {
@@ -399,70 +397,38 @@ public final class ReplicatedAccounts implements AccountService, Authenticator {
         return LinearText.lower(address);
     }
 
-    private final class Editor implements AccountEditor {
-        private final String address;
-        /** Null when any state will do. */
-        private final @Nullable String expected;
+    /** The access that another user has to an account. */
+    public enum Sharing {
+        /** No access. */
+        NONE,
+        /** Read its mail. */
+        READ,
+        /** Change it too. */
+        WRITE
+    }
 
-        Editor(String address, @Nullable String expected) {
-            this.address = address;
-            this.expected = expected;
-        }
-
-        @Override
-        public AccountEditor ifInState(String state) {
-            return new Editor(address, state);
-        }
-
-        @Override
-        public WriteResult<AccountId> setPassword(String password) {
-            return withHash(address, password, hash -> change(_ -> new Command.SetPassword(address, hash)));
-        }
-
-        @Override
-        public WriteResult<AccountId> setEnabled(boolean isEnabled) {
-            return change(_ -> new Command.SetEnabled(address, isEnabled));
-        }
-
-        @Override
-        public WriteResult<AccountId> setQuota(long octets) {
-            return change(_ -> new Command.SetQuota(address, octets));
-        }
-
-        @Override
-        public WriteResult<AccountId> setAlias(String alias, boolean isPresent) {
-            if (isPresent && !isAddress(alias)) {
-                return new WriteResult.Refused<>(Reason.INVALID, notAnAddress(alias));
-            }
-            return takenSpelling(alias, address)
-                    .filter(_ -> isPresent)
-                    .orElseGet(() -> change(_ -> new Command.SetAlias(address, lower(alias), isPresent)));
-        }
-
-        @Override
-        public WriteResult<AccountId> setRole(AdminRole role) {
-            ObjectChange object = new ObjectChange(ObjectChange.ONLY, Optional.of(role.encode()));
-            return change(id -> new Command.SetObjects(id, ObjectKind.ADMIN_ROLE, List.of(object)));
-        }
-
-        @Override
-        public WriteResult<AccountId> delete() {
-            return change(_ -> new Command.DeleteAccount(address));
-        }
-
-        private WriteResult<AccountId> change(Function<AccountId, Command> command) {
-            WriteResult<AccountId> found = find(address).map(StoredAccount::id);
-            if (expected != null
-                    && found instanceof WriteResult.Refused<AccountId> refused
-                    && refused.reason() == Reason.NOT_FOUND) {
-                return new WriteResult.Refused<>(
-                        Reason.OTHER_STATE, "somebody else has deleted the account " + address + " meanwhile");
-            }
-            return found.then(id -> Writes.answer(write(command.apply(id.value())), _ -> id.value()));
-        }
-
-        private CommitOutcome<Applied> write(Command command) {
-            return writer.write(expected == null ? command : new Command.IfAccountInState(address, expected, command));
+    /**
+     * One account.
+     *
+     * @param aliases more addresses by which it gets mail and logs in
+     * @param isDisabled whether it may not log in
+     * @param octets what its messages take
+     * @param quota most octets; 0 for no bound
+     * @param role what it may do in the administration
+     * @param state differs after a change of its password or of the settings above
+     */
+    public record Account(
+            AccountId id,
+            String address,
+            List<String> aliases,
+            boolean isDisabled,
+            long octets,
+            long quota,
+            AdminRole role,
+            String state) {
+        /** Copies the list. */
+        public Account {
+            aliases = List.copyOf(aliases);
         }
     }
 }

@@ -7,7 +7,7 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
 import dev.agora.core.model.Reason;
-import dev.agora.core.security.AccountService.Sharing;
+import dev.agora.core.security.ReplicatedAccounts.Sharing;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.OperationResult;

@@ -7,22 +7,9 @@ import dev.agora.core.store.row.LargeBlob;
  * thread: must not block.
  */
 public interface BlobListener {
-    /** Listens to nothing. */
-    BlobListener NONE = new BlobListener() {
-        @Override
-        public void named(LargeBlob blob) {
-            // Nobody keeps files.
-        }
-
-        @Override
-        public void replaced() {
-            // Nobody keeps files.
-        }
-    };
-
     /** An entry was applied after which a message names this blob. */
-    void named(LargeBlob blob);
+    default void named(LargeBlob blob) {}
 
     /** The whole state was replaced by a copy from elsewhere. */
-    void replaced();
+    default void replaced() {}
 }

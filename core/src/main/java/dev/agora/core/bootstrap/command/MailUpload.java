@@ -66,7 +66,7 @@ final class MailUpload implements MailSource.Reader {
                 this::listen, task -> Thread.ofVirtual().start(task));
         try {
             source.read(this);
-            send(JSON.objectNode().put("end", true));
+            toNode(() -> parts.send(JSON.objectNode().put("end", true)));
         } catch (NodeGoneException ended) {
             // Why, the other thread hears.
         } catch (IOException unreadable) {
@@ -115,9 +115,9 @@ final class MailUpload implements MailSource.Reader {
         }
     }
 
-    private void send(ObjectNode part) throws NodeGoneException {
+    private static void toNode(RestoreCommand.Sending sending) throws NodeGoneException {
         try {
-            parts.send(part);
+            sending.run();
         } catch (IOException gone) {
             throw new NodeGoneException(gone);
         }
@@ -134,7 +134,7 @@ final class MailUpload implements MailSource.Reader {
     public void mailbox(String name) throws IOException {
         ObjectNode part = JSON.objectNode();
         part.putArray("mailboxes").add(place(name));
-        send(part);
+        toNode(() -> parts.send(part));
     }
 
     @Override
@@ -154,30 +154,18 @@ final class MailUpload implements MailSource.Reader {
             }
             flags.add(flag);
         }
-        try {
-            parts.begin(part);
-        } catch (IOException gone) {
-            throw new NodeGoneException(gone);
-        }
+        toNode(() -> parts.begin(part));
     }
 
     @Override
     public void write(byte[] bytes, int offset, int count) throws IOException {
-        try {
-            parts.write(bytes, offset, count);
-        } catch (IOException gone) {
-            throw new NodeGoneException(gone);
-        }
+        toNode(() -> parts.write(bytes, offset, count));
         meter.octets(count);
     }
 
     @Override
     public void end() throws IOException {
-        try {
-            parts.end();
-        } catch (IOException gone) {
-            throw new NodeGoneException(gone);
-        }
+        toNode(parts::end);
     }
 
     @Override

@@ -142,7 +142,7 @@ final class RestoreCommand extends NodeCommand implements Runnable {
 
     /** Writes to the socket. */
     @FunctionalInterface
-    private interface Sending {
+    interface Sending {
         void run() throws IOException;
     }
 

@@ -7,11 +7,11 @@ import dev.agora.core.model.NodeId;
 import java.net.InetAddress;
 import java.net.URI;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /** Reads the text of a value as its type; empty when it is not allowed. Pure. */
@@ -50,10 +50,10 @@ final class ValueParser {
                         .filter(bytes -> inRange(key, bytes))
                         .findFirst();
             case ADDRESS -> host(text);
-            case HOST_PORTS -> hostPorts(text);
+            case HOST_PORTS -> each(text, ValueParser::hostPort);
             case HOST_NAMES -> hostNames(text);
-            case NODE_IDS -> nodeIds(text);
-            case ADDRESS_RANGES -> ranges(text);
+            case NODE_IDS -> each(text, ValueParser::nodeId);
+            case ADDRESS_RANGES -> each(text, entry -> Optional.of(entry).filter(ValueParser::isRange));
             case CHOICE -> Optional.of(text.toLowerCase(Locale.ROOT)).filter(key.choices()::contains);
             case PATH -> text.isEmpty() || text.indexOf('\0') >= 0 ? Optional.empty() : Optional.of(text);
             case URL -> url(text);
@@ -100,16 +100,12 @@ final class ValueParser {
                 .toList();
     }
 
-    private static Optional<List<HostPort>> hostPorts(String text) {
-        List<HostPort> parsed = new ArrayList<>();
-        for (String entry : entries(text)) {
-            Optional<HostPort> address = hostPort(entry);
-            if (address.isEmpty()) {
-                return Optional.empty();
-            }
-            parsed.add(address.get());
-        }
-        return bounded(parsed);
+    /** Empty unless each entry can be read. */
+    private static <T> Optional<List<T>> each(String text, Function<String, Optional<T>> parser) {
+        List<String> entries = entries(text);
+        List<T> parsed =
+                entries.stream().flatMap(entry -> parser.apply(entry).stream()).toList();
+        return parsed.size() == entries.size() ? bounded(parsed) : Optional.empty();
     }
 
     private static Optional<HostPort> hostPort(String entry) {
@@ -137,21 +133,10 @@ final class ValueParser {
         return areNames ? bounded(names) : Optional.empty();
     }
 
-    private static Optional<List<NodeId>> nodeIds(String text) {
-        List<NodeId> ids = new ArrayList<>();
-        for (String entry : entries(text)) {
-            Optional<Long> id = wholeNumber(entry).filter(number -> number >= 1 && number <= Integer.MAX_VALUE);
-            if (id.isEmpty()) {
-                return Optional.empty();
-            }
-            ids.add(new NodeId(id.get().intValue()));
-        }
-        return bounded(ids);
-    }
-
-    private static Optional<List<String>> ranges(String text) {
-        List<String> parsed = entries(text);
-        return parsed.stream().allMatch(ValueParser::isRange) ? bounded(parsed) : Optional.empty();
+    private static Optional<NodeId> nodeId(String entry) {
+        return wholeNumber(entry)
+                .filter(number -> number >= 1 && number <= Integer.MAX_VALUE)
+                .map(number -> new NodeId(number.intValue()));
     }
 
     private static boolean isRange(String entry) {

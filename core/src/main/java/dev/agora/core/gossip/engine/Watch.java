@@ -1,15 +1,13 @@
 package dev.agora.core.gossip.engine;
 
 import java.time.Duration;
-import java.util.List;
+import java.util.Optional;
 
 /** One watched start of a peer: a ring neighbour, or one that missed a probe. Confined to the gossip lane. */
 final class Watch {
-    private static final int ROUND_TRIPS = 32;
-
     private final PeerStart target;
     private final ArrivalHistory history;
-    private final SampleWindow roundTrips = new SampleWindow(ROUND_TRIPS);
+    private Optional<Duration> roundTrip = Optional.empty();
     private boolean neighbour;
     private boolean crashEvidence;
     private int missed;
@@ -59,7 +57,7 @@ final class Watch {
     }
 
     void answered(long roundTripNanos, long nowNanos) {
-        roundTrips.add(roundTripNanos);
+        roundTrip = Optional.of(Duration.ofNanos(roundTripNanos));
         history.answered(nowNanos);
         signOfLife();
     }
@@ -74,15 +72,12 @@ final class Watch {
     }
 
     Silence silence(int ownDoubt, long nowNanos) {
-        List<Duration> last = roundTrips.newest(Silence.MAX_ROUND_TRIPS).stream()
-                .map(Duration::ofNanos)
-                .toList();
         return new Silence(
                 phi(ownDoubt, nowNanos),
                 missed,
                 crashEvidence,
                 Duration.ofNanos(history.silenceNanos(nowNanos)),
-                last,
+                roundTrip,
                 ownDoubt);
     }
 

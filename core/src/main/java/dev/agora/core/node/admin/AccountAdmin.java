@@ -8,13 +8,13 @@ import dev.agora.core.admin.StateCheck;
 import dev.agora.core.mail.WriteResult;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.security.AccountEditor;
-import dev.agora.core.security.AccountService;
 import dev.agora.core.security.AdminRole;
+import dev.agora.core.security.ReplicatedAccounts;
 import java.util.Arrays;
 import java.util.Map;
 
 /** The administration's methods that make, change and delete accounts. Safe for all threads; may block on a commit. */
-record AccountAdmin(AccountService accounts) {
+record AccountAdmin(ReplicatedAccounts accounts) {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
     private static final int SHORTEST_PASSWORD = 8;
 
@@ -63,7 +63,7 @@ record AccountAdmin(AccountService accounts) {
 
     private JsonNode share(JsonNode arguments) throws AdminException {
         String word = AdminHandler.required(arguments, "sharing");
-        AccountService.Sharing sharing = Arrays.stream(AccountService.Sharing.values())
+        ReplicatedAccounts.Sharing sharing = Arrays.stream(ReplicatedAccounts.Sharing.values())
                 .filter(known -> known.name().equals(word))
                 .findFirst()
                 .orElseThrow(() -> new AdminException("'" + word + "' is no way of sharing: give READ, WRITE or NONE"));

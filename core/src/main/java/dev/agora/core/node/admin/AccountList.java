@@ -7,14 +7,14 @@ import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.Paging;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Listing;
-import dev.agora.core.security.AccountService;
-import dev.agora.core.security.AccountService.Account;
 import dev.agora.core.security.AdminRole;
+import dev.agora.core.security.ReplicatedAccounts;
+import dev.agora.core.security.ReplicatedAccounts.Account;
 import java.util.List;
 import java.util.Optional;
 
 /** {@code x:Account/get}, and the search for an administrator. Safe for all threads; may wait for the other nodes. */
-record AccountList(AccountService accounts) {
+record AccountList(ReplicatedAccounts accounts) {
     /** Fewer than a page has: an account may have a thousand aliases, and this answer cannot end early. */
     private static final int MOST_IDS = 50;
 

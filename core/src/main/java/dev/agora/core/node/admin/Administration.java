@@ -37,9 +37,9 @@ import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.Closing;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Ticker;
-import dev.agora.core.security.AccountService;
 import dev.agora.core.security.AppPasswords;
 import dev.agora.core.security.EndedSessions;
+import dev.agora.core.security.ReplicatedAccounts;
 import dev.agora.core.store.write.OperationWriter;
 import dev.agora.core.wire.http.HttpService;
 import java.io.IOException;
@@ -71,7 +71,7 @@ public final class Administration {
             OperationWriter writer,
             Bodies bodies,
             MailServices services,
-            AccountService accounts,
+            ReplicatedAccounts accounts,
             NodeSecurity security,
             CoordinatorAdmin coordinator,
             EventsTail tail,

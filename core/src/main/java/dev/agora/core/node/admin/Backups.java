@@ -31,11 +31,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -164,28 +162,19 @@ final class Backups {
     }
 
     private void offerAll(PartChannel client, BackupCheck check) throws AdminException, IOException {
-        for (Path file : sorted(scratch)) {
+        for (Path file : DurableFiles.entries(scratch)) {
             if (!Files.isDirectory(file)) {
                 offer(file, client, check);
             }
         }
         for (String part : List.of(DataDirectory.STORE, BlobFiles.FOLDER)) {
             Path folder = scratch.resolve(part);
-            for (Path entry : DurableFiles.exists(folder) ? sorted(folder) : List.<Path>of()) {
-                for (Path file : Files.isDirectory(entry) ? sorted(entry) : List.of(entry)) {
+            for (Path entry : DurableFiles.exists(folder) ? DurableFiles.entries(folder) : List.<Path>of()) {
+                for (Path file : Files.isDirectory(entry) ? DurableFiles.entries(entry) : List.of(entry)) {
                     offer(file, client, check);
                 }
             }
         }
-    }
-
-    private static List<Path> sorted(Path folder) throws IOException {
-        List<Path> entries = new ArrayList<>();
-        try (DirectoryStream<Path> found = Files.newDirectoryStream(folder)) {
-            found.forEach(entries::add);
-        }
-        entries.sort(Comparator.naturalOrder());
-        return entries;
     }
 
     private void offer(Path file, PartChannel client, BackupCheck check) throws AdminException, IOException {

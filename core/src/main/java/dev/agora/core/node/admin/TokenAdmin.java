@@ -8,9 +8,9 @@ import dev.agora.core.admin.web.SignIn;
 import dev.agora.core.model.LinearText;
 import dev.agora.core.security.AccessTokens;
 import dev.agora.core.security.AccessTokens.Use;
-import dev.agora.core.security.AccountService;
 import dev.agora.core.security.AdminRole;
 import dev.agora.core.security.Authenticator.LoginOutcome;
+import dev.agora.core.security.ReplicatedAccounts;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  * @param webUrl where the web interface is, once it listens
  */
 public record TokenAdmin(
-        AccountService accounts, AccessTokens tokens, SignIn signIn, Supplier<Optional<String>> webUrl) {
+        ReplicatedAccounts accounts, AccessTokens tokens, SignIn signIn, Supplier<Optional<String>> webUrl) {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 
     private static final Duration LONGEST_TOKEN = Duration.ofDays(3650);

@@ -319,7 +319,7 @@ public final class BlobFiles {
     private record Version(Path file, long bytes) {}
 
     /** The digest of a file. */
-    static BlobId digest(Path file) throws IOException {
+    public static BlobId digest(Path file) throws IOException {
         MessageDigest digest = Sha256.begin();
         ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {

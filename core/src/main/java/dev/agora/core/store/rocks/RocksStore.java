@@ -68,7 +68,7 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
     private History next;
 
     /** Published to the applying thread. */
-    private volatile BlobListener blobs = BlobListener.NONE;
+    private volatile BlobListener blobs = new BlobListener() {};
     /** Published to the applying thread and the check. */
     private volatile MessageCopies copies = MessageCopies.NONE;
 

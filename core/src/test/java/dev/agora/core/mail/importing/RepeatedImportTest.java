@@ -7,7 +7,7 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ClusterId;
 import dev.agora.core.raft.log.UnusedReplica;
 import dev.agora.core.raft.recovery.History;
-import dev.agora.core.security.AccountService.Sharing;
+import dev.agora.core.security.ReplicatedAccounts.Sharing;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.row.StoredAccount;
 import java.io.IOException;

@@ -17,9 +17,9 @@ import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.security.AccountEditor;
-import dev.agora.core.security.AccountService;
 import dev.agora.core.security.AdminRole;
 import dev.agora.core.security.AppPasswords;
+import dev.agora.core.security.ReplicatedAccounts;
 import dev.agora.core.store.command.Command;
 import java.math.BigInteger;
 import java.nio.file.Path;
@@ -84,7 +84,9 @@ class AccountAdminTest {
 
         assertThat(ada())
                 .extracting(
-                        AccountService.Account::aliases, AccountService.Account::role, AccountService.Account::quota)
+                        ReplicatedAccounts.Account::aliases,
+                        ReplicatedAccounts.Account::role,
+                        ReplicatedAccounts.Account::quota)
                 .containsExactly(List.of("info@example.org"), AdminRole.ADMIN, 9L);
     }
 
@@ -101,7 +103,7 @@ class AccountAdminTest {
     @Test
     void changesNoAccountThatIsNamedByItsAlias() throws AdminException {
         call("setAlias", read());
-        AccountService.Account before = ada();
+        ReplicatedAccounts.Account before = ada();
 
         for (String method : List.of("setPassword", "disable", "enable", "setQuota", "setAlias", "setRole")) {
             assertThatThrownBy(() -> call(method, read().put("address", "Info@example.org")), method)
@@ -229,7 +231,7 @@ class AccountAdminTest {
                 read().put("address", address).put("with", "bob@example.org").put("sharing", sharing));
     }
 
-    private AccountService.Account ada() {
+    private ReplicatedAccounts.Account ada() {
         return node.accounts.list(Listing.Request.FIRST).rows().getFirst();
     }
 

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
-import dev.agora.core.security.AccountService.Sharing;
+import dev.agora.core.security.ReplicatedAccounts.Sharing;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.wire.jmap.call.Json;
 import java.io.IOException;

@@ -4,8 +4,10 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.mail.objects.AccountAccess;
 import dev.agora.core.mail.objects.AccountView;
+import dev.agora.core.mail.objects.EmailObject;
 import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.model.AccountId;
+import dev.agora.core.model.EmailId;
 import dev.agora.core.model.Freshness;
 import dev.agora.core.model.Ids;
 import dev.agora.core.runtime.Allowance;
@@ -14,6 +16,7 @@ import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.runtime.Workspace;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -173,6 +176,14 @@ public final class CallContext {
     /** Reads an account as of one moment. @throws MethodError when it is gone */
     public <T> T read(AccountId account, Function<AccountView, T> read) {
         return mail.read(account, read).orElseThrow(() -> new MethodError("accountNotFound", "the account is gone"));
+    }
+
+    /** The message of an account that clients know by this id; empty when there is none. */
+    public Optional<EmailObject> email(AccountId account, String id) {
+        return Ids.EMAIL.number(id).stream()
+                .mapToObj(number -> read(account, view -> view.emails(List.of(new EmailId(number)))))
+                .flatMap(List::stream)
+                .findFirst();
     }
 
     /** An id, or what became of the creation id behind a {@code #} (RFC 8620 §5.3); one that does not exist is left as it is. */

@@ -10,7 +10,6 @@ import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.mime.Slice;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
-import dev.agora.core.model.EmailId;
 import dev.agora.core.model.Ids;
 import dev.agora.core.wire.jmap.call.Arguments;
 import dev.agora.core.wire.jmap.call.CallContext;
@@ -21,7 +20,6 @@ import dev.agora.core.wire.jmap.call.MethodError;
 import dev.agora.core.wire.jmap.call.Results;
 import dev.agora.core.wire.jmap.call.SetCall;
 import dev.agora.core.wire.jmap.call.SetMethod;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -66,11 +64,8 @@ record EmailCopy(JmapMethod set) {
         Placement.requireOnly(copy, Set.of("id"));
         CallContext context = call.context();
         String id = context.id(copy.path("id").asText());
-        EmailObject original = Ids.EMAIL.number(id).stream()
-                .mapToObj(number -> context.read(from, view -> view.emails(List.of(new EmailId(number)))))
-                .flatMap(List::stream)
-                .findFirst()
-                .orElseThrow(() -> new MethodError("notFound", "there is no message " + id));
+        EmailObject original =
+                context.email(from, id).orElseThrow(() -> new MethodError("notFound", "there is no message " + id));
         MailObjects.Placing placing = Placement.of(copy, call, original.received());
         if (!copy.hasNonNull(Placement.KEYWORDS)) {
             placing = new MailObjects.Placing(

@@ -5,7 +5,6 @@ import dev.agora.core.mail.Spool;
 import dev.agora.core.mail.objects.EmailObject;
 import dev.agora.core.mail.objects.Outcome;
 import dev.agora.core.model.EmailChange;
-import dev.agora.core.model.EmailId;
 import dev.agora.core.model.Ids;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.wire.jmap.call.Json;
@@ -52,11 +51,8 @@ record EmailSet(BlobAccess blobs, Sources sources, long mostOctets) implements S
     }
 
     private static EmailObject find(SetCall call, String id) {
-        return Ids.EMAIL.number(id).stream()
-                .mapToObj(number ->
-                        call.context().read(call.account(), view -> view.emails(List.of(new EmailId(number)))))
-                .flatMap(List::stream)
-                .findFirst()
+        return call.context()
+                .email(call.account(), id)
                 .orElseThrow(() -> new MethodError("notFound", "there is no message " + id));
     }
 

@@ -9,7 +9,6 @@ import dev.agora.core.mail.objects.EmailObject;
 import dev.agora.core.mail.objects.Outcome;
 import dev.agora.core.mail.objects.SmallObject;
 import dev.agora.core.model.ChangeType;
-import dev.agora.core.model.EmailId;
 import dev.agora.core.model.Ids;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
@@ -166,11 +165,8 @@ record SubmissionSet(Outgoing outgoing, WallClock clock, JmapMethod emailSet) {
     }
 
     private static EmailObject email(SetCall call, String id) {
-        return Ids.EMAIL.number(id).stream()
-                .mapToObj(number ->
-                        call.context().read(call.account(), view -> view.emails(List.of(new EmailId(number)))))
-                .flatMap(List::stream)
-                .findFirst()
+        return call.context()
+                .email(call.account(), id)
                 .orElseThrow(() -> MethodError.invalidProperties("there is no message '" + id + "'", "emailId"));
     }
 
