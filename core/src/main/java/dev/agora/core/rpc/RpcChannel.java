@@ -45,7 +45,8 @@ final class RpcChannel {
                 .proxyDetector(target -> null)
                 .directExecutor() // Whoever waits for an answer is woken by the thread that read it.
                 .keepAliveTime(RpcMethods.PING_AFTER.toSeconds(), TimeUnit.SECONDS)
-                .keepAliveTimeout(RpcMethods.PING_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                // On Linux gRPC also makes it the time for which sent bytes may go unacknowledged.
+                .keepAliveTimeout(RpcMethods.SILENCE_LIMIT.toSeconds(), TimeUnit.SECONDS)
                 .idleTimeout(inactivity.toNanos(), TimeUnit.NANOSECONDS)
                 .disableRetry()
                 .flowControlWindow(WINDOW_BYTES)

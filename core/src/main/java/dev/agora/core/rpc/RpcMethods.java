@@ -19,8 +19,8 @@ public final class RpcMethods {
     /** After so long a silence either end of a connection sends a ping; gRPC allows no shorter time. */
     public static final Duration PING_AFTER = Duration.ofSeconds(10);
 
-    /** A connection that stays silent for so long after a ping is closed. */
-    public static final Duration PING_TIMEOUT = Duration.ofSeconds(4);
+    /** A connection is closed when its other end owes a sign of life for so long. */
+    public static final Duration SILENCE_LIMIT = Duration.ofSeconds(14);
 
     private RpcMethods() {}
 

@@ -217,6 +217,30 @@ class HinderedReplicaIT {
         await().atMost(LONG).until(() -> leader.status().listeners().contains(new NodeId(4)));
     }
 
+    @Test
+    void commitsAnEntryWhoseOnlyAnswerWasLostWithItsConnection() throws IOException {
+        cluster.stop(follower.value());
+        TestCluster.Running leading = cluster.awaitLeader();
+        CompletableFuture<Thread> firstAppend = new CompletableFuture<>();
+        CodeInjectionForTesting.put(APPEND, (_, _, arguments) -> {
+            if (((AppendEntriesRequestProto) arguments[1]).getEntriesCount() > 0) {
+                firstAppend.complete(Thread.currentThread());
+            }
+            return true;
+        });
+        CodeInjectionForTesting.put(APPENDED, (_, _, _) -> {
+            if (firstAppend.isDone() && Thread.currentThread().equals(firstAppend.join())) {
+                cluster.reconnect(leading);
+                mended.join();
+            }
+            return true;
+        });
+
+        var _ = leading.node().log().submit("two".getBytes(StandardCharsets.UTF_8));
+
+        await().atMost(LONG).until(() -> leading.applier().entries().contains("two"));
+    }
+
     private Lane steadyMail() {
         Lane mail = new Lane("mail");
         var _ = mail.every(Duration.ofMillis(20), () -> leader.log().submit("more".getBytes(StandardCharsets.UTF_8)));

@@ -94,7 +94,7 @@ class NodeRpcSilenceIT {
         await().atMost(LONG).until(() -> clients.stream().allMatch(Socket::isClosed));
     }
 
-    /** One test for the three limits, because each takes 14 s. */
+    /** One test for the three limits, because each takes 14 s or more. */
     @Test
     void closesBothEndsOfAConnectionThatIsNotHeard() {
         ManagedChannel asRatisOpensIt = NettyChannelBuilder.forAddress("127.0.0.1", entrance.getLocalPort())

@@ -63,6 +63,7 @@ final class TestCluster implements AutoCloseable {
     private final Map<NodeId, Running> running = new ConcurrentSkipListMap<>();
     private final List<Consumer<MembershipEvent>> listeners = new CopyOnWriteArrayList<>();
 
+    private final Set<NodeId> unseen = ConcurrentHashMap.newKeySet();
     private final Removals removals = new SharedRemovals();
 
     /** For nodes that start from now on; zero for none. */
@@ -163,9 +164,15 @@ final class TestCluster implements AutoCloseable {
         one.directory().close();
     }
 
-    /** Tells the others that a stopped node is back under another address, and before their next heartbeats could show it. */
+    /** Has a node close its connections to the others and open new ones. */
+    void reconnect(Running one) {
+        one.node().renew(AUTHORITY.issue(one.id(), List.of()));
+    }
+
+    /** Tells the others that a node is back under another address, and before their next heartbeats could show it. */
     void tellOfMove(int id, HostPort address) {
-        Member before = Objects.requireNonNull(members.remove(new NodeId(id)));
+        Member before = Objects.requireNonNull(members.get(new NodeId(id)));
+        unseen.add(before.id());
         NodeMetadata old = before.metadata();
         NodeMetadata moved = new NodeMetadata(
                 address, address, old.replica(), old.cluster(), old.data(), old.seeds(), "test", 1, 0, 0);
@@ -251,8 +258,9 @@ final class TestCluster implements AutoCloseable {
 
         @Override
         public MembershipView view() {
-            return new MembershipView(
-                    Objects.requireNonNull(members.get(self)), List.copyOf(new TreeMap<>(members).values()));
+            Map<NodeId, Member> seen = new TreeMap<>(members);
+            seen.keySet().removeIf(node -> unseen.contains(node) && !node.equals(self));
+            return new MembershipView(Objects.requireNonNull(members.get(self)), List.copyOf(seen.values()));
         }
 
         @Override

@@ -5,7 +5,7 @@ import java.util.regex.Pattern;
 
 /** A firewall forgets all TCP connections between the nodes, and tells neither end. Gossip notices nothing; the nodes must take mail again by themselves. */
 final class ConnectionsForgotten implements Fault {
-    private static final Duration TIME = Duration.ofSeconds(30);
+    private static final Duration TIME = Duration.ofSeconds(40);
 
     @Override
     public String name() {

@@ -54,7 +54,7 @@ public final class RpcPort implements GrpcServices.Customizer {
     public NettyServerBuilder customize(NettyServerBuilder builder, EnumSet<GrpcServices.Type> types) {
         return builder.protocolNegotiator(tls.negotiator())
                 .keepAliveTime(RpcMethods.PING_AFTER.toSeconds(), TimeUnit.SECONDS)
-                .permitKeepAliveTime(RpcMethods.PING_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                .permitKeepAliveTime(RpcMethods.PING_AFTER.toSeconds() / 2, TimeUnit.SECONDS)
                 .permitKeepAliveWithoutCalls(true)
                 .directExecutor()
                 .callExecutor(RpcPort::executor)

@@ -1,7 +1,6 @@
 package dev.agora.core.raft.peer;
 
 import dev.agora.core.rpc.RpcMethods;
-import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
 import org.apache.ratis.thirdparty.io.netty.channel.SingleThreadEventLoop;
@@ -19,11 +18,10 @@ import org.slf4j.LoggerFactory;
  * have one, because the close of one end may not reach the other. First in the pipeline; runs on the connection's event loop (ADR 96).
  */
 final class SilenceLimit extends IdleStateHandler {
-    private static final Duration LIMIT = RpcMethods.PING_AFTER.plus(RpcMethods.PING_TIMEOUT);
     private static final Logger log = LoggerFactory.getLogger(SilenceLimit.class);
 
     SilenceLimit() {
-        super(LIMIT.toSeconds(), 0, 0, TimeUnit.SECONDS);
+        super(RpcMethods.SILENCE_LIMIT.toSeconds(), 0, 0, TimeUnit.SECONDS);
     }
 
     /**
@@ -48,7 +46,7 @@ final class SilenceLimit extends IdleStateHandler {
         log.debug(
                 "the connection with {} is closed: silent for {}",
                 context.channel().remoteAddress(),
-                LIMIT);
+                RpcMethods.SILENCE_LIMIT);
         var _ = context.close();
     }
 }

@@ -28,6 +28,7 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLogIOException;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.util.AwaitForSignal;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -91,17 +92,20 @@ public final class PromptAppenders implements RpcType {
         private final NextEntry next;
         private final SnapshotOffers offers;
         private final AppendSize size;
+        private final LastAppend lastAppend;
+        private final Duration electionTimeout;
         private volatile long told = -1;
+        private boolean awaitsCheck;
 
         Appender(RaftServer.Division server, LeaderState leader, FollowerInfo follower, Parts parts) {
             super(server, leader, follower);
             this.staging = new Staging(server, leader, follower);
             this.next = parts.next;
             this.offers = parts.offers;
-            this.size = new AppendSize(new AppendSize.Bounds(
-                    parts.settings.batchMaxBytes(),
-                    parts.settings.electionTimeout().dividedBy(2),
-                    parts.ticker));
+            this.electionTimeout = parts.settings.electionTimeout();
+            this.lastAppend = new LastAppend(follower, electionTimeout.dividedBy(2), parts.ticker);
+            this.size = new AppendSize(
+                    new AppendSize.Bounds(parts.settings.batchMaxBytes(), electionTimeout.dividedBy(2), parts.ticker));
         }
 
         /**
@@ -129,6 +133,19 @@ public final class PromptAppenders implements RpcType {
 
         private boolean servesJoiner() {
             return isRunning() && staging.isUnderWay();
+        }
+
+        /**
+         * Only heartbeats go out while the snapshot is checked, because each transfer that is begun and broken off leaves two of Ratis' streams open. For a silent
+         * follower nothing is checked yet.
+         */
+        @Override
+        public @Nullable SnapshotInfo shouldInstallSnapshot() {
+            SnapshotInfo needed = super.shouldInstallSnapshot();
+            awaitsCheck = needed != null
+                    && getFollower().getLastRpcResponseTime().elapsedTimeMs() < 2 * electionTimeout.toMillis()
+                    && !offers.check().awaitSound(needed);
+            return awaitsCheck ? null : needed;
         }
 
         @Override
@@ -173,16 +190,22 @@ public final class PromptAppenders implements RpcType {
         }
 
         @Override
-        public AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
+        public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
                 throws RaftLogIOException {
             staging.advance();
             // Beside entries that are under way, a heartbeat moves no commit.
             long news = hasPendingDataRequests() ? told : news();
-            AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat);
-            if (request != null) {
-                request = request.getEntriesCount() == 0 ? request : cut(request, callId);
-                told = Math.max(news, request.getLeaderCommit());
+            AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat || awaitsCheck);
+            if (request == null) {
+                return null;
             }
+            if (request.getEntriesCount() > 0) {
+                request = cut(request, callId);
+                lastAppend.sent(request);
+            } else if (!hasPendingDataRequests()) {
+                lastAppend.repeatIfUnanswered(getRaftLog().getLastCommittedIndex());
+            }
+            told = Math.max(news, request.getLeaderCommit());
             return request;
         }
 

@@ -46,8 +46,8 @@ public final class SnapshotCheck {
     /** What a reading found, and when it ended. */
     private record Verdict(boolean isDamaged, long atNanos) {}
 
-    /** Returns when the snapshot may be sent. @throws IllegalStateException when it is damaged or still being read; Ratis then tries again */
-    void require(SnapshotInfo snapshot) {
+    /** Whether the snapshot may be sent; false, after the patience, when it is damaged or still being read. */
+    boolean awaitSound(SnapshotInfo snapshot) {
         CompletableFuture<Boolean> isSound = new CompletableFuture<>();
         var _ = check(snapshot).thenAccept(verdict -> {
             if (!verdict.isDamaged) {
@@ -55,10 +55,8 @@ public final class SnapshotCheck {
             }
         });
         // A damaged one is waited for too: Ratis tries again without a pause.
-        if (!isSound.completeOnTimeout(false, patience.toNanos(), TimeUnit.NANOSECONDS)
-                .join()) {
-            throw new IllegalStateException("snapshot " + snapshot.getTermIndex() + " is not known to be sound");
-        }
+        return isSound.completeOnTimeout(false, patience.toNanos(), TimeUnit.NANOSECONDS)
+                .join();
     }
 
     /** Whether it was found damaged. Does not block. */

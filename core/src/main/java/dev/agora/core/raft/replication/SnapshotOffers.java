@@ -36,7 +36,9 @@ public record SnapshotOffers(NodeRpc rpc, Duration timeout, SnapshotCheck check)
                 .filter(file -> file.getFileSize() > LogApplier.MOST_CHANGING_BYTES)
                 .forEach(file -> offer.putStamps(name(file), stamp(file)));
         Set<String> kept = ask(follower, offer.build());
-        check.require(snapshot);
+        if (!check.awaitSound(snapshot)) {
+            throw new IllegalStateException("snapshot " + snapshot.getTermIndex() + " is not known to be sound");
+        }
         if (!kept.isEmpty()) {
             log.info(
                     "the copy of the store to node {} resumes: it has {} of {} files",
