@@ -7,9 +7,12 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** Where a peer's address leads. Numbers at once; names are looked up on a thread of their own and again after some seconds. Safe for all threads. */
@@ -18,15 +21,20 @@ final class AddressBook {
     private static final long FRESH_NANOS = Duration.ofSeconds(5).toNanos();
 
     private static final int MAX_NAMES = 4096;
+    private static final long NEVER = Long.MIN_VALUE;
 
     private final Ticker ticker;
     private final Map<String, Entry> names = new ConcurrentHashMap<>();
+
+    /** When a sound datagram last came from each address of the names that have several. A node may be reached at only one of them. */
+    private final Map<InetAddress, Long> heardNanos = new ConcurrentHashMap<>();
 
     AddressBook(Ticker ticker) {
         this.ticker = ticker;
     }
 
-    private record Entry(Optional<InetAddress> address, long askedNanos) {}
+    /** @param turn counts the datagrams that went to one address after the other, because none was heard from */
+    private record Entry(List<InetAddress> addresses, long askedNanos, AtomicInteger turn) {}
 
     /** The socket address; empty while a name is being looked up for the first time or has no address. */
     Optional<InetSocketAddress> find(HostPort target) {
@@ -36,11 +44,24 @@ final class AddressBook {
         }
         Entry entry = names.get(target.host());
         if (entry == null || ticker.nanos() - entry.askedNanos() > FRESH_NANOS) {
-            lookUp(target.host(), entry == null ? Optional.empty() : entry.address());
+            lookUp(target.host(), entry == null ? new Entry(List.of(), 0, new AtomicInteger()) : entry);
         }
-        return entry == null
+        return entry == null || entry.addresses().isEmpty()
                 ? Optional.empty()
-                : entry.address().map(address -> new InetSocketAddress(address, target.port()));
+                : Optional.of(new InetSocketAddress(choose(entry), target.port()));
+    }
+
+    private InetAddress choose(Entry entry) {
+        List<InetAddress> all = entry.addresses();
+        return all.stream()
+                .filter(address -> heardNanos.getOrDefault(address, NEVER) != NEVER)
+                .max(Comparator.comparingLong(address -> heardNanos.getOrDefault(address, NEVER)))
+                .orElseGet(() -> all.get(Math.floorMod(entry.turn().getAndIncrement(), all.size())));
+    }
+
+    /** Notes where a sound datagram came from. */
+    void heard(InetAddress sender) {
+        heardNanos.computeIfPresent(sender, (_, _) -> ticker.nanos());
     }
 
     /** The numeric form of a socket address. */
@@ -54,16 +75,21 @@ final class AddressBook {
         return literal == null ? address : new HostPort(literal.getHostAddress(), address.port());
     }
 
-    private void lookUp(String host, Optional<InetAddress> known) {
-        if (names.size() >= MAX_NAMES) {
+    private void lookUp(String host, Entry known) {
+        if (names.size() + heardNanos.size() >= MAX_NAMES) {
             names.clear();
+            heardNanos.clear();
         }
-        names.put(host, new Entry(known, ticker.nanos()));
+        names.put(host, new Entry(known.addresses(), ticker.nanos(), known.turn()));
         Thread.ofVirtual().name("gossip-dns").start(() -> {
             try {
-                names.put(host, new Entry(Optional.of(InetAddress.getByName(host)), ticker.nanos()));
+                List<InetAddress> found = List.of(InetAddress.getAllByName(host));
+                if (found.size() > 1) {
+                    found.forEach(address -> heardNanos.putIfAbsent(address, NEVER));
+                }
+                names.put(host, new Entry(found, ticker.nanos(), known.turn()));
             } catch (UnknownHostException unknown) {
-                names.put(host, new Entry(known, ticker.nanos()));
+                names.put(host, new Entry(known.addresses(), ticker.nanos(), known.turn()));
             }
         });
     }

@@ -285,6 +285,7 @@ public final class UdpGossip implements AutoCloseable {
             return; // It only shows which key is in use, and the sealer has seen that.
         }
         foreign.opened(sender);
+        addresses.heard(sender.getAddress());
         links.heard(inside.origin(), ticker.nanos());
         Optional<Packet> packet = GossipCodec.decode(inside.plaintext());
         if (packet.isEmpty()) {

@@ -157,7 +157,7 @@ public final class RaftNode implements AutoCloseable {
                             + ": if the port is in use set cluster.rpc-port to another one",
                     failure);
         }
-        heardAgain = membership.listen(reconnection::changed);
+        heardAgain = reconnection.follow(membership);
         Succession succession = new Succession(
                 directory.identity().node(),
                 ratis::status,

@@ -1,7 +1,9 @@
 package dev.agora.core.raft;
 
 import dev.agora.core.membership.Member;
+import dev.agora.core.membership.Membership;
 import dev.agora.core.membership.MembershipEvent;
+import dev.agora.core.model.HostPort;
 import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.log.RatisGroup;
@@ -14,6 +16,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -22,7 +25,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens connections to other nodes anew: to all when the cluster key was changed, and to one node as soon as gossip hears it again. After a cut TCP tries again only
+ * Opens connections to other nodes anew: to all when the cluster key was changed, and to one node as soon as gossip hears it again, or at another address. After a cut TCP tries again only
  * when its own pause ends, which by then is as long as the cut was, up to two minutes; connections that bring answers are kept. What it remembers is confined to the
  * lane of gossip, which tells it of changes.
  */
@@ -36,6 +39,8 @@ final class Reconnection {
     private final Ticker ticker;
     /** When the connections to a node were opened anew last. */
     private final Map<NodeId, Long> renewedNanos = new HashMap<>();
+    /** Where each member was last said to listen. Also written by the thread that begins to follow. */
+    private final Map<NodeId, HostPort> addresses = new ConcurrentHashMap<>();
 
     /** A peer that answered within {@code silence} keeps its connection, and a new connection has that long to bring an answer. */
     Reconnection(RatisLog ratis, GrpcNodeRpc rpc, Duration silence, Ticker ticker) {
@@ -85,11 +90,24 @@ final class Reconnection {
                 .isEmpty();
     }
 
-    /** Takes a change of membership; does not block. */
-    void changed(MembershipEvent event) {
+    /** Reacts to changes of membership until the result is closed. */
+    Membership.Registration follow(Membership membership) {
+        Membership.Registration changes = membership.listen(this::changed);
+        for (Member member : membership.view().members()) {
+            addresses.putIfAbsent(member.id(), member.metadata().rpc());
+        }
+        return changes;
+    }
+
+    private void changed(MembershipEvent event) {
         if (event instanceof MembershipEvent.Forgotten(var member)) {
             rpc.forget(member.id());
+            addresses.remove(member.id());
+            return;
         }
+        HostPort now = event.member().metadata().rpc();
+        HostPort before = addresses.put(event.member().id(), now);
+        boolean hasMoved = before != null && !before.equals(now);
         boolean isBack = switch (event) {
             case MembershipEvent.StateMoved moved ->
                 moved.before() != MemberState.ALIVE && moved.member().state() == MemberState.ALIVE;
@@ -97,12 +115,12 @@ final class Reconnection {
             case MembershipEvent.Described _, MembershipEvent.Forgotten _ -> false;
         };
         Long renewed = renewedNanos.get(event.member().id());
-        if (isBack && (renewed == null || ticker.nanos() - renewed > silence.toNanos())) {
-            reconnect(event.member());
+        if (hasMoved || (isBack && (renewed == null || ticker.nanos() - renewed > silence.toNanos()))) {
+            reconnect(event.member(), hasMoved);
         }
     }
 
-    private void reconnect(Member member) {
+    private void reconnect(Member member, boolean hasMoved) {
         boolean wasSilent = rpc.reconnect(member.id());
         RaftServer.Division division = ratis.division();
         if (division == null) {
@@ -111,11 +129,13 @@ final class Reconnection {
         for (RaftPeer peer : division.getRaftConf().getAllPeers()) {
             boolean isMember =
                     PeerNames.node(peer.getId()).filter(member.id()::equals).isPresent();
-            if (isMember && !peer.getId().equals(division.getId()) && isStale(division, peer.getId(), wasSilent)) {
+            if (isMember
+                    && !peer.getId().equals(division.getId())
+                    && (hasMoved || isStale(division, peer.getId(), wasSilent))) {
                 renewedNanos.put(member.id(), ticker.nanos());
                 // It may be back under another address, which the next heartbeat tells too late.
                 PeerNames.publish(peer, member.metadata().rpc());
-                renew(member.id(), peer.getId(), "it is heard again after a silence");
+                renew(member.id(), peer.getId(), hasMoved ? "it has moved" : "it is heard again after a silence");
             }
         }
     }

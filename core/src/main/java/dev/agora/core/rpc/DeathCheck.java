@@ -4,8 +4,11 @@ import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
 import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketException;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +18,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Distinguishes a dead process from a broken connection: the process is dead when its machine refuses connections to
@@ -60,17 +65,45 @@ final class DeathCheck {
 
     private static boolean isClosed(HostPort address) {
         for (int look = 0; look < LOOKS; look++) {
-            try (Socket probe = new Socket()) {
-                probe.connect(
-                        new InetSocketAddress(address.host(), address.port()),
-                        Math.toIntExact(CONNECT_LIMIT.toMillis()));
-            } catch (ConnectException refused) {
-                return true;
-            } catch (IOException unclear) {
-                return false;
+            Set<Answer> answers = knock(address);
+            if (!answers.contains(Answer.ACCEPTED)) {
+                return answers.equals(Set.of(Answer.REFUSED));
             }
             LockSupport.parkNanos(BETWEEN_LOOKS.toNanos());
         }
         return false;
+    }
+
+    /** A node may listen on only one of the addresses of its name. */
+    private static Set<Answer> knock(HostPort address) {
+        try {
+            return Stream.of(InetAddress.getAllByName(address.host()))
+                    .map(each -> knock(new InetSocketAddress(each, address.port())))
+                    .filter(answer -> answer != Answer.NO_ROUTE)
+                    .collect(Collectors.toSet());
+        } catch (UnknownHostException unknown) {
+            return Set.of(Answer.NONE);
+        }
+    }
+
+    private static Answer knock(InetSocketAddress address) {
+        try (Socket probe = new Socket()) {
+            probe.connect(address, Math.toIntExact(CONNECT_LIMIT.toMillis()));
+            return Answer.ACCEPTED;
+        } catch (ConnectException refused) {
+            return Answer.REFUSED;
+        } catch (SocketException unusable) {
+            return Answer.NO_ROUTE;
+        } catch (IOException unclear) {
+            return Answer.NONE;
+        }
+    }
+
+    private enum Answer {
+        ACCEPTED,
+        REFUSED,
+        /** As an IPv6 address on a network without IPv6; it says nothing of the node. */
+        NO_ROUTE,
+        NONE
     }
 }

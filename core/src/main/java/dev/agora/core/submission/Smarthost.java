@@ -7,6 +7,7 @@ import dev.agora.core.model.LinearText;
 import dev.agora.core.runtime.Deadline;
 import java.io.IOException;
 import java.io.Writer;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -47,7 +48,7 @@ public final class Smarthost implements Outgoing {
         Talk talk = new Talk(client);
         try {
             return Deadline.within(LETTER_LIMIT, () -> {
-                client.connect(host.host(), host.port());
+                connect(client);
                 Sent sent = talk.give(letter);
                 quit(client);
                 return sent;
@@ -61,6 +62,22 @@ public final class Smarthost implements Outgoing {
             return talk.isGiven ? new Sent.Unknown(text) : new Sent.Unavailable(text);
         } finally {
             disconnect(client);
+        }
+    }
+
+    /** Tries each address of the name until one takes the connection. */
+    private void connect(SMTPSClient client) throws IOException {
+        InetAddress[] all = InetAddress.getAllByName(host.host());
+        for (int at = 0; !client.isConnected(); at++) {
+            try {
+                // The first by its name, which TLS then announces.
+                client.connect(at == 0 ? host.host() : all[at].getHostAddress(), host.port());
+            } catch (IOException failed) {
+                if (client.isConnected() || at == all.length - 1) {
+                    throw failed;
+                }
+                log.debug("the smarthost does not answer at {}", all[at], failed);
+            }
         }
     }
 

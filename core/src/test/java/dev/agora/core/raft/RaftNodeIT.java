@@ -116,9 +116,8 @@ class RaftNodeIT {
     @Test
     void asksAMovedNodeAtItsNewAddress() throws IOException {
         // Goal: a pod that comes back is not waited for at its old address. Method: a port that only the news names.
-        // Only a leader knows of the silence, so the timeout is too long for a busy machine to cause an election.
-        Duration election = Duration.ofSeconds(3);
-        try (TestCluster cluster = new TestCluster(home, 1000, 3, election);
+        // The old address still answers, as nobody has noticed a quick move.
+        try (TestCluster cluster = new TestCluster(home, 1000, 3, Duration.ofSeconds(3));
                 ServerSocket moved = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
             for (int id = 1; id <= 3; id++) {
                 cluster.start(id, "n" + id, seeds(1));
@@ -126,10 +125,6 @@ class RaftNodeIT {
             awaitVoters(cluster, 1, 2, 3);
             int leader = cluster.awaitLeader().id().value();
             int follower = leader % 3 + 1;
-            cluster.stop(follower);
-            await().pollDelay(election.plusSeconds(1))
-                    .atMost(LONG)
-                    .until(() -> cluster.leader().isPresent());
 
             cluster.tellOfMove(follower, new HostPort("127.0.0.1", moved.getLocalPort()));
 

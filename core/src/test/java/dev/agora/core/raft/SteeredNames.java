@@ -4,13 +4,14 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.net.spi.InetAddressResolver;
 import java.net.spi.InetAddressResolverProvider;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /** Host names that a test answers itself; all others are looked up as ever. Java finds it by its service file. Safe for all threads. */
 public final class SteeredNames extends InetAddressResolverProvider {
-    private static final Map<String, Answer> ANSWERS = new ConcurrentHashMap<>();
+    private static final Map<String, List<Answer>> ANSWERS = new ConcurrentHashMap<>();
 
     /** Answers lookups of one name, on the thread that asks. */
     @FunctionalInterface
@@ -19,7 +20,16 @@ public final class SteeredNames extends InetAddressResolverProvider {
     }
 
     static void steer(String host, Answer answer) {
-        ANSWERS.put(host, answer);
+        ANSWERS.put(host, List.of(answer));
+    }
+
+    /** Gives a name these numeric addresses, in this order. */
+    public static void give(String host, String... addresses) {
+        ANSWERS.put(
+                host,
+                Stream.of(addresses)
+                        .<Answer>map(each -> () -> InetAddress.ofLiteral(each))
+                        .toList());
     }
 
     @Override
@@ -35,8 +45,11 @@ public final class SteeredNames extends InetAddressResolverProvider {
     private record Resolver(InetAddressResolver others) implements InetAddressResolver {
         @Override
         public Stream<InetAddress> lookupByName(String host, LookupPolicy policy) throws UnknownHostException {
-            Answer answer = ANSWERS.get(host);
-            return answer == null ? others.lookupByName(host, policy) : Stream.of(answer.address());
+            Stream.Builder<InetAddress> found = Stream.builder();
+            for (Answer answer : ANSWERS.getOrDefault(host, List.of())) {
+                found.add(answer.address());
+            }
+            return ANSWERS.containsKey(host) ? found.build() : others.lookupByName(host, policy);
         }
 
         @Override

@@ -177,7 +177,10 @@ final class TestCluster implements AutoCloseable {
         NodeMetadata moved = new NodeMetadata(
                 address, address, old.replica(), old.cluster(), old.data(), old.seeds(), "test", 1, 0, 0);
         Member back = new Member(before.id(), RANDOM.bootId(), MemberState.ALIVE, moved);
-        listeners.forEach(listener -> listener.accept(new MembershipEvent.Joined(back)));
+        members.put(back.id(), back); // All nodes of a process share one table of addresses, which it writes too.
+        for (Member told : List.of(before, back)) {
+            listeners.forEach(listener -> listener.accept(new MembershipEvent.Joined(told)));
+        }
     }
 
     Map<NodeId, Running> running() {

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.raft.SteeredNames;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -22,8 +23,8 @@ class DeathCheckTest {
 
     private final List<NodeId> dead = new CopyOnWriteArrayList<>();
 
-    private void check(int port) {
-        DeathCheck check = new DeathCheck(node -> Optional.of(new HostPort("127.0.0.1", port)));
+    private void check(String host, int port) {
+        DeathCheck check = new DeathCheck(node -> Optional.of(new HostPort(host, port)));
         check.listen(dead::add);
         check.begin(NODE);
     }
@@ -35,16 +36,18 @@ class DeathCheckTest {
             closed = socket.getLocalPort();
         }
 
-        check(closed);
+        check("127.0.0.1", closed);
 
         await().atMost(Duration.ofSeconds(20))
                 .untilAsserted(() -> assertThat(dead).containsExactly(NODE));
     }
 
     @Test
-    void anOpenPortIsNot() throws IOException {
+    void aPortThatIsOpenAtOneAddressIsNot() throws IOException {
         try (ServerSocket open = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
-            check(open.getLocalPort());
+            SteeredNames.give("two.death.test", "127.0.0.9", "127.0.0.1");
+
+            check("two.death.test", open.getLocalPort());
 
             await().during(DECIDED).atMost(DECIDED.multipliedBy(5)).until(dead::isEmpty);
         }

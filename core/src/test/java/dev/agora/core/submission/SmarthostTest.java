@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.mime.Slice;
 import dev.agora.core.model.HostPort;
+import dev.agora.core.raft.SteeredNames;
 import dev.agora.core.submission.Outgoing.Letter;
 import dev.agora.core.submission.Outgoing.Sent;
 import java.io.BufferedReader;
@@ -30,6 +31,7 @@ class SmarthostTest {
     private final List<String> heard = new CopyOnWriteArrayList<>();
     private final ServerSocket server = open();
 
+    private String host = "127.0.0.1";
     private String ownName = "node.example.org";
 
     private static ServerSocket open() {
@@ -75,7 +77,7 @@ class SmarthostTest {
                 heard.add("gone: " + gone);
             }
         });
-        return new Smarthost(new HostPort("127.0.0.1", server.getLocalPort()), ownName).send(letter);
+        return new Smarthost(new HostPort(host, server.getLocalPort()), ownName).send(letter);
     }
 
     private static Letter letter(String... recipients) {
@@ -85,6 +87,15 @@ class SmarthostTest {
                 List.of(
                         Slice.of("Subject: x\r\n\r\n".getBytes(StandardCharsets.UTF_8)),
                         Slice.of("é\r\n.\r\n..two\r\nend".getBytes(StandardCharsets.UTF_8))));
+    }
+
+    @Test
+    void triesEachAddressOfItsName() {
+        host = "two.smarthost.test";
+        SteeredNames.give(host, "127.0.0.9", "127.0.0.1");
+
+        assertThat(send(letter("bob@example.com"), Map.of("EHLO", "250-mta\r\n250 8BITMIME")))
+                .isInstanceOf(Sent.Accepted.class);
     }
 
     @Test

@@ -30,15 +30,17 @@ public final class BusPort {
 
     /**
      * Where to listen in order to be reached at {@code advertised}: there, or else at {@code cluster.bind-addr}. Behind NAT the advertised address is not this
-     * machine's, and Debian resolves a machine's own name to 127.0.1.1. May wait for DNS.
+     * machine's, and Debian resolves a machine's own name to 127.0.1.1. A name with several addresses counts as not reached, because the
+     * coordinator and its peers might pick different ones. May wait for DNS.
      */
     public static HostPort listening(HostPort advertised, String bindAddr) {
         try {
-            InetAddress address = InetAddress.getByName(advertised.host());
+            InetAddress[] all = InetAddress.getAllByName(advertised.host());
+            InetAddress address = all[0];
             boolean isReached = address.isLoopbackAddress()
                     ? address.getHostAddress().equals(advertised.host())
                     : NetworkInterface.getByInetAddress(address) != null;
-            if (isReached) {
+            if (isReached && all.length == 1) {
                 return advertised;
             }
         } catch (IOException unknown) {
