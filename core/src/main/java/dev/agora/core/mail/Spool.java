@@ -44,7 +44,6 @@ public final class Spool implements AutoCloseable {
     private String trace = "";
     private boolean isSubmitted;
     private @Nullable Path file;
-    private @Nullable FileChannel channel;
     private @Nullable String failure;
     private @Nullable BlobId finished;
 
@@ -133,7 +132,7 @@ public final class Spool implements AutoCloseable {
         return LinearText.lower(new String(first, StandardCharsets.ISO_8859_1)).startsWith(LinearText.lower(text));
     }
 
-    /** Moves the bytes from memory into the file, which is closed; nothing may be added afterwards. */
+    /** Moves the bytes from memory into the file; nothing may be added afterwards. */
     public void writeThrough() {
         if (used > 0) {
             flush();
@@ -148,7 +147,6 @@ public final class Spool implements AutoCloseable {
         if (known == null) {
             if (flushed > 0) {
                 flush();
-                close(channel);
             } else {
                 digest.update(buffer, 0, used);
             }
@@ -208,7 +206,6 @@ public final class Spool implements AutoCloseable {
     /** Forgets the message. Idempotent. */
     @Override
     public void close() {
-        close(channel);
         Path path = file;
         file = null;
         buffer = new byte[0];
@@ -245,31 +242,17 @@ public final class Spool implements AutoCloseable {
         if (failure != null) {
             return;
         }
-        try {
-            FileChannel open = channel;
-            if (open == null) {
-                Path path = names.get();
-                open = FileChannel.open(path, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE);
-                file = path;
-                channel = open;
-            }
+        // The file is open only for the moment: nothing counts the descriptors of senders that pause.
+        StandardOpenOption way = file == null ? StandardOpenOption.CREATE_NEW : StandardOpenOption.APPEND;
+        Path path = file == null ? names.get() : file;
+        try (FileChannel open = FileChannel.open(path, way, StandardOpenOption.WRITE)) {
+            file = path;
             while (bytes.hasRemaining()) {
                 open.write(bytes);
             }
         } catch (IOException failed) {
             failure = "the message cannot be kept: " + failed;
             log.warn("a message on its way in cannot be kept: {}; check free space and permissions", failed.toString());
-        }
-    }
-
-    private void close(@Nullable FileChannel open) {
-        if (open == null) {
-            return;
-        }
-        try {
-            open.close();
-        } catch (IOException failed) {
-            failure = "the message cannot be kept: " + failed;
         }
     }
 }

@@ -20,6 +20,8 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Commands over the admin socket, from request to reply and in bad cases. */
 class AdminSocketTest {
@@ -86,6 +88,16 @@ class AdminSocketTest {
             assertThat(call(deep, "echo", "far").path("text").asText()).isEqualTo("far");
         }
         assertThat(deep).isEmptyDirectory();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {106, 107})
+    void listensWhenThePathIsJustAtTheLimit(int bytes) throws Exception {
+        int spare = bytes - SocketPlace.direct(directory).toString().length() - 1;
+        Path data = Files.createDirectories(directory.resolve("d".repeat(spare)));
+        try (AdminServer _ = AdminServers.start(data, HANDLERS)) {
+            assertThat(call(data, "echo", "near").path("text").asText()).isEqualTo("near");
+        }
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,6 +33,17 @@ class SpoolTest {
             assertThat(spool.digest()).isEqualTo(digest(bytes));
         }
         assertThat(directory).isEmptyDirectory();
+    }
+
+    @Test
+    void holdsNoDescriptorWhileItsSenderPauses() throws Exception {
+        try (Spool spool = filled(new byte[200_000], 1000);
+                Stream<Path> descriptors = Files.list(Path.of("/dev/fd"))) {
+            String file = spool.file().toRealPath().toString();
+
+            assertThat(descriptors.map(Path::toFile))
+                    .allSatisfy(open -> assertThat(open.getCanonicalPath()).isNotEqualTo(file));
+        }
     }
 
     @ParameterizedTest

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -131,7 +132,12 @@ public final class Blobs implements BlobListener, AutoCloseable {
     public boolean link(LargeBlob blob, Path name) throws IOException {
         boolean isHere = files.has(blob.blob(), blob.octets()) || obtain(blob);
         if (isHere) {
-            Files.createLink(name, files.path(blob.blob()));
+            try {
+                Files.createLink(name, files.path(blob.blob()));
+            } catch (FileSystemException failed) {
+                throw new IOException(
+                        failed + "; a backup needs all of data.path on one file system that has hard links", failed);
+            }
         }
         return isHere;
     }

@@ -22,6 +22,10 @@ import org.jspecify.annotations.Nullable;
 /** LMTP on one connection as a step function: bytes in, actions out. Confined to its connection. Source: RFC 2033, RFC 3030, RFC 5321. */
 final class LmtpSession {
     static final int MOST_RECIPIENTS = 1000;
+
+    /** Twice what RFC 5321 §4.5.3.1.3 demands, for the folder behind a plus sign. */
+    private static final int LONGEST_RECIPIENT = 512;
+
     private static final int MOST_BAD_COMMANDS = 20;
     private static final String OK = "250 2.0.0 OK\r\n";
 
@@ -220,6 +224,9 @@ final class LmtpSession {
         }
         if (!path.parameters().isEmpty()) {
             return new Reply("555 5.5.4 Parameters of RCPT are not supported\r\n");
+        }
+        if (path.address().length() > LONGEST_RECIPIENT) {
+            return new Reply("501 5.1.3 Address too long, at most " + LONGEST_RECIPIENT + " characters\r\n");
         }
         if (recipients.size() >= MOST_RECIPIENTS) {
             return new Reply("452 4.5.3 Too many recipients, at most " + MOST_RECIPIENTS + "\r\n");

@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
 
 /** A Unix domain socket that serves each connection on a virtual thread. Safe for all threads. */
 public final class LocalSocket implements AutoCloseable {
-    /** Longest path of such a socket on Linux, in bytes. */
-    public static final int MAX_PATH_BYTES = 107;
+    /** Longest path of such a socket that Java binds on Linux, in bytes. */
+    public static final int MAX_PATH_BYTES = 106;
 
     private static final Logger log = LoggerFactory.getLogger(LocalSocket.class);
 
