@@ -7,7 +7,7 @@ import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -15,6 +15,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -55,7 +56,12 @@ class BadInputIT {
             int all = abuse(clients, ended, IDLE, number -> hold(node, number, ""))
                     + abuse(clients, ended, HALF_COMMANDS, number -> hold(node, number, halfCommand()))
                     + abuse(clients, ended, LITERALS, number -> appendLarge(node))
-                    + abuse(clients, ended, DEEP_MAILS, number -> deliverDeep(node, number));
+                    + abuse(clients, ended, DEEP_MAILS, number -> deliver(node, number, deep()))
+                    + abuse(
+                            clients,
+                            ended,
+                            2,
+                            number -> deliver(node, number, number == 0 ? endlessHeader() : millionAddresses()));
 
             int sent = 0;
             while (ended.get() < all || sent < 3) {
@@ -115,11 +121,22 @@ class BadInputIT {
     }
 
     /** Each part holds another one, down to a depth that no stack has. */
-    private static void deliverDeep(NodeProcess node, int number) throws IOException {
-        List<String> lines = new ArrayList<>();
-        for (int depth = 0; depth < DEPTH; depth++) {
-            lines.add("Content-Type: multipart/mixed; boundary=b" + depth + "\r\n\r\n--b" + depth);
-        }
+    private static List<String> deep() {
+        return IntStream.range(0, DEPTH)
+                .mapToObj(depth -> "Content-Type: multipart/mixed; boundary=b" + depth + "\r\n\r\n--b" + depth)
+                .toList();
+    }
+
+    /** 48 MB of fields. */
+    private static List<String> endlessHeader() {
+        return Collections.nCopies(600_000, "X-Filler: " + "x".repeat(68));
+    }
+
+    private static List<String> millionAddresses() {
+        return List.of("To:" + " a@b.example,\r\n".repeat(1_000_000) + " z@b.example");
+    }
+
+    private static void deliver(NodeProcess node, int number, List<String> lines) throws IOException {
         try (LineConnection connection = node.site().lmtp(PATIENCE)) {
             connection.read();
             connection.write("LHLO deep.example\r\nMAIL FROM:<deep" + number + "@herald.example>\r\nRCPT TO:<"

@@ -80,8 +80,8 @@ public interface MailService {
     /** Those of {@code uids} that are still there and were received at or after a time, and perhaps more. Costs what is found. */
     UidSet receivedAmong(AccountId account, MailboxId mailbox, UidSet uids, Instant since);
 
-    /** UIDs of the messages with a system flag, {@code \Seen}. */
-    UidSet withFlag(AccountId account, MailboxId mailbox, String flag);
+    /** The UIDs from {@code first} to {@code last} whose messages have a system flag, such as {@code \Seen}. */
+    UidSet withFlag(AccountId account, MailboxId mailbox, String flag, long first, long last);
 
     /** The first UID of a mailbox that no session was told of yet: from there on messages are recent (RFC 3501 §2.3.2). */
     long firstRecent(AccountId account, MailboxId mailbox);

@@ -238,8 +238,8 @@ public final class ReplicatedMail implements MailService {
     }
 
     @Override
-    public UidSet withFlag(AccountId account, MailboxId mailbox, String flag) {
-        return store.read(reads -> reads.messages(account).uids(mailbox, Bit.of(flag), 1));
+    public UidSet withFlag(AccountId account, MailboxId mailbox, String flag, long first, long last) {
+        return store.read(reads -> reads.messages(account).uids(mailbox, Bit.of(flag), first, last));
     }
 
     @Override
@@ -425,8 +425,10 @@ public final class ReplicatedMail implements MailService {
     @Override
     public WriteResult<Long> expunge(AccountId account, MailboxId mailbox, UidSet uids) {
         // What is marked here may be old, and then only the log knows which have to go.
-        UidSet marked =
-                writer.catchUp() ? withFlag(account, mailbox, "\\Deleted").and(uids) : uids;
+        UidSet marked = writer.catchUp()
+                ? withFlag(account, mailbox, "\\Deleted", uids.first(), uids.last())
+                        .and(uids)
+                : uids;
         if (marked.isEmpty()) {
             return new WriteResult.Done<>(0L, Position.NONE);
         }

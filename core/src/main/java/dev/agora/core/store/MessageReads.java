@@ -242,14 +242,24 @@ public final class MessageReads {
 
     /** UIDs of a mailbox from {@code first} on whose messages have a bit. */
     public UidSet uids(MailboxId mailbox, Bit bit, long first) {
+        return uids(mailbox, bit, first, Uid.MAX);
+    }
+
+    /** The same up to {@code last}. Reads only the rows of that range. */
+    public UidSet uids(MailboxId mailbox, Bit bit, long first, long last) {
         UidSet.Builder uids = new UidSet.Builder();
         byte[] from = Keys.uid(account, mailbox, UidBlock.numberOf(first));
         state.scan(Table.UID_MAPS, from, Keys.after(Keys.mailbox(account, mailbox)), (key, row) -> {
             UidBlock.decode(row).addTo(uids, bit, (int) Keys.uidOf(key));
-            return true;
+            return Keys.uidOf(key) < UidBlock.numberOf(last);
         });
         UidSet found = uids.build();
-        return found.first() < first ? found.within(first, Uid.MAX) : found;
+        return found.first() < first || found.last() > last ? found.within(first, last) : found;
+    }
+
+    /** Those of {@code uids} whose messages have a bit. */
+    private UidSet among(MailboxId mailbox, Bit bit, UidSet uids) {
+        return uids(mailbox, bit, uids.first(), uids.last()).and(uids);
     }
 
     /** By mailbox, for one or for all: the UIDs of the messages that have each bit of {@code with} and none of {@code without}. */
@@ -316,8 +326,8 @@ public final class MessageReads {
         });
         // The log of changes forgets messages with \Deleted, and names no UID of those that left.
         return isAll
-                ? uids.and(changed.build().or(uids(mailbox, Bit.DELETED, 1)))
-                        .or(uids.without(uids(mailbox, Bit.PRESENT, 1)))
+                ? uids.and(changed.build().or(among(mailbox, Bit.DELETED, uids)))
+                        .or(uids.without(among(mailbox, Bit.PRESENT, uids)))
                 : uids;
     }
 
@@ -330,7 +340,7 @@ public final class MessageReads {
             return uids;
         }
         // The list leaves out messages with \Deleted.
-        return uids.and(uids(mailbox, recent.stream().sorted().toList()).or(uids(mailbox, Bit.DELETED, 1)));
+        return uids.and(uids(mailbox, recent.stream().sorted().toList()).or(among(mailbox, Bit.DELETED, uids)));
     }
 
     private boolean changedBetween(Position since, Position end, Predicate<StoredEmail> visitor) {

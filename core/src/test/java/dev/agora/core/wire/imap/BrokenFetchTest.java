@@ -3,6 +3,7 @@ package dev.agora.core.wire.imap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.agora.core.model.Uid;
 import dev.agora.core.store.command.Command;
 import java.io.IOException;
 import java.net.Socket;
@@ -21,7 +22,7 @@ final class BrokenFetchTest extends OneImapNode {
             ask(socket, "d FETCH 1:* BODY[]", "BODY[] {");
 
             assertThat(node.mail
-                            .withFlag(account, node.inbox(account).id(), "\\Seen")
+                            .withFlag(account, node.inbox(account).id(), "\\Seen", 1, Uid.MAX)
                             .size())
                     .as("what stays marked if the node dies now")
                     .isLessThan(1_500);
@@ -29,7 +30,7 @@ final class BrokenFetchTest extends OneImapNode {
 
         await().atMost(Duration.ofMinutes(1))
                 .untilAsserted(() -> assertThat(node.mail
-                                .withFlag(account, node.inbox(account).id(), "\\Seen")
+                                .withFlag(account, node.inbox(account).id(), "\\Seen", 1, Uid.MAX)
                                 .size())
                         .isLessThan(1_500));
     }

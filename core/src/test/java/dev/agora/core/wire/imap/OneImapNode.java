@@ -60,8 +60,12 @@ abstract class OneImapNode {
         Authenticator anna = (name, password) -> password.equals("secret")
                 ? new LoginOutcome.Accepted(account, name, "first")
                 : new LoginOutcome.Denied();
-        server = new ImapServer(settings(), services(anna), TlsContextSource.none());
+        server = new ImapServer(settings(), services(anna), tls());
         server.start();
+    }
+
+    TlsContextSource tls() {
+        return TlsContextSource.none();
     }
 
     ImapConfig settings() {

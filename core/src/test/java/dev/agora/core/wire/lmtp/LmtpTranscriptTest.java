@@ -12,8 +12,10 @@ import dev.agora.core.model.Position;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Ticker;
-import dev.agora.core.wire.net.TlsContextSource;
+import dev.agora.core.wire.net.TestTls;
+import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
@@ -34,7 +36,7 @@ final class LmtpTranscriptTest {
             new LmtpConfig(new PortSetting(0, true), "127.0.0.1", List.of(), 20_000, false),
             "test",
             new Keeping(),
-            TlsContextSource.none(),
+            TestTls.server(),
             new Sources(() -> now, Ticker.system(), RandomSource.secure()));
 
     @BeforeEach
@@ -69,6 +71,44 @@ final class LmtpTranscriptTest {
         assertThat(transcript)
                 .contains("500 5.5.2 Line too long", "500 5.5.1 This is LMTP", "\n552 5.3.4", "354 ", "221 ");
         assertThat(messages).isEmpty();
+    }
+
+    /** RFC 6531 §3.4, RFC 5321 §4.5.3.1.3. */
+    @Test
+    void takesAnAddressInUtf8AndRefusesAnEndlessOne() throws IOException {
+        String transcript = talk("LHLO me\r\nMAIL FROM:<jö@b> SMTPUTF8\r\nRCPT TO:<anna+" + "x".repeat(600)
+                + "@x>\r\nRCPT TO:<änne@x>\r\nBDAT 2 LAST\r\näQUIT\r\n");
+
+        assertThat(transcript).containsSubsequence("SMTPUTF8", "501 5.1.3", "250 2.1.5", "250 2.0.0 Delivered");
+        assertThat(messages).containsExactly("ä");
+    }
+
+    /** RFC 3207 §4.2: else whoever sits between could put commands into the protected session. */
+    @Test
+    void dropsWhatCameInTheClearBehindStartTls() throws IOException {
+        try (Socket plain =
+                new Socket(InetAddress.getLoopbackAddress(), server.boundPort().orElseThrow())) {
+            plain.setSoTimeout(30_000);
+            BufferedReader replies =
+                    new BufferedReader(new InputStreamReader(plain.getInputStream(), StandardCharsets.UTF_8));
+            plain.getOutputStream().write("LHLO me\r\nSTARTTLS\r\nNOOP\r\n".getBytes(StandardCharsets.UTF_8));
+            assertThat(replies.lines()
+                            .skip(1)
+                            .filter(line -> !line.startsWith("250"))
+                            .findFirst())
+                    .get()
+                    .asString()
+                    .startsWith("220 ");
+
+            try (Socket secured = TestTls.client(plain)) {
+                secured.getOutputStream().write("MAIL FROM:<>\r\nQUIT\r\n".getBytes(StandardCharsets.UTF_8));
+
+                assertThat(new String(secured.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
+                                .lines()
+                                .map(line -> line.substring(0, 3)))
+                        .containsExactly("503", "221");
+            }
+        }
     }
 
     @Test

@@ -2,15 +2,9 @@ package dev.agora.core.wire.net;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.agora.core.certificate.KeyedChain;
-import dev.agora.core.crypto.SelfSigned;
 import dev.agora.core.model.HostPort;
-import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Ticker;
-import dev.agora.core.runtime.WallClock;
 import dev.agora.core.security.AddressRanges;
-import dev.agora.spi.TlsMaterial;
-import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -19,8 +13,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.Optional;
-import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -38,9 +30,7 @@ final class ProxyHeaderTest {
 
     @BeforeEach
     void start() {
-        TlsMaterial made = SelfSigned.certificate(List.of("mail.example"), WallClock.system(), RandomSource.secure());
-        PemTlsContext tls = new PemTlsContext(_ -> Optional.empty());
-        tls.load(List.of(KeyedChain.of(made.chainPem(), made.privateKeyPem())));
+        TlsContextSource tls = TestTls.server();
         HostPort any = new HostPort("127.0.0.1", 0);
         Duration minute = Duration.ofMinutes(1);
         server = new TcpServer(
@@ -102,11 +92,9 @@ final class ProxyHeaderTest {
 
     @Test
     void beginsTlsAfterTheHeader() throws Exception {
-        SSLContext context = SSLContext.getInstance("TLS");
-        context.init(null, InsecureTrustManagerFactory.INSTANCE.getTrustManagers(), null);
         Socket plain = connect(BALANCER, "tls", header("192.0.2.7"));
 
-        try (Socket client = context.getSocketFactory().createSocket(plain, null, 0, true)) {
+        try (Socket client = TestTls.client(plain)) {
             assertThat(line(client)).isEqualTo("192.0.2.7 secure");
         }
     }

@@ -1,6 +1,7 @@
 package dev.agora.core.wire.imap.execute;
 
 import dev.agora.core.mail.WriteResult;
+import dev.agora.core.model.Uid;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.wire.imap.command.ImapCommand;
 
@@ -41,7 +42,8 @@ final class ExpungeCommand {
         WriteResult<Long> result = expunge(
                 mailbox.view().isReadOnly()
                         ? UidSet.EMPTY
-                        : mailbox.uids().or(client.mail.withFlag(client.account(), mailbox.id(), "\\Deleted")));
+                        : mailbox.uids()
+                                .or(client.mail.withFlag(client.account(), mailbox.id(), "\\Deleted", 1, Uid.MAX)));
         if (client.answer(close.tag(), result, "NONEXISTENT", _ -> "CLOSE completed")) {
             client.unselect();
         }

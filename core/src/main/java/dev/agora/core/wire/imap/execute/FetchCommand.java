@@ -124,7 +124,7 @@ final class FetchCommand {
     /** Sets {@code \Seen}, and returns the messages that got it. A failure leaves them unseen: reading goes on. */
     private UidSet markSeen(UidSet named) {
 
-        UidSet unseen = changedOf(named.without(mailbox.withFlag("\\Seen")));
+        UidSet unseen = changedOf(named.without(mailbox.withFlag(named, "\\Seen")));
         setsSeen = unseen.isEmpty() || storeSeen(FlagMode.ADD, unseen);
         return setsSeen ? unseen : UidSet.EMPTY;
     }

@@ -11,9 +11,9 @@ import java.util.Optional;
 
 /** CREATE, DELETE, RENAME, SUBSCRIBE and UNSUBSCRIBE (RFC 9051 §6.3.4 to §6.3.8). */
 final class MailboxCommands {
-    /** RFC 6154 §2. */
+    /** RFC 6154 §2, RFC 8457. */
     private static final List<String> USES =
-            List.of("\\Archive", "\\Drafts", "\\Flagged", "\\Junk", "\\Sent", "\\Trash");
+            List.of("\\All", "\\Archive", "\\Drafts", "\\Flagged", "\\Important", "\\Junk", "\\Sent", "\\Trash");
 
     private final Client client;
 

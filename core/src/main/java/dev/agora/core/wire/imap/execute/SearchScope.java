@@ -40,7 +40,7 @@ record SearchScope(UidSet uids, boolean isExact) {
                 yield scope.isExact ? new SearchScope(all.without(scope.uids), true) : new SearchScope(all, false);
             }
             case SearchKey.Flag(String name)
-            when name.startsWith("\\") -> new SearchScope(mailbox.withFlag(name), true);
+            when name.startsWith("\\") -> new SearchScope(mailbox.withFlag(mailbox.uids(), name), true);
             case SearchKey.Recent _ -> new SearchScope(mailbox.recent(), true);
             case SearchKey.Numbers numbers -> new SearchScope(numbers.set().ofNumbers(all), true);
             case SearchKey.Uids uids -> new SearchScope(uids.set().ofUids(all), true);

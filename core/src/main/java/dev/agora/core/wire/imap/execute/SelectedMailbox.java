@@ -107,9 +107,11 @@ final class SelectedMailbox {
         return presentAt(new Position(Long.MAX_VALUE));
     }
 
-    /** Those with a system flag. */
-    UidSet withFlag(String flag) {
-        return client.mail.withFlag(client.account(), id(), flag).and(uids());
+    /** Those of {@code among} that have a system flag. */
+    UidSet withFlag(UidSet among, String flag) {
+        return client.mail
+                .withFlag(client.account(), id(), flag, among.first(), among.last())
+                .and(among);
     }
 
     /** Those of {@code some} whose MODSEQ may be above a number. */

@@ -35,7 +35,7 @@ final class StatusCommand {
 
     private long deletedOctets(MailboxInfo info) {
         long[] octets = {0};
-        UidSet deleted = client.mail.withFlag(client.account(), info.id(), "\\Deleted");
+        UidSet deleted = client.mail.withFlag(client.account(), info.id(), "\\Deleted", 1, Uid.MAX);
         client.mail.messages(client.account(), info.id(), deleted, row -> {
             octets[0] += row.octets();
             return !client.connection.isClosing();
