@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.Random;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 
 /** One connection through a proxy: for each direction a thread that reads, and one that writes when the time has come. */
@@ -37,6 +38,7 @@ final class TcpLink {
     private final Socket client;
     private final Socket server = new Socket();
     private final Random random;
+    private final AtomicInteger openDirections = new AtomicInteger(2);
     private volatile boolean serverLost;
     private volatile boolean ended;
 
@@ -131,6 +133,11 @@ final class TcpLink {
                 out.write(block.bytes);
             }
             to.shutdownOutput();
+            if (openDirections.decrementAndGet() == 0) {
+                TcpFaultProxy.closeQuietly(client);
+                TcpFaultProxy.closeQuietly(server);
+                proxy.ended(this);
+            }
         } catch (IOException closed) {
             if (!serverLost) {
                 reset();
