@@ -1,6 +1,5 @@
 package dev.agora.coordinator.kafka;
 
-import dev.agora.spi.CoordinatorContext;
 import dev.agora.spi.Payload;
 import dev.agora.spi.ServerAddress;
 import java.time.Duration;
@@ -9,19 +8,11 @@ import java.util.List;
 import java.util.Map;
 
 /** Builds the configuration of Kafka's admin client, consumer and producer. Pure. */
-final class ClientConfig {
+record ClientConfig(KafkaSettings settings, int nodeId) {
     private static final int MAX_REQUEST_BYTES = 4 * Payload.MAX_BYTES;
     private static final long NEVER_MILLIS =
             Duration.ofDays(36_500).toMillis(); // the client adds it to the time of day
     private static final long BUFFER_BYTES = 64L * 1024 * 1024;
-
-    private final KafkaSettings settings;
-    private final int nodeId;
-
-    ClientConfig(CoordinatorContext context, KafkaSettings settings) {
-        this.settings = settings;
-        this.nodeId = context.nodeId();
-    }
 
     Map<String, Object> admin() {
         return asking("admin");

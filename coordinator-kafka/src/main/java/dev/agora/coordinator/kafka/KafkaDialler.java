@@ -33,7 +33,7 @@ final class KafkaDialler implements Dialler {
 
     KafkaDialler(CoordinatorContext context, KafkaSettings settings) {
         this.settings = settings;
-        this.config = new ClientConfig(context, settings);
+        this.config = new ClientConfig(settings, context.nodeId());
         this.errors = new KafkaErrors(settings);
         this.probe = new BrokerProbe(settings);
         this.setup = new TopicSetup(settings, context);

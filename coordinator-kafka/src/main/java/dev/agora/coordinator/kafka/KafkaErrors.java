@@ -24,13 +24,7 @@ import org.apache.kafka.common.errors.UnsupportedVersionException;
 /**
  * Turns the exceptions of Kafka's clients into messages for an operator: the attempt, its values and the remedy. Pure.
  */
-final class KafkaErrors {
-    private final KafkaSettings settings;
-
-    KafkaErrors(KafkaSettings settings) {
-        this.settings = settings;
-    }
-
+record KafkaErrors(KafkaSettings settings) {
     /** What {@code failure} means, {@code tried} being such as "to publish". */
     CoordinatorException of(String tried, Throwable failure) {
         Throwable cause = unwrapped(failure);
@@ -78,8 +72,10 @@ final class KafkaErrors {
                         head + "no answer in time; it is tried again. If the brokers run, check that this node reaches"
                                 + " the addresses in their advertised.listeners, and that each partition has a leader");
             case ConfigException _ -> config("CLIENT_CONFIG", head + said);
-            case InvalidConfigurationException _ ->
+            case InvalidConfigurationException _
+            when cause.getClass() == InvalidConfigurationException.class ->
                 config("BAD_CERTIFICATE", head + said + "; mend tlsCa, tlsCertificate and tlsKey ***");
+            case InvalidConfigurationException _ -> config("REFUSED", head + said + "; see the brokers' log");
             default -> passing("BROKER_UNAVAILABLE", head + said + "; it is tried again");
         };
     }

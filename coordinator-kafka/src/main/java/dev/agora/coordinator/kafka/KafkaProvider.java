@@ -11,9 +11,6 @@ import java.util.List;
 
 /** Entry point of the coordinator over Kafka, type {@code Kafka}. */
 public final class KafkaProvider implements CoordinatorProvider {
-    /** For the service loader. */
-    public KafkaProvider() {}
-
     @Override
     public String type() {
         return "Kafka";

@@ -20,18 +20,12 @@ import org.apache.kafka.common.acl.AclOperation;
  * <p>More or fewer partitions and copies, and another retention, are differences only: each node reads every partition, order per
  * origin holds by the key, and what is not kept long enough is reported as a gap when it happens.
  */
-final class TopicReview {
+record TopicReview(KafkaSettings settings) {
     /** The largest payload with what the bus seals around it, Kafka's own framing and the header. */
     static final int NEEDED_BYTES = Payload.MAX_BYTES + 16 * 1024;
 
     private static final Set<AclOperation> NEEDED_RIGHTS = EnumSet.of(AclOperation.READ, AclOperation.WRITE);
     private static final String FOR_EVER = "-1";
-
-    private final KafkaSettings settings;
-
-    TopicReview(KafkaSettings settings) {
-        this.settings = settings;
-    }
 
     /** Reviews a description and, where this node may read it, the configuration. */
     TopicState of(TopicDescription found, Optional<Config> config) {
@@ -44,7 +38,7 @@ final class TopicReview {
                 partitions,
                 led,
                 unfit(found, config),
-                limit(found, config),
+                limit(found, config, led),
                 difference(found, config));
     }
 
@@ -68,8 +62,11 @@ final class TopicReview {
                                 + " to at least " + NEEDED_BYTES));
     }
 
-    private Optional<String> limit(TopicDescription found, Optional<Config> config) {
+    private Optional<String> limit(TopicDescription found, Optional<Config> config, boolean led) {
         List<String> limits = new ArrayList<>();
+        if (!led) {
+            limits.add("has a partition without a leader: start the brokers that hold it");
+        }
         config.flatMap(known -> value(known, "cleanup.policy"))
                 .filter(policy -> policy.contains("compact"))
                 .ifPresent(policy -> limits.add("has cleanup.policy " + policy

@@ -11,9 +11,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
@@ -28,7 +26,7 @@ import org.slf4j.LoggerFactory;
 /** Looks at the topic at the brokers, and creates it when it is absent. Safe for all threads. */
 final class TopicSetup {
     private static final Logger LOG = LoggerFactory.getLogger(TopicSetup.class);
-    private static final long PAUSE_NANOS = Duration.ofMillis(20).toNanos();
+    private static final Duration PAUSE = Duration.ofMillis(20);
 
     private final KafkaSettings settings;
     private final String topic;
@@ -59,10 +57,8 @@ final class TopicSetup {
             create(admin);
         }
         long deadline = System.nanoTime() + settings.timeoutSession().toNanos();
-        while (found.filter(TopicState::led).isEmpty()
-                && System.nanoTime() - deadline < 0
-                && !Thread.currentThread().isInterrupted()) {
-            LockSupport.parkNanos(PAUSE_NANOS);
+        while (found.filter(TopicState::led).isEmpty() && System.nanoTime() - deadline < 0) {
+            Thread.sleep(PAUSE);
             found = lookNow(admin);
         }
         return found.orElseThrow(() -> CoordinatorException.passing(
@@ -75,14 +71,13 @@ final class TopicSetup {
         try {
             return Optional.of(look(admin)
                     .toCompletableFuture()
-                    .get(2 * settings.timeoutSession().toMillis(), TimeUnit.MILLISECONDS));
+                    .orTimeout(2 * settings.timeoutSession().toMillis(), TimeUnit.MILLISECONDS)
+                    .get());
         } catch (ExecutionException e) {
             if (KafkaErrors.unwrapped(e) instanceof UnknownTopicOrPartitionException) {
                 return Optional.empty();
             }
             throw e;
-        } catch (TimeoutException e) {
-            throw new ExecutionException(e);
         }
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.spi.CoordinatorSettings;
 import java.util.Map;
+import org.apache.kafka.common.InvalidRecordException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.junit.jupiter.api.Test;
@@ -23,6 +24,13 @@ class KafkaErrorsTest {
     void saysThatAnUnknownTopicWasDeleted() {
         assertThat(errors.of("to read", new UnknownTopicOrPartitionException()))
                 .hasMessageContaining("the topic was deleted");
+    }
+
+    @Test
+    void blamesNoCertificateForARefusedRecord() {
+        assertThat(errors.of("to publish", new InvalidRecordException("a broker's policy")))
+                .hasMessageContaining("a broker's policy")
+                .hasMessageNotContaining("tlsCa");
     }
 
     @Test

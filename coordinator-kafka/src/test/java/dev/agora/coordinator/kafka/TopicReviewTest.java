@@ -67,6 +67,18 @@ class TopicReviewTest {
     }
 
     @Test
+    void aPartitionWithoutALeaderLimits() {
+        List<Node> dead = List.of(new Node(1, "kafka1", 9092));
+        TopicDescription topic = new TopicDescription(
+                "t",
+                false,
+                List.of(new TopicPartitionInfo(0, null, dead, dead)),
+                Set.of(AclOperation.READ, AclOperation.WRITE));
+
+        assertThat(state(topic, Map.of()).trouble().orElseThrow()).contains("without a leader", "start the brokers");
+    }
+
+    @Test
     void noMoreCopiesAreNeededThanTheTopicHas() {
         assertThat(state(topic(2, 1, 1), Map.of()).trouble()).isEmpty();
     }

@@ -62,35 +62,28 @@ final class NatsErrors {
     /** Neither refused nor unknown: what is at the port tells what to mend. */
     private static CoordinatorException unclear(Attempt attempt, String said, String where, NatsSettings settings) {
         String late = settings.timeouts().connection().toMillis() + " ms";
-        return switch (PortProbe.look(attempt.address(), "PING\r\n\r\n")) {
-            case Finding.Speaking(String line)
-            when !line.startsWith("INFO ") ->
-                config(
-                        "NOT_NATS",
-                        where + " is no NATS server: it says '" + line
-                                + "'; set addresses to the client port, usually 4222 (8222 is the monitoring page)");
+        Finding finding = PortProbe.look(attempt.address(), "PING\r\n\r\n");
+        if (finding instanceof Finding.Speaking(String line) && !line.startsWith("INFO ")) {
+            return config(
+                    "NOT_NATS",
+                    where + " is no NATS server: it says '" + line
+                            + "'; set addresses to the client port, usually 4222 (8222 is the monitoring page)");
+        }
+        String seen = switch (finding) {
             case Finding.Closing() ->
-                passing(
-                        "SERVER_UNREACHABLE",
-                        where + " accepts the connection and closes it; " + CLIENT_PORT
-                                + "? Else see the server's log");
+                "accepts the connection and closes it; " + CLIENT_PORT + "? Else see the server's log";
             case Finding.Silent() ->
-                passing(
-                        "SERVER_UNREACHABLE",
-                        where + " accepts the connection and says nothing within " + late + "; " + CLIENT_PORT
-                                + ", and does the server run?");
+                "accepts the connection and says nothing within " + late + "; " + CLIENT_PORT
+                        + ", and does the server run?";
             case Finding.Speaking _ ->
-                passing(
-                        "SERVER_UNREACHABLE",
-                        where + " greets and does not take the connection ("
-                                + Failures.bounded(Objects.requireNonNullElse(attempt.serverError(), said))
-                                + "); has it reached max_connections? Else see the server's log");
+                "greets and does not take the connection ("
+                        + Failures.bounded(Objects.requireNonNullElse(attempt.serverError(), said))
+                        + "); has it reached max_connections? Else see the server's log";
             case Finding.Nobody _ ->
-                passing(
-                        "SERVER_UNREACHABLE",
-                        where + " does not answer within " + late + " (" + Failures.bounded(said)
-                                + "); is it running, and does a firewall swallow the connection?");
+                "does not answer within " + late + " (" + Failures.bounded(said)
+                        + "); is it running, and does a firewall swallow the connection?";
         };
+        return passing("SERVER_UNREACHABLE", where + " " + seen);
     }
 
     /** Why a connection is given up that the server had taken. */
@@ -125,6 +118,7 @@ final class NatsErrors {
 
     private static boolean isLogin(@Nullable String said) {
         String lower = said == null ? "" : said.toLowerCase(Locale.ROOT);
-        return lower.contains("authorization violation") || lower.contains("authentication");
+        return lower.contains("authorization violation")
+                || (lower.contains("authentication") && !lower.contains("timeout"));
     }
 }

@@ -26,17 +26,15 @@ final class NativeLibrary {
 
     private NativeLibrary() {}
 
-    /** The library, loaded at the first call; a failure is tried again at the next. */
+    /** The library, loaded at the first call; a failure, of kind CONFIG, is tried again at the next. */
     static synchronized ZenohLibrary load() {
-        ZenohLibrary present = loaded;
-        if (present == null) {
+        if (loaded == null) {
             String named = System.getProperty(PROPERTY);
-            present = named == null
+            loaded = named == null
                     ? carried(resource(), System.getProperty("java.library.path", ""))
                     : bind(Path.of(named).toAbsolutePath());
-            loaded = present;
         }
-        return present;
+        return loaded;
     }
 
     /** Loads the library that the jar carries. The system loads files only, so a copy in one of {@code folders} is taken; Agora's archive has one. */

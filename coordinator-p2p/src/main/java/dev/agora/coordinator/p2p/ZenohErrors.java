@@ -1,5 +1,8 @@
 package dev.agora.coordinator.p2p;
 
+import static dev.agora.spi.CoordinatorException.config;
+import static dev.agora.spi.CoordinatorException.passing;
+
 import dev.agora.spi.CoordinatorException;
 import dev.agora.spi.PeerAddress;
 import dev.agora.spi.support.Failures;
@@ -17,44 +20,31 @@ final class ZenohErrors {
         String said = clean(failure);
         String lower = said.toLowerCase(Locale.ROOT);
         String where = local.host() + " port " + local.port();
+        String head = "cannot listen at " + where;
         if (lower.contains("address already in use") || lower.contains("addrinuse")) {
-            return CoordinatorException.config(
-                    "PORT_IN_USE",
-                    "cannot listen at " + where
-                            + ": the port is in use; stop what uses it, or set another cluster.bus-port");
+            return config(
+                    "PORT_IN_USE", head + ": the port is in use; stop what uses it, or set another cluster.bus-port");
         }
         if (lower.contains("cannot assign requested address") || lower.contains("addrnotavailable")) {
-            return CoordinatorException.config(
+            return config(
                     "NO_SUCH_ADDRESS",
-                    "cannot listen at " + where
-                            + ": this machine has no such address; mend cluster.bind-addr or cluster.advertise-addr");
+                    head + ": this machine has no such address; mend cluster.bind-addr or cluster.advertise-addr");
         }
         if (lower.contains("permission denied")) {
-            return CoordinatorException.config(
-                    "NO_RIGHT", "cannot listen at " + where + ": permission denied; choose a port above 1023");
+            return config("NO_RIGHT", head + ": permission denied; choose a port above 1023");
         }
         if (lower.contains("certificate") || lower.contains("private key") || lower.contains("tls")) {
-            return CoordinatorException.config(
-                    "BAD_CERTIFICATE",
-                    "cannot listen at " + where + " with TLS: the certificates were refused: " + said);
+            return config("BAD_CERTIFICATE", head + " with TLS: the certificates were refused: " + said);
         }
         if (lower.startsWith("configuration")) {
-            return CoordinatorException.config(
-                    "CONFIG_REFUSED", "Zenoh refuses its " + said + "; mend the property 'config'");
+            return config("CONFIG_REFUSED", "Zenoh refuses its " + said + "; mend the property 'config'");
         }
-        return CoordinatorException.passing("OPEN_FAILED", "Zenoh could not be opened at " + where + ": " + said);
-    }
-
-    /** Why a payload could not be published. */
-    static CoordinatorException publishing(ZenohFailure failure) {
-        return CoordinatorException.passing("PUBLISH_FAILED", "Zenoh did not take the payload: " + clean(failure));
+        return passing("OPEN_FAILED", "Zenoh could not be opened at " + where + ": " + said);
     }
 
     /** The library's text without source places and bounded. */
     static String clean(ZenohFailure failure) {
-        String said = PLACE.matcher(String.valueOf(failure.getMessage()))
-                .replaceAll("")
-                .strip();
-        return Failures.bounded(said);
+        return Failures.bounded(
+                PLACE.matcher(String.valueOf(failure.getMessage())).replaceAll(""));
     }
 }

@@ -15,10 +15,7 @@ record ZenohId(String text) {
     private static final int NODE_END = MARK.length() + 8;
 
     static ZenohId random(int nodeId, RandomGenerator random) {
-        byte[] rest = new byte[8];
-        random.nextBytes(rest);
-        HexFormat hex = HexFormat.of();
-        return new ZenohId(MARK + hex.toHexDigits(nodeId) + hex.formatHex(rest));
+        return new ZenohId("%s%08x%016x".formatted(MARK, nodeId, random.nextLong()));
     }
 
     /** The node id, empty for a session that is not a member's. */

@@ -28,11 +28,4 @@ interface ZenohLibrary {
         /** A peer's transport opened or closed. */
         void peer(ZenohId peer, boolean up);
     }
-
-    /** Loads the library, at most once a process. */
-    @FunctionalInterface
-    interface Loader {
-        /** The library. @throws dev.agora.spi.CoordinatorException of kind CONFIG when it cannot be loaded */
-        ZenohLibrary load();
-    }
 }

@@ -96,8 +96,9 @@ final class ZenohLink implements Link {
             session.put(sent.payload());
             sent.taken();
         } catch (ZenohFailure failure) {
-            noteSlow("publishing failed: " + ZenohErrors.clean(failure));
-            sent.refused(ZenohErrors.publishing(failure));
+            String said = ZenohErrors.clean(failure);
+            noteSlow("publishing failed: " + said);
+            sent.refused(CoordinatorException.passing("PUBLISH_FAILED", "Zenoh did not take the payload: " + said));
         } catch (RuntimeException | Error fault) {
             sent.refused(new CoordinatorException(
                     Kind.BUG,

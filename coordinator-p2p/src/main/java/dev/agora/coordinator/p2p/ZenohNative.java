@@ -82,7 +82,7 @@ final class ZenohNative implements ZenohLibrary {
         } catch (ZenohFailure | RuntimeException | Error e) {
             throw e;
         } catch (Throwable e) {
-            throw new ZenohFailure("call of agora_zenoh_open failed", e);
+            throw new IllegalStateException("call of agora_zenoh_open failed", e);
         }
     }
 
@@ -125,7 +125,7 @@ final class ZenohNative implements ZenohLibrary {
             } catch (RuntimeException | Error e) {
                 throw e;
             } catch (Throwable e) {
-                throw new ZenohFailure("call of agora_zenoh_put failed", e);
+                throw new IllegalStateException("call of agora_zenoh_put failed", e);
             }
             if (result != 0) {
                 throw new ZenohFailure(result == UNKNOWN_SESSION ? "the session is closed" : error.getString(0));
@@ -147,13 +147,7 @@ final class ZenohNative implements ZenohLibrary {
     }
 
     /** The two callbacks of one session. An exception that left them would end the JVM, so none does. */
-    private static final class Upcalls {
-        private final Events events;
-
-        Upcalls(Events events) {
-            this.events = events;
-        }
-
+    private record Upcalls(Events events) {
         /** The callback {@code method} as the library calls it. */
         MemorySegment stub(Arena arena, String method, MemoryLayout... arguments) {
             FunctionDescriptor shape = FunctionDescriptor.ofVoid(arguments);

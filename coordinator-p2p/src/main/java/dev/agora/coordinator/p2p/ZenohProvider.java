@@ -9,6 +9,7 @@ import dev.agora.spi.SpiVersion;
 import dev.agora.spi.support.LinkedCoordinator;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** Entry point of the peer-to-peer coordinator, type {@code Zenoh}, alias {@code PeerToPeer}. */
 public final class ZenohProvider implements CoordinatorProvider {
@@ -42,7 +43,7 @@ public final class ZenohProvider implements CoordinatorProvider {
         return create(context, NativeLibrary::load);
     }
 
-    static Coordinator create(CoordinatorContext context, ZenohLibrary.Loader loader) {
+    static Coordinator create(CoordinatorContext context, Supplier<ZenohLibrary> library) {
         ZenohSettings settings = ZenohSettings.of(context.settings());
         Membership members = new Membership(context.nodeId(), System.nanoTime());
         return new LinkedCoordinator(
@@ -50,6 +51,6 @@ public final class ZenohProvider implements CoordinatorProvider {
                 "Zenoh at port " + context.localAddress().port(),
                 CoordinatorCapabilities.atMostOnce().inOrder(),
                 settings.bounds(),
-                (arriving, _) -> new ZenohLink(context, settings, loader.load(), members, arriving));
+                (arriving, _) -> new ZenohLink(context, settings, library.get(), members, arriving));
     }
 }

@@ -1,13 +1,13 @@
 package dev.agora.coordinator.redis;
 
 import dev.agora.spi.CoordinatorException;
-import dev.agora.spi.CoordinatorException.Kind;
 import dev.agora.spi.Payload;
 import dev.agora.spi.Reading;
 import dev.agora.spi.support.Failures;
 import dev.agora.spi.support.Inboxes;
 import dev.agora.spi.support.Link;
 import dev.agora.spi.support.Window;
+import io.lettuce.core.RedisCommandExecutionException;
 import io.lettuce.core.RedisException;
 import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.pubsub.RedisPubSubAdapter;
@@ -18,6 +18,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The two connections to one server: one subscribed to the topic, one that publishes. It is used until the first of them is lost or silent. */
 final class RedisLink implements Link {
@@ -28,7 +29,7 @@ final class RedisLink implements Link {
     private final BlockingQueue<String> loss = new ArrayBlockingQueue<>(1); // the first reason counts
     private final Pulse publishingPulse;
     private final Pulse subscribingPulse;
-    private volatile String refusal = ""; // of publishing, published to who keeps the link
+    private volatile @Nullable CoordinatorException refusal; // of publishing, published to who keeps the link
     private volatile long refusedNanos; // likewise
     private volatile double reached = Double.NaN; // by the last payload, published to who asks for readings
 
@@ -66,15 +67,15 @@ final class RedisLink implements Link {
         publishing.async().publish(dialler.topic(), sent.payload()).whenComplete((receivers, failure) -> {
             publishingPulse.heard();
             if (failure == null) {
-                refusal = "";
+                refusal = null;
                 reached = receivers.doubleValue();
                 sent.taken();
                 return;
             }
             CoordinatorException told = RedisErrors.publishing(failure, dialler.topic(), server);
-            if (told.kind() == Kind.CONFIG) {
+            if (Failures.cause(failure, RedisCommandExecutionException.class).isPresent()) {
                 refusedNanos = System.nanoTime();
-                refusal = String.valueOf(told.getMessage());
+                refusal = told;
             }
             sent.refused(told);
         });
@@ -89,17 +90,19 @@ final class RedisLink implements Link {
         if (lost != null) {
             throw lost(lost);
         }
-        String refused = refusal;
+        CoordinatorException refused = refusal;
         if (canAskRight
-                && !refused.isEmpty()
+                && refused != null
                 && System.nanoTime() - refusedNanos > dialler.times().connect().toNanos()) {
-            // Nothing was published since, so only a new link shows whether the right is back.
-            throw CoordinatorException.config("NO_RIGHT", refused);
+            // Nothing was published since, so only a new link shows whether the server still refuses.
+            throw refused;
         }
         // A server that owes an answer is asked nothing else, as that would be waited for longer than silence may last.
         boolean mayAsk = publishingPulse.isAnswered() && subscribingPulse.isAnswered();
         try {
-            return Stream.of(mayAsk ? dialler.finder().look(server, publishing) : "", refusal)
+            return Stream.of(
+                            mayAsk ? dialler.finder().look(server, publishing) : "",
+                            refused == null ? "" : String.valueOf(refused.getMessage()))
                     .filter(trouble -> !trouble.isEmpty())
                     .collect(Collectors.joining("; "));
         } catch (RedisException e) {

@@ -13,6 +13,8 @@ import dev.agora.spi.tck.TestContext;
 import dev.agora.spi.tck.fault.TcpFaultProxy;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Queue;
@@ -110,6 +112,25 @@ class RedisOutageTest {
         receiver.awaitUp();
         publisher.deliver("after");
         receiver.awaitText("after");
+    }
+
+    @Test
+    void aServerThatRefusesEveryPayloadIsNamedUntilItTakesThemAgain() throws IOException {
+        RedisProcess server = opened(RedisProcess.start("--lua-time-limit", "100"));
+        TestNode node = node(1, server.url());
+        node.awaitUp();
+        Socket script = opened(new Socket("127.0.0.1", server.port()));
+        script.getOutputStream().write("EVAL \"while true do end\" 0\r\n".getBytes(StandardCharsets.US_ASCII));
+
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> node.publish("refused")
+                        .handle((_, failure) -> failure != null)
+                        .toCompletableFuture()
+                        .join());
+        node.awaitTrouble("BUSY");
+
+        server.command("SCRIPT KILL");
+        node.awaitUp();
     }
 
     @Test
