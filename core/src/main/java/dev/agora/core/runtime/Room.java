@@ -26,6 +26,9 @@ public final class Room {
     /** For the requests and answers of administrators, who must be served while users fill their room. */
     public static final Room ADMINISTRATORS = ofUsers(HEAP / 8);
 
+    /** For the envelopes and message buffers of LMTP, so that busy users do not stop the mail. */
+    public static final Room DELIVERIES = ofUsers(HEAP / 8);
+
     /** A holder has little while it has no more than the whole divided by this. */
     private static final int LITTLE_PART = 64;
 

@@ -3,6 +3,7 @@ package dev.agora.core.wire.lmtp;
 import dev.agora.core.config.LmtpConfig;
 import dev.agora.core.mail.DeliveryService;
 import dev.agora.core.runtime.Repeats;
+import dev.agora.core.runtime.Room;
 import dev.agora.core.security.AddressRanges;
 import dev.agora.core.wire.lmtp.LmtpAction.Close;
 import dev.agora.core.wire.lmtp.LmtpAction.Deliver;
@@ -48,7 +49,8 @@ final class LmtpConnection implements ConnectionHandler {
                 Math.toIntExact(config.maxSizeBytes()),
                 config.refuseOverQuota(),
                 delivery::spool,
-                delivery::noSpace);
+                delivery::noSpace,
+                Room.DELIVERIES.of(connection));
     }
 
     @Override

@@ -6,6 +6,7 @@ import dev.agora.core.mail.DeliveryService.Resolution;
 import dev.agora.core.mail.Spool;
 import dev.agora.core.mail.WriteResult;
 import dev.agora.core.model.LinearText;
+import dev.agora.core.runtime.Allowance;
 import dev.agora.core.wire.lmtp.LmtpAction.Close;
 import dev.agora.core.wire.lmtp.LmtpAction.Deliver;
 import dev.agora.core.wire.lmtp.LmtpAction.Reply;
@@ -15,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,13 @@ final class LmtpSession {
     /** Twice what RFC 5321 §4.5.3.1.3 demands, for the folder behind a plus sign. */
     private static final int LONGEST_RECIPIENT = 512;
 
+    /** One more than a domain may have (RFC 5321 §4.5.3.1.2), so that a longer name stays invalid. */
+    private static final int KEPT_OF_CLIENT_NAME = 256;
+
+    /** Heap that a recipient takes beside its address and the sender's, which its header repeats. */
+    private static final int RECIPIENT_OCTETS = 1024;
+
+    private static final String NO_ROOM = "452 4.3.1 Too much mail is under way, try again later\r\n";
     private static final int MOST_BAD_COMMANDS = 20;
     private static final String OK = "250 2.0.0 OK\r\n";
 
@@ -34,6 +43,7 @@ final class LmtpSession {
     private final boolean refusesOverQuota;
     private final Supplier<Spool> spools;
     private final Supplier<Optional<String>> refusal;
+    private final Allowance room;
     private final CommandLine line = new CommandLine();
     private final List<Recipient> recipients = new ArrayList<>();
     private String clientName = "";
@@ -45,18 +55,20 @@ final class LmtpSession {
     private boolean dropsChunk;
     private int badCommands;
 
-    /** {@code refusal} says why there is no space for new mail, if so. */
+    /** {@code refusal} says why there is no space for new mail, if so; {@code room} bounds the memory of a transaction. */
     LmtpSession(
             String hostName,
             int maxMessageBytes,
             boolean refusesOverQuota,
             Supplier<Spool> spools,
-            Supplier<Optional<String>> refusal) {
+            Supplier<Optional<String>> refusal,
+            Allowance room) {
         this.hostName = hostName;
         this.maxMessageBytes = maxMessageBytes;
         this.refusesOverQuota = refusesOverQuota;
         this.spools = spools;
         this.refusal = refusal;
+        this.room = room;
     }
 
     String greeting() {
@@ -98,6 +110,11 @@ final class LmtpSession {
         return new Reply(
                 switch (resolution) {
                     case Resolution.Found(Recipient recipient) -> {
+                        int characters = recipient.address().length()
+                                + Objects.requireNonNull(sender).length();
+                        if (!reserve(RECIPIENT_OCTETS + 4L * characters)) {
+                            yield NO_ROOM;
+                        }
                         recipients.add(recipient);
                         yield "250 2.1.5 OK\r\n";
                     }
@@ -170,7 +187,8 @@ final class LmtpSession {
             return new Reply("501 5.5.4 LHLO needs the name of the client\r\n");
         }
         resetTransaction();
-        clientName = name.strip();
+        String given = name.strip();
+        clientName = given.substring(0, Math.min(given.length(), KEPT_OF_CLIENT_NAME));
         return new Reply("250-" + hostName + "\r\n250-PIPELINING\r\n250-8BITMIME\r\n250-SMTPUTF8\r\n250-CHUNKING\r\n"
                 + (offersTls ? "250-STARTTLS\r\n" : "") + "250-SIZE " + maxMessageBytes
                 + "\r\n250 ENHANCEDSTATUSCODES\r\n");
@@ -206,6 +224,9 @@ final class LmtpSession {
         Optional<String> noSpace = refusal.get();
         if (noSpace.isPresent()) {
             return new Reply("452 4.3.1 " + oneLine(noSpace.get()));
+        }
+        if (!reserve(Spool.MOST_IN_MEMORY + 2L * path.address().length())) {
+            return new Reply(NO_ROOM);
         }
         sender = path.address();
         return new Reply("250 2.1.0 OK\r\n");
@@ -301,7 +322,16 @@ final class LmtpSession {
         resetTransaction();
     }
 
+    private boolean reserve(long octets) {
+        boolean fits = room.take(octets);
+        if (!fits) {
+            var _ = room.take(-octets);
+        }
+        return fits;
+    }
+
     private void resetTransaction() {
+        room.giveBack();
         MessageBody open = body;
         if (open != null) {
             open.spool().close();

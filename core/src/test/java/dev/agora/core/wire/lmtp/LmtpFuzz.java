@@ -7,6 +7,7 @@ import dev.agora.core.mail.DeliveryService.Resolution;
 import dev.agora.core.mail.Spool;
 import dev.agora.core.mail.WriteResult;
 import dev.agora.core.model.AccountId;
+import dev.agora.core.runtime.Allowance;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -29,7 +30,8 @@ public final class LmtpFuzz {
     }
 
     private static List<String> answers(List<ByteBuffer> pieces) {
-        LmtpSession session = new LmtpSession("mx.example", MOST_OCTETS, false, LmtpFuzz::spool, Optional::empty);
+        LmtpSession session = new LmtpSession(
+                "mx.example", MOST_OCTETS, false, LmtpFuzz::spool, Optional::empty, Allowance.UNBOUNDED);
         List<String> answers = new ArrayList<>();
         for (ByteBuffer piece : pieces) {
             Optional<LmtpAction> action = session.next(piece, true);
