@@ -16,6 +16,7 @@ import dev.agora.core.runtime.OpenFiles;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.store.rocks.RocksStore;
 import dev.agora.core.store.rocks.StoreException;
+import dev.agora.core.wire.net.LocalSocket;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -75,7 +76,17 @@ public final class StartChecks {
                 .distinct()
                 .forEach(files -> checks.add(() -> ClientCertificates.require(files)));
         config.jmap().push().trust().ifPresent(file -> checks.add(() -> requirePushTrust(file)));
+        config.imap().saslSocket().ifPresent(place -> checks.add(() -> requireSaslSocket(place)));
         return checks;
+    }
+
+    /** Its folder may be absent now: systemd makes it with each start. */
+    private static void requireSaslSocket(Path place) throws IOException {
+        try {
+            LocalSocket.requireUsable(place);
+        } catch (IOException refused) {
+            throw new IOException("imap.sasl-socket must name another path: " + refused.getMessage(), refused);
+        }
     }
 
     private static void requirePushTrust(Path file) throws IOException {

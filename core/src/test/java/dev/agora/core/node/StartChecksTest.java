@@ -69,6 +69,16 @@ class StartChecksTest {
     }
 
     @Test
+    void namesAPathThatCannotBeTheSaslSocket() {
+        assertThat(check("--imap.sasl-socket=" + folder.resolve("sasl")))
+                .as(agora.err())
+                .isEqualTo(ExitCode.OK);
+
+        assertThat(check("--imap.sasl-socket=" + folder.resolve("chain.pem"))).isEqualTo(ExitCode.USAGE);
+        assertThat(agora.err()).contains("imap.sasl-socket", "chain.pem is there already");
+    }
+
+    @Test
     void namesAFileOfAuthoritiesThatHoldsNone() throws IOException {
         Path text = Files.writeString(folder.resolve("text"), "no certificate");
 

@@ -57,20 +57,11 @@ public final class LocalSocket implements AutoCloseable {
      * @throws IOException when somebody listens there, something else is there, or the socket cannot be made
      */
     public static LocalSocket listen(Path place, String permissions, int most, Service service) throws IOException {
-        if (!fits(place)) {
-            throw new IOException(
-                    "the path " + place + " is longer than the " + MAX_PATH_BYTES + " bytes of a socket's");
-        }
+        requireUsable(place);
         if (answers(place)) {
             throw new IOException("another process listens at " + place);
         }
-        if (Files.exists(place, LinkOption.NOFOLLOW_LINKS)) {
-            if (!Files.readAttributes(place, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
-                    .isOther()) {
-                throw new IOException(place + " is there already, and is no socket");
-            }
-            Files.delete(place);
-        }
+        Files.deleteIfExists(place);
         ServerSocketChannel listener = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
         try {
             listener.bind(UnixDomainSocketAddress.of(place));
@@ -82,6 +73,19 @@ public final class LocalSocket implements AutoCloseable {
         LocalSocket socket = new LocalSocket(place, listener, most, service);
         Thread.ofVirtual().name("accept-" + place.getFileName()).start(socket::accept);
         return socket;
+    }
+
+    /** Changes nothing. @throws IOException when the path is too long, or something else than a socket is there */
+    public static void requireUsable(Path place) throws IOException {
+        if (!fits(place)) {
+            throw new IOException(
+                    "the path " + place + " is longer than the " + MAX_PATH_BYTES + " bytes of a socket's");
+        }
+        if (Files.exists(place, LinkOption.NOFOLLOW_LINKS)
+                && !Files.readAttributes(place, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
+                        .isOther()) {
+            throw new IOException(place + " is there already, and is no socket");
+        }
     }
 
     /** Whether a path is short enough. */
