@@ -52,8 +52,10 @@
       <!-- The one library of the web interface, out of its WebJar; docs/adr/0042. -->
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>
         <executions><execution><id>web-library</id><phase>process-resources</phase><goals><goal>unpack</goal></goals><configuration>
-          <artifactItems><artifactItem><groupId>org.webjars.npm</groupId><artifactId>lit-html</artifactId><version>3.3.2</version><includes>META-INF/resources/webjars/lit-html/*/lit-html.js</includes><fileMappers><org.codehaus.plexus.components.io.filemappers.FlattenFileMapper/></fileMappers></artifactItem></artifactItems>
-          <outputDirectory>${project.build.outputDirectory}/dev/agora/core/admin/web/page</outputDirectory>
+          <artifactItems><artifactItem><groupId>org.webjars.npm</groupId><artifactId>lit-html</artifactId><version>3.3.2</version>
+            <includes>**/lit-html/*/lit-html.js,**/lit-html/*/directive.js,**/lit-html/*/directive-helpers.js,**/lit-html/*/directives/repeat.js</includes>
+            <fileMappers><org.codehaus.plexus.components.io.filemappers.RegExpFileMapper><pattern>^.*/lit-html/[^/]+/</pattern><replacement>page/</replacement></org.codehaus.plexus.components.io.filemappers.RegExpFileMapper></fileMappers></artifactItem></artifactItems>
+          <outputDirectory>${project.build.outputDirectory}/dev/agora/core/admin/web</outputDirectory>
         </configuration></execution></executions></plugin>
       <!-- The push service and the ACME server of the tests, which the system tests use too. -->
       <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>

@@ -59,6 +59,7 @@ class WebIT {
                 filtersEvents(page, cluster);
                 findsByKeyboard(page);
                 refusesAStaleForm(page, cluster);
+                keepsTypingWhenARowComesIn(page, cluster);
 
                 switchesTheCoordinator(page, cluster, broker);
                 showsAnothersRollBack(page, cluster.node(2));
@@ -273,5 +274,19 @@ class WebIT {
         page.awaitText("4.7 GiB");
         // The form is reset after each change, and an empty field meant "no quota".
         page.await("input[name=quota][value='5']:valid");
+    }
+
+    private static void keepsTypingWhenARowComesIn(WebPage page, ProcessCluster cluster) throws AdminException {
+        page.fill("Another address", "half-typed");
+        cluster.node(2)
+                .ask(
+                        "x:Account/add",
+                        JsonNodeFactory.instance
+                                .objectNode()
+                                .put("address", "aaa@agora.example")
+                                .put("password", "long enough"));
+        page.awaitText("aaa@agora.example");
+
+        assertThat(page.values()).contains("half-typed");
     }
 }

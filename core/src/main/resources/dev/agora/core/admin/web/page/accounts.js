@@ -1,5 +1,6 @@
 // Who has mail here, and what each may do.
 import { html, nothing } from './lit-html.js';
+import { repeat } from './directives/repeat.js';
 import { callAll } from './api.js';
 import { Pager } from './pager.js';
 import { capital, moment, plural, size } from './words.js';
@@ -122,7 +123,7 @@ export default {
       ${pager.search('Find an address', refresh)}
       <div class="wide"><table class="stacked">
         <thead><tr><th>Address</th><th>May</th><th class="num">Mail</th><th class="num">Quota</th><th>Also</th><th></th></tr></thead>
-        <tbody>${accounts.list.map(account => html`<tr>
+        <tbody>${repeat(accounts.list, account => account.address, account => html`<tr>
           <td class="whole">${account.address}</td><td data-name="May">${account.disabled ? html`<b class="warn">not log in</b>` : { none: 'read mail', viewer: 'see this interface', admin: 'administer' }[account.role]}</td>
           <td class="num" data-name="Mail">${size(account.octets)}</td><td class="num" data-name="Quota">${account.quota === 0 ? 'none' : size(account.quota)}</td><td data-name=${account.aliases.length === 0 ? nothing : 'Also'}>${account.aliases.join(', ')}</td>
           <td class="do"><button id="thing-${encodeURIComponent(account.address)}" aria-expanded=${open === account.address} @click=${() => toggle(account.address)}>${mayChange ? 'Change' : 'App passwords'}</button></td></tr>
