@@ -59,7 +59,7 @@ spec:
           env:
             - {name: AGORA_CLUSTER_KEY, valueFrom: {secretKeyRef: {name: agora, key: key}}}
             # Else the id follows from the pod's first address, which a later pod may get again. The pods are nodes 10, 11 and 12; needs Kubernetes 1.28.
-            # If your disks were made without the next two lines, delete them: a node's id cannot change.
+            # Remove the next two lines if your nodes first started without them: a node's id cannot change.
             - {name: POD_INDEX, valueFrom: {fieldRef: {fieldPath: "metadata.labels['apps.kubernetes.io/pod-index']"}}}
             - {name: AGORA_CLUSTER_NODE_ID, value: "1$(POD_INDEX)"}
             # Not the name: a pod that comes back has another address, and for half a minute the others would look for it at the old one.

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.UnknownHostException;
@@ -79,7 +80,7 @@ final class DeathCheck {
         try {
             return Stream.of(InetAddress.getAllByName(address.host()))
                     .map(each -> knock(new InetSocketAddress(each, address.port())))
-                    .filter(answer -> answer != Answer.NO_ROUTE)
+                    .filter(answer -> answer != Answer.UNUSABLE)
                     .collect(Collectors.toSet());
         } catch (UnknownHostException unknown) {
             return Set.of(Answer.NONE);
@@ -92,8 +93,10 @@ final class DeathCheck {
             return Answer.ACCEPTED;
         } catch (ConnectException refused) {
             return Answer.REFUSED;
+        } catch (NoRouteToHostException cutOff) {
+            return Answer.NONE;
         } catch (SocketException unusable) {
-            return Answer.NO_ROUTE;
+            return Answer.UNUSABLE;
         } catch (IOException unclear) {
             return Answer.NONE;
         }
@@ -103,7 +106,7 @@ final class DeathCheck {
         ACCEPTED,
         REFUSED,
         /** As an IPv6 address on a network without IPv6; it says nothing of the node. */
-        NO_ROUTE,
+        UNUSABLE,
         NONE
     }
 }

@@ -42,7 +42,7 @@ record AdminListener(HttpServer server, String scheme, String host) {
                         ProtocolWatch.none(),
                         sources));
         server.behindHttp(AddressRanges.parse(config.proxy().httpIps()));
-        // The site keeps an automatically blocked address to its health checks. Its guesses under way get no answer.
+        // An automatically blocked address may only check health. It is cut, so that pending guesses get no answer.
         AddressBlocking blocking = security.blocking();
         server.admit(blocking::mayDeliver);
         blocking.onBlocked(() -> server.expel(blocking::mayConnect));

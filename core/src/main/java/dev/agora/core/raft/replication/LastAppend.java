@@ -17,7 +17,7 @@ final class LastAppend {
     private final Ticker ticker;
     private long first;
     private long last = -1;
-    /** Since when the last append is known to await no answer; empty before that. */
+    /** When we first saw that Ratis no longer awaits an answer; empty until then. */
     private OptionalLong givenUpNanos = OptionalLong.empty();
 
     /** @param patience outlasts the moment in which Ratis has taken an answer and not yet counted it */

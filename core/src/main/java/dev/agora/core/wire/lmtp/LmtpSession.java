@@ -7,12 +7,14 @@ import dev.agora.core.mail.Spool;
 import dev.agora.core.mail.WriteResult;
 import dev.agora.core.model.LinearText;
 import dev.agora.core.runtime.Allowance;
+import dev.agora.core.runtime.Repeats;
 import dev.agora.core.wire.lmtp.LmtpAction.Close;
 import dev.agora.core.wire.lmtp.LmtpAction.Deliver;
 import dev.agora.core.wire.lmtp.LmtpAction.Reply;
 import dev.agora.core.wire.lmtp.LmtpAction.Resolve;
 import dev.agora.core.wire.lmtp.LmtpAction.StartTls;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,10 +22,15 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** LMTP on one connection as a step function: bytes in, actions out. Confined to its connection. Source: RFC 2033, RFC 3030, RFC 5321. */
 final class LmtpSession {
     static final int MOST_RECIPIENTS = 1000;
+
+    private static final Logger log = LoggerFactory.getLogger(LmtpSession.class);
+    private static final Repeats shortages = new Repeats(Duration.ofSeconds(10));
 
     /** Twice what RFC 5321 §4.5.3.1.3 demands, for the folder behind a plus sign. */
     private static final int LONGEST_RECIPIENT = 512;
@@ -326,6 +333,12 @@ final class LmtpSession {
         boolean fits = room.take(octets);
         if (!fits) {
             var _ = room.take(-octets);
+            long times = shortages.next();
+            if (times > 0) {
+                log.warn(
+                        "{} senders or recipients were put off for lack of memory: enlarge the heap, or let the MTA open fewer connections",
+                        times);
+            }
         }
         return fits;
     }

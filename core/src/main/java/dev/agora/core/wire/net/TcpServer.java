@@ -145,7 +145,7 @@ public class TcpServer implements AutoCloseable {
         expel(gate);
     }
 
-    /** The same by a stricter gate, once: who is cut may connect again. */
+    /** Cuts the open connections that {@code stricter} refuses. Their clients may connect again. */
     public void expel(PeerGate stricter) {
         connections.forEach(connection -> expelUnlessAdmitted(connection, stricter));
     }

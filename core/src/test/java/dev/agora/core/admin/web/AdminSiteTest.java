@@ -232,6 +232,7 @@ final class AdminSiteTest {
         isBlocked = true;
 
         assertThat(send("GET", "/healthz/live", "").statusCode()).isEqualTo(200);
+        assertThat(send("GET", "/metrics", "").statusCode()).isEqualTo(403);
         assertThat(sessionStatus("Cookie", cookie)).isEqualTo(403);
     }
 
@@ -476,12 +477,11 @@ final class AdminSiteTest {
     @Test
     void sendsAllItsFilesInFewerThan50000Bytes() throws Exception {
         long bytes = 0;
-        try (Stream<Path> files = Files.list(Path.of("target/classes/dev/agora/core/admin/web/page"))) {
-            for (Path file : files.toList()) {
-                bytes += send("GET", "/" + file.getFileName(), "")
-                        .headers()
-                        .firstValueAsLong("Content-Length")
-                        .orElseThrow();
+        Path page = Path.of("target/classes/dev/agora/core/admin/web/page");
+        try (Stream<Path> files = Files.walk(page)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                var fields = send("GET", "/" + page.relativize(file), "").headers();
+                bytes += fields.firstValueAsLong("Content-Length").orElseThrow();
             }
         }
 
