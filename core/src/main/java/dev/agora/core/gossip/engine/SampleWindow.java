@@ -1,6 +1,8 @@
 package dev.agora.core.gossip.engine;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /** The last so many measured times, with their mean and deviation. Bounded. Confined to the gossip lane. */
 final class SampleWindow {
@@ -48,5 +50,14 @@ final class SampleWindow {
             usual.add(sorted[i]);
         }
         return usual;
+    }
+
+    /** The newest ones, at most {@code count}, oldest first. */
+    List<Long> newest(int count) {
+        List<Long> newest = new ArrayList<>();
+        for (int back = Math.min(count, size); back > 0; back--) {
+            newest.add(samples[Math.floorMod(next - back, samples.length)]);
+        }
+        return newest;
     }
 }

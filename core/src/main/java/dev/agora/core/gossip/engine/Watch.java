@@ -1,13 +1,15 @@
 package dev.agora.core.gossip.engine;
 
 import java.time.Duration;
-import java.util.Optional;
+import java.util.List;
 
 /** One watched start of a peer: a ring neighbour, or one that missed a probe. Confined to the gossip lane. */
 final class Watch {
+    private static final int ROUND_TRIPS = 32;
+
     private final PeerStart target;
     private final ArrivalHistory history;
-    private Optional<Duration> roundTrip = Optional.empty();
+    private final SampleWindow roundTrips = new SampleWindow(ROUND_TRIPS);
     private boolean neighbour;
     private boolean crashEvidence;
     private int missed;
@@ -57,7 +59,7 @@ final class Watch {
     }
 
     void answered(long roundTripNanos, long nowNanos) {
-        roundTrip = Optional.of(Duration.ofNanos(roundTripNanos));
+        roundTrips.add(roundTripNanos);
         history.answered(nowNanos);
         signOfLife();
     }
@@ -72,12 +74,15 @@ final class Watch {
     }
 
     Silence silence(int ownDoubt, long nowNanos) {
+        List<Duration> last = roundTrips.newest(Silence.MAX_ROUND_TRIPS).stream()
+                .map(Duration::ofNanos)
+                .toList();
         return new Silence(
                 phi(ownDoubt, nowNanos),
                 missed,
                 crashEvidence,
                 Duration.ofNanos(history.silenceNanos(nowNanos)),
-                roundTrip,
+                last,
                 ownDoubt);
     }
 

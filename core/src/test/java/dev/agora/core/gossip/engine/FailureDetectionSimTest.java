@@ -266,7 +266,7 @@ class FailureDetectionSimTest {
         assertThat(silence.phi()).isGreaterThan(9);
         assertThat(silence.missedProbes()).isPositive();
         assertThat(silence.sinceSign()).isPositive();
-        assertThat(silence.roundTrip()).isPresent();
+        assertThat(silence.roundTrips()).hasSize(Silence.MAX_ROUND_TRIPS);
         assertThat(convicted.reason()).contains("phi").contains("missed probes");
     }
 

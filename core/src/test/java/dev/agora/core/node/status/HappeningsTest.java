@@ -53,8 +53,7 @@ final class HappeningsTest {
     void tellsWhyANodeIsDownAndSinceWhen() {
         happenings.moved(new MembershipEvent.Joined(MEMBER));
         Accusation silence = new Accusation(
-                List.of(new NodeId(9)),
-                Optional.of(new Silence(9.1, 3, true, Duration.ofMillis(2800), Optional.empty(), 0)));
+                List.of(new NodeId(9)), Optional.of(new Silence(9.1, 3, true, Duration.ofMillis(2800), List.of(), 0)));
         Member dead = new Member(MEMBER.id(), MEMBER.boot(), MemberState.DOWN, MEMBER.metadata());
         happenings.moved(new MembershipEvent.StateMoved(dead, MemberState.SUSPECT, "phi 9.1", silence));
 
@@ -112,7 +111,7 @@ final class HappeningsTest {
     @ParameterizedTest
     @CsvSource({"1, true", "14, false"})
     void takesOnlyConnectionsThatBrokeAtOnceForACrash(int silentSeconds, boolean isCrash) {
-        Silence silence = new Silence(9, 1, true, Duration.ofSeconds(silentSeconds), Optional.empty(), 0);
+        Silence silence = new Silence(9, 1, true, Duration.ofSeconds(silentSeconds), List.of(), 0);
         Member dead = new Member(MEMBER.id(), MEMBER.boot(), MemberState.DOWN, MEMBER.metadata());
 
         happenings.moved(new MembershipEvent.StateMoved(
