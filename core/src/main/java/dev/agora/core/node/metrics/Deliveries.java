@@ -8,17 +8,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.LongConsumer;
 
 /** Wraps the delivery service and counts its outcomes. Safe for all threads. */
 public final class Deliveries implements DeliveryService {
     private final DeliveryService delivery;
     private final Ticker ticker;
     private final Map<Outcome, LongAdder> counts = new ConcurrentHashMap<>();
-
-    /** Published to the delivering threads. */
-    private volatile LongConsumer timed = nanos -> {};
+    private final Latencies latencies = new Latencies();
 
     /** Delivers by {@code delivery}. */
     public Deliveries(DeliveryService delivery, Ticker ticker) {
@@ -58,9 +56,9 @@ public final class Deliveries implements DeliveryService {
         return counts.computeIfAbsent(outcome, _ -> new LongAdder());
     }
 
-    /** Tells {@code taker} how many nanoseconds each delivery takes, from now on; it must not block. */
-    void onTimed(LongConsumer taker) {
-        timed = taker;
+    /** How long each delivery took. */
+    Latencies latencies() {
+        return latencies;
     }
 
     @Override
@@ -82,7 +80,7 @@ public final class Deliveries implements DeliveryService {
     public List<WriteResult<Delivered>> deliver(String sender, List<Recipient> recipients, Spool message) {
         long begun = ticker.nanos();
         List<WriteResult<Delivered>> results = delivery.deliver(sender, recipients, message);
-        timed.accept(ticker.nanos() - begun);
+        latencies.record(ticker.nanos() - begun, TimeUnit.NANOSECONDS);
         results.forEach(result -> counter(Outcome.of(result)).increment());
         return results;
     }

@@ -11,6 +11,7 @@ import dev.agora.core.event.ClusterEvent;
 import dev.agora.core.event.ClusterEvent.StateChanged;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.node.metrics.Latencies.Percentiles;
 import dev.agora.core.runtime.Sources;
 import java.time.Duration;
 import java.time.Instant;
@@ -18,14 +19,12 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
-import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
-import org.HdrHistogram.Histogram;
-import org.HdrHistogram.Recorder;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,27 +36,20 @@ public final class History implements BusListener {
     static final int STEPS = 180;
 
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
-    private static final long MOST_MILLIS = Duration.ofHours(1).toMillis();
 
     private final Parts parts;
     private final Sources sources;
     private final long begun;
     private final LongAdder heard = new LongAdder();
     private final LongAdder events = new LongAdder();
+    private final Latencies notifications = new Latencies();
     private long closedSteps;
     private long closedAt;
     private long countedMessages;
     private boolean wasUpToDate;
-    private @Nullable Histogram spare;
 
     /** The last frame that was measured; confined to the bus. */
     private @Nullable EventPlace measured;
-
-    /** Published to the bus; null until the first step has passed, so that the start of the node does not wait for its classes. */
-    private volatile @Nullable Recorder latencies;
-
-    /** Published to the bus. */
-    private volatile LongConsumer timed = millis -> {};
 
     /** Published to those who ask. */
     private volatile Shown shown;
@@ -93,12 +85,7 @@ public final class History implements BusListener {
         published(event);
         if (place.publishedMillis() > 0 && !place.equals(measured)) {
             measured = place;
-            long millis = Math.clamp(sources.clock().millis() - place.publishedMillis(), 0, MOST_MILLIS);
-            timed.accept(millis);
-            Recorder recorder = latencies;
-            if (recorder != null) {
-                recorder.recordValue(millis);
-            }
+            notifications.record(sources.clock().millis() - place.publishedMillis(), TimeUnit.MILLISECONDS);
         }
     }
 
@@ -107,13 +94,13 @@ public final class History implements BusListener {
         // What was lost has no time of arrival.
     }
 
-    /** Tells {@code taker} how many milliseconds each frame of another node was on its way, from now on; it must not block. */
-    void onTimed(LongConsumer taker) {
-        timed = taker;
+    /** How long each frame of another node was on its way. */
+    Latencies notifications() {
+        return notifications;
     }
 
     /** Closes the step that has passed. A lane that was held up calls several times in a row: the first call closes all of them as one. */
-    void step() {
+    void step(Latencies deliveries) {
         long now = sources.ticker().nanos();
         long passed = (now - begun) / STEP.toNanos();
         if (passed == closedSteps) {
@@ -121,13 +108,13 @@ public final class History implements BusListener {
         }
         List<Step> steps = new ArrayList<>(shown.steps);
         steps.addAll(Collections.nCopies((int) Math.min(passed - closedSteps - 1, STEPS), Step.UNKNOWN));
-        steps.add(close(now));
+        steps.add(close(now, deliveries));
         closedSteps = passed;
         closedAt = now;
         shown = new Shown(sources.clock().instant(), List.copyOf(steps.subList(steps.size() - STEPS, steps.size())));
     }
 
-    private Step close(long now) {
+    private Step close(long now, Latencies deliveries) {
         long messages = parts.isFrontEnd ? heard.sum() : parts.applied.getAsLong();
         double seconds = (now - closedAt) / 1e9;
         boolean isUpToDate = parts.isUpToDate.getAsBoolean();
@@ -136,22 +123,11 @@ public final class History implements BusListener {
         wasUpToDate = isUpToDate;
         ValueNode told = rate(events.sumThenReset(), seconds);
         ValueNode sessions = JSON.numberNode(parts.sessions.getAsInt());
-        Recorder recorder = latencies;
-        if (recorder == null) {
-            latencies = new Recorder(MOST_MILLIS, 2);
-            return new Step(rate, told, JSON.nullNode(), JSON.nullNode(), sessions);
-        }
-        Histogram times = recorder.getIntervalHistogram(spare);
-        spare = times;
-        return new Step(rate, told, percentile(times, 50), percentile(times, 99), sessions);
+        return new Step(rate, told, notifications.take(), deliveries.take(), sessions);
     }
 
     private static ValueNode rate(long count, double seconds) {
         return JSON.numberNode(Math.round(count / seconds * 10) / 10.0);
-    }
-
-    private static ValueNode percentile(Histogram times, double percentile) {
-        return times.getTotalCount() == 0 ? JSON.nullNode() : JSON.numberNode(times.getValueAtPercentile(percentile));
     }
 
     /** The steps as JSON, the oldest first; null where nothing is known. Safe for all threads. */
@@ -162,8 +138,10 @@ public final class History implements BusListener {
                 .put("ends", now.ends.truncatedTo(ChronoUnit.MILLIS).toString());
         history.set("messagesPerSecond", now.series(Step::messagesPerSecond));
         history.set("eventsPerSecond", now.series(Step::eventsPerSecond));
-        history.set("latencyMedianMillis", now.series(Step::latencyMedianMillis));
-        history.set("latencyHighMillis", now.series(Step::latencyHighMillis));
+        history.set("latencyMedianMillis", now.series(step -> step.notifications.median()));
+        history.set("latencyHighMillis", now.series(step -> step.notifications.high()));
+        history.set("deliveryMedianMillis", now.series(step -> step.deliveries.median()));
+        history.set("deliveryHighMillis", now.series(step -> step.deliveries.high()));
         history.set("sessions", now.series(Step::sessions));
         return history;
     }
@@ -175,14 +153,14 @@ public final class History implements BusListener {
         }
     }
 
-    /** One step; {@code latencyHighMillis} is the 99th percentile. */
+    /** What was measured in one step. */
     private record Step(
             ValueNode messagesPerSecond,
             ValueNode eventsPerSecond,
-            ValueNode latencyMedianMillis,
-            ValueNode latencyHighMillis,
+            Percentiles notifications,
+            Percentiles deliveries,
             ValueNode sessions) {
         static final Step UNKNOWN =
-                new Step(JSON.nullNode(), JSON.nullNode(), JSON.nullNode(), JSON.nullNode(), JSON.nullNode());
+                new Step(JSON.nullNode(), JSON.nullNode(), Percentiles.NONE, Percentiles.NONE, JSON.nullNode());
     }
 }

@@ -150,9 +150,9 @@ final class Meters implements AutoCloseable {
             counter(Metric.DELIVERIES, word(outcome), () -> deliveries.count(outcome));
         }
         Timer delivery = timer(Metric.DELIVERY_TIME);
-        deliveries.onTimed(nanos -> delivery.record(nanos, TimeUnit.NANOSECONDS));
+        deliveries.latencies().onRecorded(micros -> delivery.record(micros, TimeUnit.MICROSECONDS));
         Timer notification = timer(Metric.NOTIFICATION_TIME);
-        clients.history().onTimed(millis -> notification.record(millis, TimeUnit.MILLISECONDS));
+        clients.history().notifications().onRecorded(micros -> notification.record(micros, TimeUnit.MICROSECONDS));
         for (String protocol : PROTOCOLS) {
             gauge(Metric.SESSIONS, protocol, () -> clients.sessions().applyAsLong(protocol));
         }

@@ -65,7 +65,7 @@ public final class NodeMetrics implements AutoCloseable {
     }
 
     private void step() {
-        sources.clients().history().step();
+        sources.clients().history().step(sources.clients().deliveries().latencies());
         if (meters != null) {
             meters.refresh();
         }

@@ -17,6 +17,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** The arithmetic of the last 15 minutes, on a clock that the test moves. */
@@ -25,6 +26,7 @@ class HistoryTest {
     private static final ClusterEvent DELIVERY =
             new StateChanged(new AccountId(7), Map.of(ChangeType.EMAIL_DELIVERY, new Position(4711)));
 
+    private final Latencies deliveries = new Latencies();
     private Duration passed = Duration.ZERO;
     private long applied;
     private int sessions;
@@ -41,7 +43,7 @@ class HistoryTest {
     private void pass(History history, int steps) {
         for (int step = 0; step < steps; step++) {
             passed = passed.plus(History.STEP);
-            history.step();
+            history.step(deliveries);
         }
     }
 
@@ -111,7 +113,7 @@ class HistoryTest {
         applied = 40;
         passed = passed.plus(History.STEP.multipliedBy(4));
         for (int late = 0; late < 4; late++) {
-            history.step();
+            history.step(deliveries);
         }
 
         assertThat(last(history, "messagesPerSecond", 5)).containsExactly("0.0", "null", "null", "null", "2.0");
@@ -142,8 +144,8 @@ class HistoryTest {
         arrives(history, -5);
         pass(history, 2);
 
-        assertThat(last(history, "latencyMedianMillis", 4)).containsExactly("null", "2", "0", "null");
-        assertThat(last(history, "latencyHighMillis", 4)).containsExactly("null", "90", "0", "null");
+        assertThat(last(history, "latencyMedianMillis", 4)).containsExactly("null", "2.0", "0.0", "null");
+        assertThat(last(history, "latencyHighMillis", 4)).containsExactly("null", "90.0", "0.0", "null");
     }
 
     @Test
@@ -156,5 +158,19 @@ class HistoryTest {
         pass(history, 1);
 
         assertThat(last(history, "messagesPerSecond", 1)).containsExactly("0.4");
+    }
+
+    @Test
+    void givesMedianAndHighLatencyOfDeliveries() {
+        History history = history(false);
+        pass(history, 1);
+
+        for (long micros : List.of(700L, 1_400L, 250_000L)) {
+            deliveries.record(micros, TimeUnit.MICROSECONDS);
+        }
+        pass(history, 2);
+
+        assertThat(last(history, "deliveryMedianMillis", 2)).containsExactly("1.4", "null");
+        assertThat(last(history, "deliveryHighMillis", 2)).containsExactly("250.0", "null");
     }
 }

@@ -95,19 +95,19 @@ function card(member, status, names) {
 function plots(history) {
   if (history instanceof Error) return html`<p class="soft">${history.message}</p>`;
   const shown = (value, unit = '') => value?.toFixed(1).concat(unit) ?? '–';
+  const rate = (what, values) => html`<article class="card">
+    <strong>${shown(values.at(-1))}</strong> <small>${what} a second, all nodes together</small>
+    ${plot(`${capital(what)} a second`, [values])}
+  </article>`;
+  const latency = (what, until, median, high) => html`<article class="card">
+    <strong>${shown(median.findLast(value => value !== null), ' ms')}</strong> <small>until ${until}, median; above it 99 of 100</small>
+    ${plot(`Latency of ${what} in milliseconds`, [median, high])}
+  </article>`;
   return html`<section class="plots">
-    <article class="card">
-      <strong>${shown(history.messagesPerSecond.at(-1))}</strong> <small>messages a second, all nodes together</small>
-      ${plot('Messages a second', [history.messagesPerSecond])}
-    </article>
-    <article class="card">
-      <strong>${shown(history.eventsPerSecond.at(-1))}</strong> <small>notifications a second, all nodes together</small>
-      ${plot('Notifications a second', [history.eventsPerSecond])}
-    </article>
-    <article class="card">
-      <strong>${shown(history.latencyMedianMillis.findLast(value => value !== null), ' ms')}</strong> <small>until this node knows what another did, median; above it 99 of 100</small>
-      ${plot('Latency of notifications in milliseconds', [history.latencyMedianMillis, history.latencyHighMillis])}
-    </article>
+    ${rate('messages', history.messagesPerSecond)}
+    ${latency('deliveries', 'this node answers a delivery', history.deliveryMedianMillis, history.deliveryHighMillis)}
+    ${rate('notifications', history.eventsPerSecond)}
+    ${latency('notifications', 'this node knows what another did', history.latencyMedianMillis, history.latencyHighMillis)}
   </section>`;
 }
 
