@@ -53,7 +53,9 @@ class CertificateRenewalIT {
             JsonNode listed = Awaitility.await("the certificate is known as ordered")
                     .atMost(LISTED)
                     .until(
-                            () -> cluster.node(3).ask("x:Certificate/get", JsonNodeFactory.instance.objectNode()),
+                            () -> cluster.node(3)
+                                    .ask("x:Certificate/get", JsonNodeFactory.instance.objectNode())
+                                    .path("list"),
                             list -> list.path(0).path("source").asText().equals("acme") && list.size() == 1);
             assertThat(listed).as(listed.toString()).hasSize(1);
             assertThat(listed.path(0).path("fingerprint").asText()).isEqualTo(byDns);
@@ -100,7 +102,8 @@ class CertificateRenewalIT {
 
     /** Orders once more after each order that failed, as an operator does: the ACME server has less patience than a slow machine needs. Returns why they failed. */
     private static Set<String> askAgain(NodeProcess node, Set<String> problems) throws Exception {
-        for (JsonNode certificate : node.ask("x:Certificate/get", JsonNodeFactory.instance.objectNode())) {
+        for (JsonNode certificate : node.ask("x:Certificate/get", JsonNodeFactory.instance.objectNode())
+                .path("list")) {
             if (certificate.has("problem")
                     && problems.add(certificate.path("problem").asText())) {
                 node.run("certificate", "renew");

@@ -6,9 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.admin.AdminException;
+import dev.agora.core.crypto.SelfSigned;
+import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.runtime.WallClock;
+import dev.agora.spi.TlsMaterial;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,6 +44,7 @@ class WebIT {
             try (PathProxy proxy = new PathProxy(link(node).getPort());
                     WebPage page = WebPage.open(link(node, proxy))) {
                 page.awaitText("Mail is flowing.");
+                page.await("[aria-label^='Latency of deliveries']");
                 assertThat(page.barriers()).isEmpty();
                 for (Map.Entry<String, String> each : PAGES.entrySet()) {
                     page.go(each.getKey());
@@ -55,7 +61,9 @@ class WebIT {
                 page.awaitText("198.51.100.0/28 is blocked on all nodes.");
 
                 turnsThePagesOfALongList(page, node);
+                refusesAStaleBlock(page, cluster.node(2));
                 showsTheCertificateOfEachNode(page);
+                refusesAStaleCertificate(page, cluster.node(2));
                 filtersEvents(page, cluster);
                 findsByKeyboard(page);
                 refusesAStaleForm(page, cluster);
@@ -213,6 +221,49 @@ class WebIT {
         page.await("tbody tr:only-child:has-text('203.0.113.199')");
         page.fill("Find", "113.150");
         page.await("tbody tr:only-child:has-text('203.0.113.150')");
+    }
+
+    /** The other block is not on the page that is shown, and its address is spelt in another way. */
+    private static void refusesAStaleBlock(WebPage page, NodeProcess other) throws AdminException {
+        page.fill("Address or range", "2001:DB8::7");
+        other.ask(
+                "x:BlockedAddress/block",
+                JsonNodeFactory.instance
+                        .objectNode()
+                        .put("address", "2001:db8::7")
+                        .put("reason", "spam"));
+        page.awaitText("102 addresses are blocked");
+
+        page.press("Block");
+        page.awaitText("is blocked until it is lifted by now (spam), so your change was not made");
+        page.await("tbody tr:only-child:has-text('spam')");
+
+        page.press("Block");
+        page.await("tbody tr:only-child:has-text('by an administrator')");
+        page.press("Admit");
+        page.awaitText("is admitted again.");
+    }
+
+    private static void refusesAStaleCertificate(WebPage page, NodeProcess other) throws AdminException {
+        TlsMaterial mine =
+                SelfSigned.certificate(List.of("mail.agora.example"), WallClock.system(), RandomSource.secure());
+        TlsMaterial theirs =
+                SelfSigned.certificate(List.of("mail.agora.example"), WallClock.system(), RandomSource.secure());
+        page.fill("Certificate chain", mine.chainPem());
+        page.fill("Private key", mine.privateKeyPem());
+        other.ask(
+                "x:Certificate/add",
+                JsonNodeFactory.instance
+                        .objectNode()
+                        .put("chain", theirs.chainPem())
+                        .put("key", theirs.privateKeyPem()));
+        page.await("td:has-text('mail.agora.example')");
+
+        page.press("Store for all nodes");
+        page.awaitText("A certificate was added, renewed or removed meanwhile");
+
+        page.press("Store for all nodes");
+        page.awaitText("Stored. All nodes show it");
     }
 
     /** Each node has made its own. */

@@ -28,7 +28,7 @@ public record AdminMethod(
             read("x:Task/get", "What the cluster does by itself: who does it, since when, and how it last ended."),
             read(
                     "x:History/get",
-                    "The last fifteen minutes: messages, events, the latency of notifications, sessions; a value each five seconds."),
+                    "The last fifteen minutes: messages, events, how long deliveries and notifications took, sessions; a value each five seconds."),
             local(
                     "x:Cluster/leave",
                     "Takes this node out of its cluster for good, and ends it.",
@@ -153,19 +153,21 @@ public record AdminMethod(
                     "removed the app password {name} of {address}"),
             read(
                     "x:BlockedAddress/get",
-                    "A page of the addresses that no node admits and whose range or reason has the text; total counts all blocks in force. A text that is an address or a range also finds the blocks that overlap it.",
+                    "A page of the addresses that no node admits and whose range or reason has the text; total counts all blocks in force. A text that is an address or a range also finds the blocks that overlap it, and state is then that of exactly this range.",
                     "{\"text\":\"198.51.\",\"limit\":100}",
                     "from"),
             change(
                     "x:BlockedAddress/block",
                     "Blocks an address or a range on all nodes; without forMillis until it is lifted. Over HTTP, a range that has the address of the caller is refused.",
                     "{\"address\":\"198.51.100.0/28\",\"reason\":\"guesses passwords\",\"forMillis\":86400000}",
-                    "blocked {address}: {reason}"),
+                    "blocked {address}: {reason}",
+                    StateCheck.ARGUMENT),
             change(
                     "x:BlockedAddress/unblock",
                     "Lifts the block of exactly this range. The answer has warnings when a wider block still keeps it out.",
                     "{\"address\":\"198.51.100.0/28\"}",
-                    "admitted {address} again"),
+                    "admitted {address} again",
+                    StateCheck.ARGUMENT),
             read(
                     "x:Failure/get",
                     "Failed logins and protocol errors by address, counted over all nodes within security.window: the 100 addresses with the most, and the limits at which this node blocks."),
@@ -178,12 +180,14 @@ public record AdminMethod(
                     "x:Certificate/add",
                     "Stores a certificate for all nodes, in place of those whose names it has too: chain and key in PEM. Listeners show it at once.",
                     "{\"chain\":\"-----BEGIN CERTIFICATE-----…\",\"key\":\"-----BEGIN PRIVATE KEY-----…\"}",
-                    "added a certificate"),
+                    "added a certificate",
+                    StateCheck.ARGUMENT),
             change(
                     "x:Certificate/remove",
                     "Removes a stored certificate, named by a host or by the beginning of its fingerprint.",
                     "{\"certificate\":\"mail.example.org\"}",
-                    "removed the certificate {certificate}"),
+                    "removed the certificate {certificate}",
+                    StateCheck.ARGUMENT),
             change(
                     "x:Certificate/renew",
                     "Has the certificate of acme.names ordered now. x:Certificate/get tells how it goes.",

@@ -42,7 +42,8 @@ public final class ApiPage {
 
             ## When somebody else changed it meanwhile
 
-            `x:Coordinator/get` and each account of `x:Account/get` have a `state`. Give it as `ifInState` to a method that changes the same thing, as the forms of the web
+            `x:Coordinator/get`, `x:Certificate/get`, and each row of `x:Account/get` and `x:BlockedAddress/get` have a `state`; a range that is not blocked has the state `none`.
+            Give it as `ifInState` to a method that changes the same thing, as the forms of the web
             interface do. When the state is another one by then, nothing is changed, and the error has the type `stateMismatch`: read again, and decide again. Without
             `ifInState` the last change wins. An account's state covers its password, aliases, quota, role and whether it is disabled; mail does not change it.
 
@@ -50,6 +51,9 @@ public final class ApiPage {
 
             The replicated log compares the state and makes the change in one step. Of two calls that change the same state, one passes, on whichever nodes they are made
             ([ADR 63](adr/0063-the-log-compares-the-state-that-an-administrator-saw.md)). A coordinator that is being switched is in no state that a call can name.
+
+            Blocks are the exception, because they also work without a majority: the node that is called compares their state. Two nodes that have not yet heard of each other's
+            change both pass it, and the later change wins on all nodes.
             """;
 
     private ApiPage() {}

@@ -3,10 +3,14 @@ package dev.agora.core.certificate;
 import com.google.protobuf.ByteString;
 import dev.agora.core.crypto.SecretSealer;
 import dev.agora.core.model.CommitOutcome;
+import dev.agora.core.model.Reason;
 import dev.agora.core.runtime.WallClock;
+import dev.agora.core.store.SettingsState;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.command.Applied;
 import dev.agora.core.store.command.Command;
+import dev.agora.core.store.command.Command.PutSetting;
+import dev.agora.core.store.command.OperationResult;
 import dev.agora.core.store.row.RowCodec;
 import dev.agora.core.store.write.OperationWriter;
 import dev.agora.core.wireformat.certificate.CertificateRow;
@@ -47,9 +51,12 @@ public final class StoredCertificates {
 
     /** Stores a certificate in place of those that it covers. @throws IOException when it is not known to be stored; says what to do */
     public void put(KeyedChain chain) throws IOException {
-        for (Command command : placing(chain)) {
-            write(command);
-        }
+        write(placing(chain));
+    }
+
+    /** The same in one step of the log, if the stored ones still have that {@link #state}. @throws CertificatesChangedException when they have another one */
+    public void put(KeyedChain chain, String ifInState) throws IOException {
+        write(new Command.SwapSettings(OBJECT, ifInState, placing(chain)));
     }
 
     /** Stores the certificates of a backup, except those that have expired or for whose names the cluster has a better one. @throws IOException as {@link #put} */
@@ -98,32 +105,32 @@ public final class StoredCertificates {
         boolean isNews = CertificateRank.isNews(
                 file, all.stream().flatMap(row -> row.chain().stream()).toList(), now);
         if (isNews) {
-            for (Command command : placing(file, key, all)) {
-                write(command);
-            }
+            write(placing(file, key, all));
         }
-        markSeen(file);
+        write(marking(file));
         return isNews;
     }
 
-    /** Marks a certificate, and removes the marks of those that have expired. */
-    private void markSeen(KeyedChain chain) throws IOException {
+    /** The commands that mark a certificate as seen, and remove the marks of those that have expired. */
+    private List<PutSetting> marking(KeyedChain chain) {
+        List<PutSetting> commands = new ArrayList<>();
         for (var mark : store.read(reads -> reads.settings(SEEN)).entrySet()) {
             if (Instant.parse(new String(mark.getValue(), StandardCharsets.US_ASCII))
                     .isBefore(clock.instant())) {
-                write(new Command.PutSetting(mark.getKey(), new byte[0]));
+                commands.add(new PutSetting(mark.getKey(), new byte[0]));
             }
         }
-        write(new Command.PutSetting(
+        commands.add(new PutSetting(
                 SEEN + chain.fingerprint(), chain.ends().toString().getBytes(StandardCharsets.US_ASCII)));
+        return commands;
     }
 
     /** The commands by which somebody else stores a certificate in place of those that it covers. */
-    public List<Command> placing(KeyedChain chain) throws IOException {
+    public List<PutSetting> placing(KeyedChain chain) throws IOException {
         return placing(chain, key(chain), all());
     }
 
-    private List<Command> placing(KeyedChain chain, String key, List<StoredCertificate> all) throws IOException {
+    private List<PutSetting> placing(KeyedChain chain, String key, List<StoredCertificate> all) throws IOException {
         List<StoredCertificate> covered = all.stream()
                 .filter(row -> row.chain().filter(chain::covers).isPresent())
                 .toList();
@@ -140,11 +147,11 @@ public final class StoredCertificates {
                 .setSealedKey(ByteString.copyFrom(sealer.seal(chain.keyPem().getBytes(StandardCharsets.UTF_8), OBJECT)))
                 .setAddedMillis(since.toEpochMilli())
                 .build();
-        List<Command> commands = new ArrayList<>();
-        commands.add(new Command.PutSetting(key, RowCodec.seal(row)));
+        List<PutSetting> commands = new ArrayList<>();
+        commands.add(new PutSetting(key, RowCodec.seal(row)));
         covered.stream()
                 .filter(old -> !old.key().equals(key))
-                .forEach(old -> commands.add(new Command.PutSetting(old.key(), new byte[0])));
+                .forEach(old -> commands.add(new PutSetting(old.key(), new byte[0])));
         return commands;
     }
 
@@ -156,15 +163,34 @@ public final class StoredCertificates {
 
     /** Removes one; no watched file brings it back. @throws IOException when it is not known to be removed; says what to do */
     public void remove(StoredCertificate certificate) throws IOException {
-        if (certificate.chain().isPresent()) {
-            markSeen(certificate.chain().get());
+        write(removing(certificate));
+    }
+
+    /** The same in one step of the log, if the stored ones still have that {@link #state}. @throws CertificatesChangedException when they have another one */
+    public void remove(StoredCertificate certificate, String ifInState) throws IOException {
+        write(new Command.SwapSettings(OBJECT, ifInState, removing(certificate)));
+    }
+
+    private List<PutSetting> removing(StoredCertificate certificate) {
+        List<PutSetting> commands = new ArrayList<>();
+        certificate.chain().map(this::marking).ifPresent(commands::addAll);
+        commands.add(new PutSetting(certificate.key(), new byte[0]));
+        return commands;
+    }
+
+    private void write(List<PutSetting> commands) throws IOException {
+        for (Command command : commands) {
+            write(command);
         }
-        write(new Command.PutSetting(certificate.key(), new byte[0]));
     }
 
     private void write(Command command) throws IOException {
         switch (writer.write(command)) {
-            case CommitOutcome.Committed<Applied> _ -> {}
+            case CommitOutcome.Committed<Applied>(Applied applied) -> {
+                if (applied.result() instanceof OperationResult.Refused(Reason reason, String text)) {
+                    throw reason == Reason.OTHER_STATE ? new CertificatesChangedException() : new IOException(text);
+                }
+            }
             case CommitOutcome.Rejected<Applied>(String reason) ->
                 throw new IOException("the certificate was refused: " + reason);
             case CommitOutcome.NotLeader<Applied> _ ->
@@ -178,6 +204,11 @@ public final class StoredCertificates {
     /** Waits until this node shows what the cluster had acknowledged; returns false when it cannot learn that. */
     public boolean catchUp() {
         return writer.catchUp();
+    }
+
+    /** A digest of all that are stored. */
+    public String state() {
+        return SettingsState.of(store.read(reads -> reads.settings(OBJECT)));
     }
 
     /** All that are stored, those first whose names have had one for the longest time. */

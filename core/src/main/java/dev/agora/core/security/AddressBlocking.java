@@ -136,24 +136,46 @@ public final class AddressBlocking implements BusListener, AutoCloseable {
 
     /** Blocks a range on all nodes for an administrator; empty time = until it is lifted. */
     public BlockAnswer block(AddressRange range, Optional<Duration> time, String reason) {
-        // Only its reason tells an automatic block from an administrator's.
-        return spread(range, time, FailureKind.isReason(reason) ? reason + ", by an administrator" : reason);
+        return say(blocking(range, time, ofAdministrator(reason)));
     }
 
-    private BlockAnswer spread(AddressRange range, Optional<Duration> time, String reason) {
+    /** The same if the range has that {@link #state} on this node; else empty, and nothing is changed. */
+    public Optional<BlockAnswer> block(AddressRange range, Optional<Duration> time, String reason, String ifInState) {
+        return say(blocking(range, time, ofAdministrator(reason)), ifInState);
+    }
+
+    /** Only its reason tells an automatic block from an administrator's. */
+    private static String ofAdministrator(String reason) {
+        return FailureKind.isReason(reason) ? reason + ", by an administrator" : reason;
+    }
+
+    private BlockChange blocking(AddressRange range, Optional<Duration> time, String reason) {
         Instant until = time.map(clock.instant()::plus).orElse(BlockChange.FOREVER);
-        return say(new BlockChange(range.toString(), true, until, reason, table.nextVersion(range)));
+        return new BlockChange(range.toString(), true, until, reason, table.nextVersion(range));
     }
 
     /** Lifts a block on all nodes; empty when that range is not blocked. */
     public Optional<BlockAnswer> unblock(AddressRange range) {
-        return inForce(range)
-                .map(_ -> say(new BlockChange(range.toString(), false, clock.instant(), "", table.nextVersion(range))));
+        return inForce(range).map(_ -> say(lifting(range)));
+    }
+
+    /** The same if the range has that {@link #state} on this node; else empty too. */
+    public Optional<BlockAnswer> unblock(AddressRange range, String ifInState) {
+        return inForce(range).flatMap(_ -> say(lifting(range), ifInState));
+    }
+
+    private BlockChange lifting(AddressRange range) {
+        return new BlockChange(range.toString(), false, clock.instant(), "", table.nextVersion(range));
     }
 
     /** The block of exactly this range; empty when there is none now. */
     public Optional<BlockChange> inForce(AddressRange range) {
-        return table.word(range).filter(word -> word.isInForce(clock.instant()));
+        return table.inForce(range);
+    }
+
+    /** The state of that block; {@link BlockChange#NO_BLOCK} when there is none. */
+    public String state(AddressRange range) {
+        return table.state(range);
     }
 
     /** The widest blocked range that keeps all of {@code range} out; empty when there is none. */
@@ -187,7 +209,7 @@ public final class AddressBlocking implements BusListener, AutoCloseable {
         return table.countInForce();
     }
 
-    /** Whether a block is not in the log yet. */
+    /** Whether this node has no write of that change left to do. */
     public boolean isStored(BlockChange change) {
         return !writer.waiting().contains(change);
     }
@@ -292,16 +314,13 @@ public final class AddressBlocking implements BusListener, AutoCloseable {
 
     private void propose(InetAddress peer, String client, String reason) {
         Optional<AddressRange> range = blockable(peer);
-        if (range.isEmpty()
-                || table.word(range.get())
-                        .filter(word -> word.isInForce(clock.instant()))
-                        .isPresent()) {
+        if (range.isEmpty() || inForce(range.get()).isPresent()) {
             return;
         }
         failures.forgive(client);
         if (maySpread()) {
             Optional<Duration> time = Optional.of(policy.blockFor()).filter(Duration::isPositive);
-            BlockAnswer unusedAnswer = spread(range.get(), time, reason);
+            var _ = say(blocking(range.get(), time, reason), BlockChange.NO_BLOCK);
         } else {
             blockHere(range.get(), reason);
         }
@@ -316,8 +335,7 @@ public final class AddressBlocking implements BusListener, AutoCloseable {
     }
 
     private void blockHere(AddressRange range, String reason) {
-        Instant until = clock.instant().plus(HERE_FOR);
-        took(table.take(new BlockChange(range.toString(), true, until, reason, table.nextVersion(range))));
+        took(table.takeIfInState(blocking(range, Optional.of(HERE_FOR), reason), BlockChange.NO_BLOCK));
         long times = localBlocks.next();
         if (times > 0) {
             log.info(
@@ -340,7 +358,16 @@ public final class AddressBlocking implements BusListener, AutoCloseable {
 
     /** Puts a word in force here, tells the others, and stores it. */
     private BlockAnswer say(BlockChange change) {
-        took(table.take(change));
+        table.take(change);
+        return spread(change);
+    }
+
+    private Optional<BlockAnswer> say(BlockChange change, String ifInState) {
+        return table.takeIfInState(change, ifInState) ? Optional.of(spread(change)) : Optional.empty();
+    }
+
+    private BlockAnswer spread(BlockChange change) {
+        sweep.plan();
         publish.accept(PeerWords.event(change));
         note(change, "this node");
         boolean isStored = writer.write(change);
@@ -367,8 +394,8 @@ public final class AddressBlocking implements BusListener, AutoCloseable {
         // blocked it.
         failures.forgive((client.prefix() <= range.prefix() ? client : range).toString());
         if (change.isBlocked()) {
-            String end = change.isForever() ? "until it is lifted" : "until " + change.until();
-            log.info("{} is blocked {}, says {}: {}", change.range(), end, from, change.reason());
+
+            log.info("{} is blocked {}, says {}: {}", change.range(), change.end(), from, change.reason());
         } else {
             log.info("{} is not blocked any more, says {}", change.range(), from);
         }

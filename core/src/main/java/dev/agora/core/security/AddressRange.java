@@ -3,6 +3,7 @@ package dev.agora.core.security;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.Arrays;
+import java.util.Optional;
 
 /**
  * Addresses that share their first bits: one address, or a network in CIDR form. Source: RFC 4632 §3.1, RFC 4291 §2.3. Immutable.
@@ -73,6 +74,15 @@ public record AddressRange(InetAddress first, int prefix) {
         String text = first.getHostAddress();
         int zone = text.indexOf('%');
         return (zone < 0 ? text : text.substring(0, zone)) + "/" + prefix;
+    }
+
+    /** The range that a text names; empty when it is no address and no range. */
+    public static Optional<AddressRange> find(String text) {
+        try {
+            return Optional.of(parse(text));
+        } catch (IllegalArgumentException noAddress) {
+            return Optional.empty();
+        }
     }
 
     /** An address with all bits after {@code prefix} zero, without a zone. */

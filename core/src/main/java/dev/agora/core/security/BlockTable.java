@@ -55,6 +55,21 @@ final class BlockTable {
         return true;
     }
 
+    /** Takes a word if its range has that {@link #state}; returns whether it did. */
+    synchronized boolean takeIfInState(BlockChange change, String state) {
+        return state(AddressRange.parse(change.range())).equals(state) && take(change);
+    }
+
+    /** The state of the block of exactly this range; {@link BlockChange#NO_BLOCK} when none is in force. */
+    String state(AddressRange range) {
+        return inForce(range).map(BlockChange::state).orElse(BlockChange.NO_BLOCK);
+    }
+
+    /** The block of exactly this range; empty when there is none now. */
+    Optional<BlockChange> inForce(AddressRange range) {
+        return word(range).filter(word -> word.isInForce(clock.instant()));
+    }
+
     /** Takes words; returns whether one of them was later than what was known. The lock is free between two, because the applying thread needs it too. */
     boolean takeAll(List<BlockChange> changes) {
         boolean isNews = false;
@@ -94,14 +109,14 @@ final class BlockTable {
     Listing<BlockChange> inForce(Listing.Request request) {
         Instant now = clock.instant();
         TreeMap<String, BlockChange> first = new TreeMap<>();
-        Predicate<AddressRange> isNamed = overlapping(request.text());
+        Optional<AddressRange> named = AddressRange.find(request.text());
         for (Map.Entry<AddressRange, BlockChange> word : words.entrySet()) {
             BlockChange change = word.getValue();
             boolean isWanted = change.isInForce(now)
                     && change.range().compareTo(request.from()) >= 0
                     && (request.matches(change.range())
                             || request.matches(change.reason())
-                            || isNamed.test(word.getKey()));
+                            || named.filter(word.getKey()::overlaps).isPresent());
             if (isWanted) {
                 first.put(change.range(), change);
             }
@@ -112,14 +127,6 @@ final class BlockTable {
         return new Listing<>(
                 first.values().stream().limit(request.limit()).toList(),
                 first.size() > request.limit() ? Optional.of(first.lastKey()) : Optional.empty());
-    }
-
-    private static Predicate<AddressRange> overlapping(String text) {
-        try {
-            return AddressRange.parse(text)::overlaps;
-        } catch (IllegalArgumentException noAddress) {
-            return _ -> false;
-        }
     }
 
     /** Number of blocks in force. */

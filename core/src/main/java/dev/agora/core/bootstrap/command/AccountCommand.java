@@ -153,7 +153,7 @@ final class AccountCommand extends CommandGroup {
                             defaultValue = "",
                             description = "Only those whose address or alias has this text.")
                     String text) {
-        node.list("x:Account/get", text, AccountCommand::table);
+        node.list("x:Account/get", NodeOptions.noArguments().put("text", text), AccountCommand::table);
     }
 
     private static String table(JsonNode result) {

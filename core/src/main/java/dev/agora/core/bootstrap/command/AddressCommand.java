@@ -93,7 +93,7 @@ final class AddressCommand extends CommandGroup {
                             description =
                                     "Only those whose range or reason has this text, or whose range has this address.")
                     String text) {
-        node.list("x:BlockedAddress/get", text, AddressCommand::table);
+        node.list("x:BlockedAddress/get", NodeOptions.noArguments().put("text", text), AddressCommand::table);
     }
 
     private static String table(JsonNode result) {

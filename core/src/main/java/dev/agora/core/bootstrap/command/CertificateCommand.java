@@ -80,7 +80,7 @@ final class CertificateCommand extends CommandGroup {
 
     @Command(name = "list", description = "Lists what is stored, and which live node shows which certificate.")
     void list(@Mixin NodeOptions node) {
-        node.call("x:Certificate/get", NodeOptions.noArguments().put("fresh", true), this::table);
+        node.list("x:Certificate/get", NodeOptions.noArguments().put("fresh", true), this::table);
     }
 
     private String table(JsonNode result) {

@@ -69,10 +69,10 @@ class NodeOptions {
         }
     }
 
-    /** Asks for each page of a list, and prints the rows that have {@code text} as one array, in JSON or in words. */
-    void list(String command, String text, Function<JsonNode, String> words) {
+    /** Asks for each page of a list, and prints the rows as one array, in JSON or in words. */
+    void list(String command, ObjectNode arguments, Function<JsonNode, String> words) {
         ArrayNode rows = JsonNodeFactory.instance.arrayNode();
-        ObjectNode arguments = noArguments().put("text", text);
+
         try {
             do {
                 JsonNode page = ask(command, arguments);

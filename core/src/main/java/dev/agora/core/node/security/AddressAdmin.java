@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.AdminHandler;
 import dev.agora.core.admin.Paging;
+import dev.agora.core.admin.StateCheck;
+import dev.agora.core.model.Listing;
 import dev.agora.core.security.AddressBlocking;
 import dev.agora.core.security.AddressRange;
 import dev.agora.core.security.BlockAnswer;
@@ -68,22 +70,29 @@ public record AddressAdmin(AddressBlocking blocking, MemberAddresses members) {
     private JsonNode block(JsonNode arguments) throws AdminException {
         AddressRange range = range(arguments);
         Optional<BlockChange> before = blocking.inForce(range);
-        BlockAnswer answer = blocking.block(range, time(arguments), reason(arguments));
+        Optional<String> expected = StateCheck.expected(arguments);
+        BlockAnswer answer = expected.isEmpty()
+                ? blocking.block(range, time(arguments), reason(arguments))
+                : blocking.block(range, time(arguments), reason(arguments), expected.get())
+                        .orElseThrow(() -> mismatch(range));
         ObjectNode result = row(answer.change(), answer.isStored());
         warn(result, range);
         before.filter(old -> old.until().isAfter(answer.change().until()))
                 .ifPresent(old -> result.withArray("warnings")
-                        .add("it replaces a block that would have lasted "
-                                + (old.until().equals(BlockChange.FOREVER)
-                                        ? "until it is lifted"
-                                        : "until " + old.until())
-                                + ": " + old.reason()));
+                        .add("it replaces a block that would have lasted " + old.end() + ": " + old.reason()));
         return result;
     }
 
     private JsonNode unblock(JsonNode arguments) throws AdminException {
         AddressRange range = range(arguments);
-        Optional<BlockAnswer> answer = blocking.unblock(range);
+        Optional<String> expected = StateCheck.expected(arguments);
+        Optional<BlockAnswer> answer =
+                expected.isEmpty() ? blocking.unblock(range) : blocking.unblock(range, expected.get());
+        if (answer.isEmpty()
+                && expected.filter(state -> !state.equals(blocking.state(range)))
+                        .isPresent()) {
+            throw mismatch(range);
+        }
         Optional<String> wider = blocking.around(range)
                 .map(other -> range + " is kept out by the block of " + other + ": 'agora address unblock " + other
                         + "' lifts that");
@@ -96,10 +105,20 @@ public record AddressAdmin(AddressBlocking blocking, MemberAddresses members) {
         return result;
     }
 
+    private AdminException mismatch(AddressRange range) {
+        return StateCheck.mismatch(range
+                + blocking.inForce(range)
+                        .map(block -> " is blocked " + block.end() + " by now (" + block.reason() + ")")
+                        .orElse(" is not blocked any more"));
+    }
+
     private JsonNode list(JsonNode arguments) throws AdminException {
-        return Paging.answer(
-                        blocking.list(Paging.request(arguments)).map(change -> row(change, blocking.isStored(change))))
-                .put("total", blocking.count());
+        Listing.Request request = Paging.request(arguments);
+        // The state is read first, so that it is never newer than the rows.
+        Optional<String> state = AddressRange.find(request.text()).map(blocking::state);
+        ObjectNode page = Paging.answer(blocking.list(request).map(change -> row(change, blocking.isStored(change))));
+        state.ifPresent(named -> page.put("state", named));
+        return page.put("total", blocking.count());
     }
 
     private JsonNode failures() {
@@ -154,6 +173,7 @@ public record AddressAdmin(AddressBlocking blocking, MemberAddresses members) {
         }
         row.put("reason", change.reason());
         row.put("version", change.version());
+        row.put("state", change.state());
         row.put("stored", isStored);
         return row;
     }

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.AdminHandler;
+import dev.agora.core.admin.StateCheck;
+import dev.agora.core.certificate.CertificatesChangedException;
 import dev.agora.core.certificate.KeyedChain;
 import dev.agora.core.certificate.StoredCertificate;
 import dev.agora.core.certificate.StoredCertificates;
@@ -58,7 +60,7 @@ record CertificateAdmin(
                     "a certificate's private key is stored sealed with the cluster key, and this node has none:"
                             + " set cluster.key on all nodes, or give each node files by tls.cert-path and tls.key-path");
         }
-        catchUp();
+        Optional<String> expected = catchUp(arguments);
         try {
             KeyedChain chain =
                     KeyedChain.of(AdminHandler.required(arguments, "chain"), AdminHandler.required(arguments, "key"));
@@ -66,18 +68,22 @@ record CertificateAdmin(
             if (flaw.isPresent()) {
                 throw new AdminException(flaw.get());
             }
-            certificates.add(chain);
+            if (expected.isPresent()) {
+                certificates.add(chain, expected.get());
+            } else {
+                certificates.add(chain);
+            }
             ObjectNode added = row(chain, "stored").put("shownHere", certificates.wouldShow(chain));
             chain.warning().ifPresent(added.putArray("warnings")::add);
             return added;
         } catch (IllegalArgumentException | IOException refused) {
-            throw new AdminException(String.valueOf(refused.getMessage()), refused);
+            throw error(refused);
         }
     }
 
     private JsonNode remove(JsonNode arguments) throws AdminException {
         String named = AdminHandler.required(arguments, "certificate").toLowerCase(Locale.ROOT);
-        catchUp();
+        Optional<String> expected = catchUp(arguments);
         List<StoredCertificate> found =
                 stored.all().stream().filter(row -> isNamed(row, named)).toList();
         if (found.size() != 1) {
@@ -86,9 +92,13 @@ record CertificateAdmin(
                             + named + "': give the fingerprint that 'agora certificate list' shows");
         }
         try {
-            certificates.remove(found.getFirst());
+            if (expected.isPresent()) {
+                certificates.remove(found.getFirst(), expected.get());
+            } else {
+                certificates.remove(found.getFirst());
+            }
         } catch (IOException refused) {
-            throw new AdminException(String.valueOf(refused.getMessage()), refused);
+            throw error(refused);
         }
         return found.getFirst()
                 .chain()
@@ -96,12 +106,27 @@ record CertificateAdmin(
                 .orElseGet(() -> JSON.objectNode().put("source", "stored"));
     }
 
-    /** Certificates of the same names share a row, so a replica that is behind would remove a successor. */
-    private void catchUp() throws AdminException {
+    /**
+     * Catches up, and returns the state that the call expects, which must be the present one. Certificates of the same names share a row, so a replica that is behind
+     * would remove a successor.
+     */
+    private Optional<String> catchUp(JsonNode arguments) throws AdminException {
         if (!stored.catchUp()) {
             throw new AdminException(
                     "this node cannot confirm which certificates the cluster has; 'agora cluster status' says why");
         }
+        Optional<String> expected = StateCheck.expected(arguments);
+        if (expected.isPresent() && !expected.get().equals(stored.state())) {
+            throw StateCheck.mismatch(CertificatesChangedException.CAUSE);
+        }
+        return expected;
+    }
+
+    private static AdminException error(Exception refused) {
+        String reason = String.valueOf(refused.getMessage());
+        return refused instanceof CertificatesChangedException
+                ? StateCheck.mismatch(reason)
+                : new AdminException(reason, refused);
     }
 
     private static boolean isNamed(StoredCertificate row, String named) {
@@ -141,7 +166,9 @@ record CertificateAdmin(
         if (arguments.path("fresh").asBoolean()) {
             nodes.refresh();
         }
-        ArrayNode list = JSON.arrayNode();
+        // The state is read first, so that it is never newer than the rows.
+        ObjectNode answer = JSON.objectNode().put("state", stored.state());
+        ArrayNode list = answer.putArray("list");
         Outlook outlook = renewal.outlook();
         List<Shown> shown = certificates.shown();
         for (Shown one : shown) {
@@ -161,7 +188,7 @@ record CertificateAdmin(
         addNodes(list, nodes.ofLive());
         certificates.fileProblem().ifPresent(words -> list.add(problem("files", words)));
         outlook.problem().ifPresent(words -> list.add(problem("acme", words)));
-        return list;
+        return answer;
     }
 
     private static ObjectNode problem(String source, String words) {

@@ -201,6 +201,13 @@ public final class ClientCertificates implements BusListener, AutoCloseable {
         announce(chain);
     }
 
+    /** The same if the stored ones are in that state. */
+    void add(KeyedChain chain, String ifInState) throws IOException {
+        PemTlsContext.requireUsable(chain);
+        stored.put(chain, ifInState);
+        announce(chain);
+    }
+
     /** Tells all nodes of a certificate that was just stored. */
     void announce(KeyedChain chain) {
         publish.accept(new CertificateChanged(chain.names(), chain.fingerprint()));
@@ -210,6 +217,16 @@ public final class ClientCertificates implements BusListener, AutoCloseable {
     /** Removes a stored certificate from all nodes. Blocks. @throws IOException when it is not known to be removed */
     void remove(StoredCertificate certificate) throws IOException {
         stored.remove(certificate);
+        announceRemoval();
+    }
+
+    /** The same if the stored ones are in that state. */
+    void remove(StoredCertificate certificate, String ifInState) throws IOException {
+        stored.remove(certificate, ifInState);
+        announceRemoval();
+    }
+
+    private void announceRemoval() {
         publish.accept(new SettingsChanged(List.of(StoredCertificates.OBJECT)));
         logged();
     }

@@ -4,6 +4,7 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.Reason;
 import dev.agora.core.store.MailReads;
+import dev.agora.core.store.SettingsState;
 import dev.agora.core.store.StateReader;
 import dev.agora.core.store.command.Applied;
 import dev.agora.core.store.command.Command;
@@ -192,6 +193,7 @@ public final class EntryApplier {
                 case Command.RemoveTombstones c -> Tombstones.remove(writes, c);
                 case Command.SkipIds c -> SkippedIds.apply(writes, c, place.now());
                 case Command.PutSetting c -> putSetting(c);
+                case Command.SwapSettings c -> swapSettings(c);
                 case Command.FormatVersion c -> formatVersion(c);
                 case Command.ChangeBlock c -> BlockCommands.apply(writes, c.change(), place.now());
                 case Command.ChangeCoordinator c -> CoordinatorSteps.apply(writes, c.step(), place.now());
@@ -237,6 +239,15 @@ public final class EntryApplier {
             } else {
                 writes.put(Table.SETTINGS, Keys.text(command.key()), command.value());
             }
+            return new OperationResult.Done();
+        }
+
+        private OperationResult swapSettings(Command.SwapSettings command) {
+            if (!SettingsState.of(new MailReads(writes).settings(command.prefix()))
+                    .equals(command.state())) {
+                throw new Refusal(Reason.OTHER_STATE, "the settings " + command.prefix() + " were changed meanwhile");
+            }
+            command.changes().forEach(this::putSetting);
             return new OperationResult.Done();
         }
 

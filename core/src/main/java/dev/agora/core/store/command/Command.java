@@ -200,6 +200,14 @@ public sealed interface Command {
     /** Stores a setting; an empty value removes it. */
     record PutSetting(String key, byte[] value) implements Command {}
 
+    /** Compare and swap: makes all changes if the settings whose keys begin with {@code prefix} have the {@code SettingsState} {@code state}, else none. */
+    record SwapSettings(String prefix, String state, List<PutSetting> changes) implements Command {
+        /** Copies the list. */
+        public SwapSettings {
+            changes = List.copyOf(changes);
+        }
+    }
+
     /** Forgets messages, and bytes that nothing names, that were removed {@code graceMillis} of command time ago. Does some, the oldest first. */
     record Purge(long graceMillis) implements Command {}
 

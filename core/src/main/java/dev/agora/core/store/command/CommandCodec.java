@@ -1,6 +1,5 @@
 package dev.agora.core.store.command;
 
-import com.google.protobuf.ByteString;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.MailboxId;
@@ -20,7 +19,6 @@ import dev.agora.core.wireformat.store.IfAccountInStateRecord;
 import dev.agora.core.wireformat.store.IfInStateRecord;
 import dev.agora.core.wireformat.store.OperationRecord;
 import dev.agora.core.wireformat.store.PurgeRecord;
-import dev.agora.core.wireformat.store.PutSettingRecord;
 import dev.agora.core.wireformat.store.SetAliasRecord;
 import dev.agora.core.wireformat.store.SetEnabledRecord;
 import dev.agora.core.wireformat.store.SetPasswordRecord;
@@ -111,9 +109,8 @@ public final class CommandCodec {
                         .setAccount(c.account().value())
                         .setMailbox(c.mailbox().value())
                         .setBelow(c.below()));
-            case Command.PutSetting c ->
-                record.setPutSetting(
-                        PutSettingRecord.newBuilder().setKey(c.key()).setValue(ByteString.copyFrom(c.value())));
+            case Command.PutSetting c -> record.setPutSetting(SettingCodec.record(c));
+            case Command.SwapSettings c -> record.setSwapSettings(SettingCodec.record(c));
             case Command.FormatVersion c ->
                 record.setFormatVersion(FormatVersionRecord.newBuilder().setVersion(c.version()));
             case Command.ChangeBlock c -> record.setBlock(BlockCodec.record(c.change()));
@@ -174,9 +171,8 @@ public final class CommandCodec {
                         new AccountId(r.getAnnounced().getAccount()),
                         new MailboxId(r.getAnnounced().getMailbox()),
                         r.getAnnounced().getBelow());
-            case PUT_SETTING ->
-                new Command.PutSetting(
-                        r.getPutSetting().getKey(), r.getPutSetting().getValue().toByteArray());
+            case PUT_SETTING -> SettingCodec.put(r.getPutSetting());
+            case SWAP_SETTINGS -> SettingCodec.swap(r.getSwapSettings());
             case FORMAT_VERSION ->
                 new Command.FormatVersion(r.getFormatVersion().getVersion());
             case BLOCK -> new Command.ChangeBlock(BlockCodec.change(r.getBlock()));

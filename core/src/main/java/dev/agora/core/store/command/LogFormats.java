@@ -60,9 +60,12 @@ public record LogFormats(int highest, Map<Class<? extends Command>, Integer> sin
     /** From this format on, the store notes a digest of each leader's first commands, by which replicas find that they differ (ADR 87). A long purge notes how far it is. */
     public static final int RUN_DIGESTS = 15;
 
+    /** From this format on, a change of settings may name the state that it expects (ADR 63). */
+    public static final int SETTINGS_STATES = 16;
+
     /** The formats of this version. */
     public static final LogFormats CURRENT = new LogFormats(
-            RUN_DIGESTS,
+            SETTINGS_STATES,
             Map.ofEntries(
                     Map.entry(Command.ChangeEmails.class, 3),
                     Map.entry(Command.ChangeMailbox.class, 3),
@@ -75,7 +78,8 @@ public record LogFormats(int highest, Map<Class<? extends Command>, Integer> sin
                     Map.entry(Command.AsHolder.class, 4),
                     Map.entry(Command.RemoveTombstones.class, 4),
                     Map.entry(Command.IfAccountInState.class, ACCOUNT_STATES),
-                    Map.entry(Command.SkipIds.class, SKIPPED_IDS)));
+                    Map.entry(Command.SkipIds.class, SKIPPED_IDS),
+                    Map.entry(Command.SwapSettings.class, SETTINGS_STATES)));
 
     /** Copies the map. */
     public LogFormats {

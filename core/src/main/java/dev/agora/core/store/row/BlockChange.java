@@ -18,6 +18,9 @@ public record BlockChange(String range, boolean isBlocked, Instant until, String
     /** End of a block without one: the last second of the year 9999. */
     public static final Instant FOREVER = Instant.ofEpochSecond(253_402_300_799L);
 
+    /** The {@link #state} of a range that is not blocked. */
+    public static final String NO_BLOCK = "none";
+
     /** Longest reason in characters. */
     public static final int MAX_REASON = 256;
 
@@ -60,8 +63,18 @@ public record BlockChange(String range, boolean isBlocked, Instant until, String
         return isBlocked && now.isBefore(until);
     }
 
+    /** Names this change in an administrator's {@code ifInState}. */
+    public String state() {
+        return isBlocked ? Long.toString(version) : NO_BLOCK;
+    }
+
     /** Whether a block has no end. */
     public boolean isForever() {
         return Objects.equals(until, FOREVER);
+    }
+
+    /** How long a block lasts, in words. */
+    public String end() {
+        return isForever() ? "until it is lifted" : "until " + until;
     }
 }

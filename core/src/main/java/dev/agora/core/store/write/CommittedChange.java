@@ -74,6 +74,7 @@ public record CommittedChange(
                     Command.Announced _,
                     Command.Upload _,
                     Command.PutSetting _,
+                    Command.SwapSettings _,
                     Command.ChangeBlock _,
                     Command.Purge _,
                     Command.SkipIds _,

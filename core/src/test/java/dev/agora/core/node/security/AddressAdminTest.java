@@ -81,6 +81,35 @@ class AddressAdminTest {
         assertThat(node.blocking.mayDeliver(InetAddress.ofLiteral("192.0.2.7"))).isFalse();
     }
 
+    @Test
+    void refusesToReplaceOrLiftABlockThatWasNotSeen() throws AdminException {
+        String seen = call("block", address("192.0.2.7").put("ifInState", "none"))
+                .path("state")
+                .asText();
+        call("block", address("192.0.2.7").put("reason", "spam").put("ifInState", seen));
+
+        for (String method : List.of("block", "unblock")) {
+            for (String stale : List.of("none", seen)) {
+                assertThatThrownBy(() -> call(method, address("192.0.2.7").put("ifInState", stale)))
+                        .hasFieldOrPropertyWithValue("type", "stateMismatch")
+                        .hasMessageContaining("192.0.2.7/32 is blocked until it is lifted by now (spam)");
+            }
+        }
+    }
+
+    @Test
+    void givesTheStateOfARangeInAnySpelling() throws AdminException {
+        call("block", address("2001:db8::7"));
+        ObjectNode search = JsonNodeFactory.instance.objectNode().put("text", "2001:DB8:0::7");
+        ObjectNode seen =
+                address("2001:db8::7").set("ifInState", call("get", search).path("state"));
+
+        call("unblock", seen);
+
+        assertThat(call("get", search).path("state").asText()).isEqualTo("none");
+        assertThatThrownBy(() -> call("unblock", seen)).hasMessageContaining("is not blocked any more");
+    }
+
     private static ObjectNode address(String address) {
         return JsonNodeFactory.instance.objectNode().put("address", address);
     }

@@ -81,6 +81,9 @@ public final class SampleCommands {
         all.put("continue", new Command.Continue(ACCOUNT, new OperationId(3, -4)));
         all.put("skip-ids", new Command.SkipIds(5_000_000_000L));
         all.put("purge", new Command.Purge(3_600_000));
+        all.put(
+                "swap-settings",
+                new Command.SwapSettings("k", "0f", List.of(new Command.PutSetting("key", bytes("value")))));
         all.put("put-setting", new Command.PutSetting("key", bytes("value")));
         all.put(
                 "change-block",

@@ -7,6 +7,9 @@ export class SignedOut extends Error {}
 /** No answer came, or it does not say whether a change was made. */
 export class Unknown extends Error {}
 
+/** Somebody else has changed the same thing since it was shown. */
+export class Stale extends Error {}
+
 export const SILENT = 'This node does not answer. The page tries again by itself; the other nodes have this page too.';
 
 /** A question whose connection hangs is given up after this, and asked again. A change may take longer, and is waited for. */
@@ -39,7 +42,7 @@ async function request(calls, signal) {
 
 function failure({ type, description }) {
   if (type === 'serverPartialFail') return new Unknown(description);
-  return new Error(type === 'stateMismatch' ? `${capital(description)}.` : description);
+  return type === 'stateMismatch' ? new Stale(`${capital(description)}.`) : new Error(description);
 }
 
 /** Asks several questions in one request; answers are in the order of the calls, one that was refused is an Error. */

@@ -34,16 +34,19 @@ const context = {
   get mayChange() {
     return who.role === 'admin';
   },
-  /** Calls a method that changes something, says what came of it, and shows the page anew; a form is emptied when it went well. */
+  /** Calls a method that changes something, says what came of it, and shows the page anew; a form is emptied when it went well. Returns the error, if any. */
   async act(method, args, words, form) {
+    let error;
     try {
       outcome = { text: words(await write(method, args)) };
       form?.reset();
     } catch (refused) {
       outcome = { text: refused.message, isRefused: true };
+      error = refused;
     }
     await refresh();
     if (outcome?.isRefused) document.querySelector('.notice.bad')?.scrollIntoView({ block: 'center' });
+    return error;
   },
 };
 

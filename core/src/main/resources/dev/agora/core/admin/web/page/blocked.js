@@ -1,6 +1,6 @@
 // Addresses that no node admits.
 import { html, nothing } from './lit-html.js';
-import { callAll } from './api.js';
+import { Stale, callAll } from './api.js';
 import { Pager } from './pager.js';
 import { capital, moment, number, plural, span } from './words.js';
 
@@ -9,6 +9,12 @@ const HOUR = 3_600_000;
 const TIMES = [['an hour', HOUR], ['a day', 24 * HOUR], ['30 days', 720 * HOUR], ['until lifted', 0]];
 const ALLOWED = [['security.allowed-ips', 'Never blocked'], ['security.trusted-ips', 'Never blocked automatically']];
 const pager = new Pager();
+
+let basis; // The blocks that were shown when typing began.
+
+/** The state in which a page of blocks showed a range. One that it did not show is expected not to be blocked. */
+const stateOf = (address, { asked, state, list }) =>
+  (asked.text === address ? state : list.find(row => [address, `${address}/32`].includes(row.address))?.state) ?? 'none';
 
 /** A count beside the limit at which it blocks; a limit of 0 never blocks. */
 const tally = (value, limit) => (value === 0 ? '–'
@@ -32,20 +38,29 @@ export default {
     const [blocks, ...others] = await callAll(['x:BlockedAddress/get', asked], ['x:Setting/get'], ['x:Failure/get']);
     return [Object.assign(blocks, { asked }), ...others];
   },
+  leave() {
+    basis = undefined;
+  },
   view([blocks, settings, failed], { act, refresh, mayChange }) {
     const { list, total } = blocks;
-    const block = event => {
+    const block = async event => {
       event.preventDefault();
       const { address, reason, time } = event.target.elements;
       const args = { address: address.value.trim(), reason: reason.value.trim(), forMillis: Number(time.value) };
-      act('x:BlockedAddress/block', args, result =>
+      const ifInState = stateOf(args.address, basis ?? blocks);
+      basis = undefined;
+      const error = await act('x:BlockedAddress/block', { ...args, ifInState }, result =>
         [`${result.address} is blocked ${result.stored ? 'on all nodes.' : UNSTORED}`, ...result.warnings.map(warning => `${capital(warning)}.`)].join(' '), event.target);
+      if (error instanceof Stale) {
+        pager.find(args.address); // Shows the other block, which may stand on another page.
+        refresh();
+      }
     };
-    const lift = address => act('x:BlockedAddress/unblock', { address }, ({ stored, warnings }) =>
+    const lift = ({ address, state }) => act('x:BlockedAddress/unblock', { address, ifInState: state }, ({ stored, warnings }) =>
       (warnings.length === 0 ? `${address} is admitted again${stored ? '.' : ` ${UNSTORED}`}` : `The block is lifted, but ${warnings[0]}.`));
     return html`<h1>${total === 0 ? 'No address is blocked' : `${capital(plural(total, 'address is', 'addresses are'))} blocked`}</h1>
       <p class="lead">Every node refuses them at once, whichever node they troubled. Who guesses passwords is blocked by itself.</p>
-      ${mayChange ? html`<form class="line" @submit=${block}>
+      ${mayChange ? html`<form class="line" @submit=${block} @input=${() => { basis ??= blocks; }}>
         <label>Address or range<input name="address" required placeholder="198.51.100.0/28" spellcheck="false"></label>
         <label>Why<input name="reason" maxlength="200"></label>
         <label>For<select name="time">${TIMES.map(([name, millis]) => html`<option value=${millis}>${name}</option>`)}</select></label>
@@ -55,7 +70,7 @@ export default {
       ${list.length === 0 ? nothing : html`<div class="wide"><table class="stacked">
         <thead><tr><th>Address</th><th>Until</th><th>Why</th><th></th></tr></thead>
         <tbody>${list.map(row => html`<tr><td><code>${row.address}</code></td><td data-name="Until">${row.until === null ? 'it is lifted' : moment(row.until)}</td><td data-name="Why">${row.reason}</td>
-          <td class="do">${mayChange ? html`<button @click=${() => lift(row.address)}>Admit</button>` : nothing}</td></tr>`)}</tbody>
+          <td class="do">${mayChange ? html`<button @click=${() => lift(row)}>Admit</button>` : nothing}</td></tr>`)}</tbody>
       </table></div>`}
       ${pager.foot(blocks, refresh)}
       ${failures(failed)}

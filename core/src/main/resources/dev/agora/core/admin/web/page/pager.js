@@ -25,10 +25,15 @@ export class Pager {
     this.#starts = from ? [from] : [];
   }
 
+  /** Searches for a text, from the first page on. */
+  find(text) {
+    this.#text = text;
+    this.#starts = [];
+  }
+
   search(placeholder, refresh) {
     const type = ({ target }) => {
-      this.#text = target.value;
-      this.#starts = [];
+      this.find(target.value);
       clearTimeout(this.#typing);
       this.#typing = setTimeout(refresh, TYPING_MILLIS);
     };
