@@ -101,7 +101,9 @@ public final class EmailQuery {
                 wanted.isEmpty() ? Optional.empty() : mail.read(account, view -> view.state(ChangeType.EMAIL));
         Map<EmailFilter, List<FoundEmails>> found = new HashMap<>();
         wanted.forEach(filter -> found.put(filter, find(account, filter)));
+        long usedBefore = workspace.used();
         return mail.read(account, view -> {
+            workspace.release(workspace.used() - usedBefore); // A front end may run this again, on another replica.
             Position state = searched.orElseGet(() -> view.state(ChangeType.EMAIL));
             return then.apply(view, new Run(view, state, question, found, workspace).run());
         });

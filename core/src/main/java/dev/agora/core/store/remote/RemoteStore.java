@@ -5,10 +5,12 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.Position;
 import dev.agora.core.rpc.NodeRpc;
+import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.StoreClosedException;
+import dev.agora.core.store.row.Table;
 import dev.agora.core.wireformat.read.AwaitAnswer;
 import dev.agora.core.wireformat.read.AwaitRequest;
 import dev.agora.core.wireformat.read.ReadAnswer;
@@ -18,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -52,6 +55,8 @@ public final class RemoteStore implements Store, AutoCloseable {
     /** The epoch of the first answer; -1 before it. */
     private final AtomicLong firstEpoch = new AtomicLong(-1);
 
+    private final Set<Snapshot> open = ConcurrentHashMap.newKeySet();
+    private final Lane keepalive = new Lane("replica-reads");
     private final RowCache cache = new RowCache();
     private final AtomicLong names;
     /** Reads that are over, to be told with the next call. */
@@ -88,6 +93,7 @@ public final class RemoteStore implements Store, AutoCloseable {
         this.timeout = timeout;
         this.ticker = ticker;
         this.names = new AtomicLong(firstName);
+        var _ = keepalive.every(timeout.dividedBy(3), () -> open.forEach(Snapshot::keepAlive));
     }
 
     /**
@@ -227,20 +233,22 @@ public final class RemoteStore implements Store, AutoCloseable {
     /** Ends what is waited for. Idempotent. */
     @Override
     public void close() {
+        keepalive.close();
         threads.shutdownNow();
     }
 
-    /** This node let its snapshot wait too long, as when it fetched large messages meanwhile. The replica is sound, and the read begins again. */
+    /** This node let its snapshot wait too long, as in a pause of the process. The replica is sound, and the read begins again. */
     private static final class SnapshotExpiredException extends RuntimeException {
         private static final long serialVersionUID = 1;
     }
 
-    /** A snapshot that a replica holds for one read; for one thread. */
+    /** A snapshot that a replica holds for one read; for one thread, but for {@link #keepAlive}. */
     private final class Snapshot {
         private final NodeId node;
         private final long name;
-        private boolean isBegun;
-        private long askedNanos = ticker.nanos();
+
+        /** Published to the lane that keeps it alive. */
+        private volatile long askedNanos = ticker.nanos();
 
         Snapshot(NodeId node, long name) {
             this.node = node;
@@ -249,9 +257,8 @@ public final class RemoteStore implements Store, AutoCloseable {
 
         ReadAnswer call(ReadRequest.Builder request) {
             request.setRead(name);
-            if (!isBegun) {
+            if (open.add(this)) {
                 request.setLeast(least.get().toRecord());
-                isBegun = true;
             }
             Queue<Long> over = ended.getOrDefault(node, new ConcurrentLinkedQueue<>());
             for (Long next = over.poll();
@@ -284,8 +291,19 @@ public final class RemoteStore implements Store, AutoCloseable {
             }
         }
 
+        /** Asks for no rows while the read is busy elsewhere, as with fetching large messages. If that fails, the read finds out by its next call. */
+        void keepAlive() {
+            if (ticker.nanos() - askedNanos > timeout.toNanos() / 4) {
+                ReadRequest nothing = ReadRequest.newBuilder()
+                        .setRead(name)
+                        .setTable(Table.META.name())
+                        .build();
+                var _ = rpc.call(node, ReadServer.READ, nothing.toByteArray(), timeout);
+            }
+        }
+
         void end() {
-            if (isBegun) {
+            if (open.remove(this)) {
                 ended.computeIfAbsent(node, _ -> new ConcurrentLinkedQueue<>()).add(name);
             }
         }

@@ -57,11 +57,22 @@ class RemoteStoreTest {
     void start(@TempDir Path folder) {
         first = new SingleNodeMail(folder.resolve("1"));
         second = new SingleNodeMail(folder.resolve("2"));
-        servers = List.of(
-                new ReadServer(first.store, wire.of(new NodeId(1)), TIMEOUT),
-                new ReadServer(second.store, wire.of(new NodeId(2)), TIMEOUT));
         own = RocksStore.open(folder.resolve("own"), (account, types, position) -> {});
-        remote = new RemoteStore(own, choice, wire.of(SELF), TIMEOUT, Ticker.system(), 7);
+        connect(TIMEOUT);
+    }
+
+    private void connect(Duration timeout) {
+        servers = List.of(
+                new ReadServer(first.store, wire.of(new NodeId(1)), timeout),
+                new ReadServer(second.store, wire.of(new NodeId(2)), timeout));
+        remote = new RemoteStore(own, choice, wire.of(SELF), timeout, Ticker.system(), 7);
+    }
+
+    /** For tests in which nothing may expire, however long the machine pauses. */
+    private void bePatient() {
+        remote.close();
+        servers.forEach(ReadServer::close);
+        connect(LONG);
     }
 
     @AfterEach
@@ -75,6 +86,7 @@ class RemoteStoreTest {
 
     @Test
     void aReadSeesOneMomentThoughItsRowsAreAskedForOneByOne() {
+        bePatient();
         first.write(new Command.CreateAccount("ada@example.org", "hash"));
 
         List<Integer> counts = remote.read(reads -> {
@@ -154,14 +166,29 @@ class RemoteStoreTest {
     }
 
     @Test
-    void blamesNoReplicaForItsOwnSlowRead() {
+    void keepsItsSnapshotWhileAReadIsBusyElsewhere() {
+        first.write(new Command.CreateAccount("ada@example.org", "hash"));
+
+        List<StoredAccount> found = remote.read(reads -> {
+            reads.hasAccounts();
+            await().pollDelay(TIMEOUT.multipliedBy(2)).until(() -> true);
+            return reads.accounts();
+        });
+
+        assertThat(found).hasSize(1);
+    }
+
+    @Test
+    void blamesNoReplicaForASnapshotThatExpired() {
         first.write(new Command.CreateAccount("ada@example.org", "hash"));
         AtomicInteger tries = new AtomicInteger();
 
         List<StoredAccount> found = remote.read(reads -> {
             reads.hasAccounts();
             if (tries.incrementAndGet() == 1) {
+                wire.cut.add(new NodeId(1));
                 await().pollDelay(TIMEOUT.multipliedBy(2)).until(() -> true);
+                wire.cut.clear();
             }
             return reads.accounts();
         });
@@ -172,6 +199,7 @@ class RemoteStoreTest {
 
     @Test
     void aWriteIsShownByTheNextReadOfAnyReplica() {
+        bePatient();
         first.write(new Command.CreateAccount("ada@example.org", "hash"));
         choice.now = new NodeId(2);
         CompletableFuture.delayedExecutor(100, TimeUnit.MILLISECONDS)
