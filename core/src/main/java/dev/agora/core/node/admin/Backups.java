@@ -214,6 +214,9 @@ final class Backups {
                         + ", which has accounts. If a restore of this backup brought them, that has ended. Otherwise restore into an"
                         + " empty cluster, or add --merge to import accounts and mail beside those that are here");
             }
+            if (!isWhole && !theirs.equals(cluster)) {
+                parts.imports.expectMerge(theirs);
+            }
             client.send(JSON.objectNode().put("ready", true));
             Files.createDirectories(scratch);
             for (JsonNode head = client.require(); !head.has("end"); head = client.require()) {

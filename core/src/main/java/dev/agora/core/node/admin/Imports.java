@@ -29,11 +29,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +48,7 @@ import org.slf4j.LoggerFactory;
 final class Imports implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Imports.class);
     private static final Duration PERIOD = Duration.ofSeconds(5);
+    private static final String MERGE = "merge ";
     private static final Optional<String> BY_ITSELF = Optional.of("it imports that by itself");
 
     private final Path data;
@@ -78,31 +82,44 @@ final class Imports implements AutoCloseable {
 
     /** Begins to look for replicas that were set aside, and tells {@code loss} whether one waits. */
     void start(DataLoss loss) {
-        try {
-            loss.importWaits(UnusedReplica.setAside(data).isEmpty() ? Optional.empty() : BY_ITSELF);
-        } catch (IOException unreadable) {
-            loss.importWaits(failure(unreadable));
-        }
-        var _ = lane.every(PERIOD, () -> loss.importWaits(importSetAside()));
+        loss.importWaits(look(() -> false));
+        var _ = lane.every(PERIOD, () -> loss.importWaits(look(writer::catchUp)));
     }
 
-    /** One look, on the lane; returns why something is left for the next. */
-    private Optional<String> importSetAside() {
+    /** Imports what was set aside, the oldest first, if {@code mayImport}; returns why something is left for the next look. */
+    private Optional<String> look(BooleanSupplier mayImport) {
         try {
-            List<UnusedReplica> waiting = UnusedReplica.setAside(data).stream()
-                    .filter(replica -> !damaged.contains(replica.folder()))
-                    .toList();
-            if (waiting.isEmpty() || !writer.catchUp()) {
-                return waiting.isEmpty() ? Optional.empty() : BY_ITSELF;
+            List<IOException> unreadable = new ArrayList<>();
+            List<UnusedReplica> waiting = waiting(unreadable::add);
+            if (!waiting.isEmpty() && !mayImport.getAsBoolean()) {
+                return BY_ITSELF;
             }
             for (UnusedReplica replica : waiting) {
                 importOrPassOver(replica);
+            }
+            if (!unreadable.isEmpty()) {
+                return failure(unreadable.getFirst());
             }
             told = "";
             return Optional.empty();
         } catch (IOException | UnavailableException failed) {
             return failure(failed);
         }
+    }
+
+    /** A folder that cannot be read holds up no other one. */
+    private List<UnusedReplica> waiting(Consumer<IOException> onUnreadable) throws IOException {
+        List<UnusedReplica> waiting = new ArrayList<>();
+        for (Path folder : UnusedReplica.setAside(data)) {
+            try {
+                if (!damaged.contains(folder) && UnusedReplica.awaitsImport(folder)) {
+                    waiting.add(UnusedReplica.of(folder));
+                }
+            } catch (IOException unreadable) {
+                onUnreadable.accept(unreadable);
+            }
+        }
+        return waiting;
     }
 
     private Optional<String> failure(Exception failed) {
@@ -152,11 +169,14 @@ final class Imports implements AutoCloseable {
 
     /** Whether a backup of {@code cluster} gives this one everything: it has no accounts, or a restore of that backup has begun. */
     boolean mayRestore(ClusterId cluster) {
-        byte[] begun = cluster.toString().getBytes(StandardCharsets.US_ASCII);
-        return store.read(reads -> !reads.hasAccounts()
-                || reads.setting(MailReads.RESTORING)
-                        .filter(other -> Arrays.equals(other, begun))
-                        .isPresent());
+        return !store.read(MailReads::hasAccounts) || isUnfinished(cluster.toString());
+    }
+
+    private boolean isUnfinished(String restore) {
+        byte[] noted = restore.getBytes(StandardCharsets.US_ASCII);
+        return store.read(reads -> reads.setting(MailReads.RESTORING))
+                .filter(other -> Arrays.equals(other, noted))
+                .isPresent();
     }
 
     /** Gives an empty cluster all that a backup in {@code folder} holds; returns what it came to. */
@@ -201,9 +221,20 @@ final class Imports implements AutoCloseable {
         return writer.write(note) instanceof CommitOutcome.Committed<Applied>;
     }
 
+    /** Defers mail for unknown addresses until a {@link #merge} of another cluster's backup has ended. The note of an unfinished restore stays. */
+    void expectMerge(ClusterId cluster) throws IOException {
+        if (!store.read(MailReads::isRestoring)) {
+            note(MERGE + cluster);
+        }
+    }
+
     /** Imports what a backup in {@code folder} holds and this cluster lacks. */
     String merge(Path folder, ClusterId cluster, Progress progress) throws IOException {
-        return run(asked(progress), new UnusedReplica(folder, cluster, Optional.empty()));
+        String summary = run(asked(progress), new UnusedReplica(folder, cluster, Optional.empty()));
+        if (isUnfinished(MERGE + cluster)) {
+            note("");
+        }
+        return summary;
     }
 
     /** {@code import}: the directory that an operator names, on this machine. */

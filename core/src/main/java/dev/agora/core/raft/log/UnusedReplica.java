@@ -11,7 +11,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -48,22 +47,14 @@ public record UnusedReplica(Path folder, ClusterId cluster, Optional<Path> log) 
         return new UnusedReplica(folder, replica.cluster(), Optional.of(log));
     }
 
-    /** What was set aside in {@code data} and is not imported yet, the oldest first. */
-    public static List<UnusedReplica> setAside(Path data) throws IOException {
+    /** The folders that were set aside in {@code data}, the oldest first. */
+    public static List<Path> setAside(Path data) throws IOException {
         Path aside = data.resolve(SetAside.ASIDE);
-        List<UnusedReplica> found = new ArrayList<>();
-        if (DurableFiles.exists(aside)) {
-            for (Path folder : DurableFiles.entries(aside)) {
-                if (awaitsImport(folder)) {
-                    found.add(of(folder));
-                }
-            }
-        }
-        return found;
+        return DurableFiles.exists(aside) ? DurableFiles.entries(aside) : List.of();
     }
 
     /** Whether a folder holds a replica that is not imported. @throws IOException when that cannot be read: the folder may hold mail that nobody else has */
-    private static boolean awaitsImport(Path folder) throws IOException {
+    public static boolean awaitsImport(Path folder) throws IOException {
         return !Files.isRegularFile(folder)
                 && DurableFiles.exists(folder.resolve(DataDirectory.IDENTITY))
                 && !DurableFiles.exists(folder.resolve(IMPORTED))

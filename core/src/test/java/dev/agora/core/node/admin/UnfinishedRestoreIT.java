@@ -57,11 +57,15 @@ class UnfinishedRestoreIT {
     }
 
     private void restoreAnn() throws IOException {
+        var _ = imports.restore(backupOfAnn(), FORMER, Progress.NONE);
+    }
+
+    private Path backupOfAnn() {
         Path backup = home.resolve("backup");
         try (SingleNodeMail former = new SingleNodeMail(backup)) {
             former.write(new Command.CreateAccount(ANN, "hash"));
         }
-        var _ = imports.restore(backup, FORMER, Progress.NONE);
+        return backup;
     }
 
     @Test
@@ -77,6 +81,32 @@ class UnfinishedRestoreIT {
         imports.restored();
 
         assertThat(node.delivery.resolve(BOB)).isInstanceOf(Resolution.NoSuchUser.class);
+    }
+
+    @Test
+    void defersMailForUnknownAddressesUntilAMergeEnds() throws IOException {
+        node.write(new Command.CreateAccount(BOB, "hash"));
+
+        imports.expectMerge(FORMER);
+
+        assertThat(node.delivery.resolve(ANN)).isInstanceOf(Resolution.Unavailable.class);
+        assertThat(imports.mayRestore(FORMER)).as("a repeat brings no roles").isFalse();
+
+        var _ = imports.merge(backupOfAnn(), FORMER, Progress.NONE);
+
+        assertThat(node.delivery.resolve(ANN)).isInstanceOf(Resolution.Found.class);
+        assertThat(node.delivery.resolve("nobody@example.org")).isInstanceOf(Resolution.NoSuchUser.class);
+    }
+
+    @Test
+    void leavesARestoreUnfinishedWhenAnotherBackupIsMerged() throws IOException {
+        restoreAnn();
+        ClusterId third = new ClusterId(0, 3);
+
+        imports.expectMerge(third);
+        var _ = imports.merge(home.resolve("backup"), third, Progress.NONE);
+
+        assertThat(imports.mayRestore(FORMER)).isTrue();
     }
 
     @Test
@@ -133,13 +163,7 @@ class UnfinishedRestoreIT {
     @Test
     void defersUnknownAddressesUntilWhatWasSetAsideIsImported() throws IOException {
         node.write(new Command.CreateAccount(ANN, "hash"));
-        Path aside = home.resolve("data/aside/former");
-        try (DataDirectory directory =
-                        DataDirectory.open(aside, Optional.empty(), new NodeId(1), RandomSource.secure());
-                SingleNodeMail former = new SingleNodeMail(aside)) {
-            directory.change(empty -> empty.alone(new ClusterEpoch(FORMER, 0)));
-            former.write(new Command.CreateAccount(BOB, "hash"));
-        }
+        setBobAside();
 
         imports.start(node.loss);
 
@@ -148,5 +172,29 @@ class UnfinishedRestoreIT {
                 .atMost(Duration.ofMinutes(1))
                 .until(() -> node.delivery.resolve("nobody@example.org") instanceof Resolution.NoSuchUser);
         assertThat(node.delivery.resolve(BOB)).isInstanceOf(Resolution.Found.class);
+    }
+
+    @Test
+    void importsWhatWasSetAsideBesideAFolderThatCannotBeRead() throws IOException {
+        Files.writeString(Files.createDirectories(home.resolve("data/aside/1")).resolve("identity"), "damaged");
+        node.write(new Command.CreateAccount(ANN, "hash"));
+        setBobAside();
+
+        imports.start(node.loss);
+
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(30))
+                .until(() -> node.delivery.resolve(BOB) instanceof Resolution.Found);
+        assertThat(node.delivery.resolve("nobody@example.org")).isInstanceOf(Resolution.Unavailable.class);
+    }
+
+    private void setBobAside() throws IOException {
+        Path aside = home.resolve("data/aside/former");
+        try (DataDirectory directory =
+                        DataDirectory.open(aside, Optional.empty(), new NodeId(1), RandomSource.secure());
+                SingleNodeMail former = new SingleNodeMail(aside)) {
+            directory.change(empty -> empty.alone(new ClusterEpoch(FORMER, 0)));
+            former.write(new Command.CreateAccount(BOB, "hash"));
+        }
     }
 }
