@@ -49,8 +49,10 @@ class OperationWriterTest {
 
     @Test
     void asksAgainUnderTheSameIdWhileTheReplicaDoesNotShowTheWrite(@TempDir Path folder) {
-        node.log.outcomes.subList(1, node.log.outcomes.size()).clear();
-        try (SingleNodeMail leader = new SingleNodeMail(folder)) {
+        node.close();
+        node = new SingleNodeMail(folder.resolve("patient"));
+        node.log.outcomes.add(new CommitOutcome.Unknown<>("the leader is silent"));
+        try (SingleNodeMail leader = new SingleNodeMail(folder.resolve("leader"))) {
             node.log.leaveBehind(leader.store);
             int before = node.log.entries.size();
 
