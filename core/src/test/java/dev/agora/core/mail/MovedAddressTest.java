@@ -4,15 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.mail.DeliveryService.Resolution;
 import dev.agora.core.mime.Slice;
-import dev.agora.core.model.OperationId;
 import dev.agora.core.store.command.Command;
-import dev.agora.core.store.command.CommandCodec;
-import dev.agora.core.store.command.Entry;
-import dev.agora.core.store.command.Operation;
 import dev.agora.core.submission.Outgoing;
 import dev.agora.core.submission.OwnUsers;
 import java.nio.file.Path;
-import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -42,13 +37,19 @@ final class MovedAddressTest {
     @Test
     void followsAnAliasThatMovedOnAnotherNode() {
         node.write(new Command.SetAlias(ANN, INFO, true));
-        List<Operation> move = List.of(
-                new Operation(new OperationId(1, 1), Instant.EPOCH, new Command.SetAlias(ANN, INFO, false)),
-                new Operation(new OperationId(1, 2), Instant.EPOCH, new Command.SetAlias(BOB, INFO, true)));
-        node.log.others.add(CommandCodec.encode(new Entry(Instant.EPOCH, move)));
+        node.log.commitElsewhere(new Command.SetAlias(ANN, INFO, false));
+        node.log.commitElsewhere(new Command.SetAlias(BOB, INFO, true));
 
         assertThat(found(INFO).recipient().account())
                 .isEqualTo(found(BOB).recipient().account());
+    }
+
+    @Test
+    void findsAFolderThatWasMadeOnAnotherNode() {
+        node.log.commitElsewhere(
+                new Command.CreateMailbox(found(ANN).recipient().account(), "lists"));
+
+        assertThat(found("ann+lists@example.org").recipient().mailbox()).isPresent();
     }
 
     @Test

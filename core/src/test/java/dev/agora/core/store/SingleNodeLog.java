@@ -5,8 +5,12 @@ import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.log.LogApplier;
 import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.raft.log.ReplicatedLog;
+import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.CommandCodec;
+import dev.agora.core.store.command.Entry;
+import dev.agora.core.store.command.Operation;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +34,9 @@ public final class SingleNodeLog implements ReplicatedLog {
 
     /** Whether a majority answers this node. */
     public volatile boolean hasMajority = true;
+
+    /** While set, reads are not confirmed and writes commit, as when an election ends between the two. */
+    public volatile boolean confirmsNoReads;
 
     /** While set, entries wait for the disks, and commit before the first entry that comes later. Reads are confirmed all the same. */
     public volatile boolean isStalled;
@@ -62,6 +69,12 @@ public final class SingleNodeLog implements ReplicatedLog {
     /** Applies to {@code applier}. */
     public SingleNodeLog(LogApplier applier) {
         this.applier = applier;
+    }
+
+    /** Adds a command to {@link #others}. */
+    public void commitElsewhere(Command command) {
+        Operation operation = new Operation(RandomSource.secure().operationId(), Instant.EPOCH, command);
+        others.add(CommandCodec.encode(new Entry(Instant.EPOCH, List.of(operation))));
     }
 
     /** Runs {@code action} once, when the next command of a kind has passed all checks of its node and is not in the log yet. */
@@ -117,6 +130,9 @@ public final class SingleNodeLog implements ReplicatedLog {
     @Override
     public CompletionStage<CommitOutcome<Long>> readIndex() {
         confirmedReads.incrementAndGet();
+        if (confirmsNoReads) {
+            return CompletableFuture.completedFuture(new CommitOutcome.NotLeader<>(Optional.empty()));
+        }
         if (!others.isEmpty()) {
             applyOthers();
         }

@@ -178,12 +178,12 @@ public final class MailObjects {
     /** Changes messages, each for itself; at most {@link Command.ChangeEmails#MOST_CHANGES}. */
     public WriteResult<List<Outcome>> changeEmails(
             AccountId account, List<EmailChange> changes, Optional<Position> ifInState) {
-        WriteResult<List<Outcome>> result =
-                outcomes(account, ChangeType.EMAIL, ifInState, new Command.ChangeEmails(account, changes));
+        Command all = conditional(account, ChangeType.EMAIL, ifInState, new Command.ChangeEmails(account, changes));
+        WriteResult<List<Outcome>> result = outcomes(appliedHere(writer.write(all)));
         while (result instanceof WriteResult.Done<List<Outcome>>(List<Outcome> done, var _)
                 && done.size() < changes.size()) {
             Command rest = new Command.ChangeEmails(account, changes.subList(done.size(), changes.size()));
-            result = outcomes(writer.write(rest))
+            result = outcomes(appliedHere(writer.write(rest)))
                             instanceof WriteResult.Done<List<Outcome>>(List<Outcome> more, Position position)
                     ? new WriteResult.Done<>(
                             Stream.concat(done.stream(), more.stream()).toList(), position)
@@ -204,7 +204,8 @@ public final class MailObjects {
                 fields.isSubscribed());
         Command change = new Command.ChangeMailbox(account, mailbox, normal);
         return Writes.answer(
-                writer.write(conditional(account, ChangeType.MAILBOX, ifInState, change)), MailObjects::changed);
+                appliedHere(writer.write(conditional(account, ChangeType.MAILBOX, ifInState, change))),
+                MailObjects::changed);
     }
 
     /** Deletes a mailbox; returns when its messages have left it. */
@@ -212,7 +213,7 @@ public final class MailObjects {
             AccountId account, MailboxId mailbox, boolean removesEmails, Optional<Position> ifInState) {
         Command drop = new Command.DropMailbox(account, mailbox, removesEmails);
         return Writes.answer(
-                writer.writeToEnd(account, conditional(account, ChangeType.MAILBOX, ifInState, drop)),
+                appliedHere(writer.writeToEnd(account, conditional(account, ChangeType.MAILBOX, ifInState, drop))),
                 MailObjects::changed);
     }
 
@@ -224,7 +225,8 @@ public final class MailObjects {
     public WriteResult<List<Outcome>> setObjects(
             AccountId account, ObjectKind kind, List<ObjectChange> changes, Optional<Position> ifInState) {
         ChangeType type = kind.changeType().orElse(ChangeType.EMAIL);
-        return outcomes(account, type, ifInState, new Command.SetObjects(account, kind, changes));
+        return outcomes(
+                writer.write(conditional(account, type, ifInState, new Command.SetObjects(account, kind, changes))));
     }
 
     /** The same under an operation id of the caller's: who comes later with the same one changes nothing and gets the first outcome. */
@@ -233,9 +235,12 @@ public final class MailObjects {
         return outcomes(writer.write(once, new Command.SetObjects(account, kind, changes)));
     }
 
-    private WriteResult<List<Outcome>> outcomes(
-            AccountId account, ChangeType type, Optional<Position> ifInState, Command command) {
-        return outcomes(writer.write(conditional(account, type, ifInState, command)));
+    /** A request must not go on from rows that lack its own write. */
+    private CommitOutcome<Applied> appliedHere(CommitOutcome<Applied> outcome) {
+        return outcome instanceof CommitOutcome.Committed<Applied>(Applied applied)
+                        && !store.awaitApplied(applied.entryIndex(), Duration.ZERO)
+                ? new CommitOutcome.Unknown<>("the cluster has the change, and this node could not show it in time")
+                : outcome;
     }
 
     private static WriteResult<List<Outcome>> outcomes(CommitOutcome<Applied> written) {

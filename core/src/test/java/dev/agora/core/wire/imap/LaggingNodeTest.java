@@ -6,6 +6,7 @@ import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.Position;
 import dev.agora.core.notify.Feed;
+import dev.agora.core.store.command.Command;
 import dev.agora.core.store.rocks.RocksStore;
 import java.io.IOException;
 import java.net.Socket;
@@ -57,6 +58,65 @@ final class LaggingNodeTest extends OneImapNode {
 
             assertThat(ask(socket, "d UID STORE 2 +FLAGS (\\Seen)", "STORE completed\r\n"))
                     .contains("2 FETCH (UID 2 FLAGS (");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "e UID STORE 1:2 +FLAGS.SILENT (\\Seen)",
+                "d UID STORE 1 +FLAGS.SILENT (\\Seen)\r\ne UID STORE 2 +FLAGS.SILENT (\\Seen)"
+            })
+    void changesKnownAndUnappliedMessagesTogether(String commands) throws IOException {
+        try (Socket socket = connect()) {
+            ask(socket, "a LOGIN anna secret\r\nb APPEND INBOX {1+}\r\nx\r\nc SELECT INBOX", "Selected\r\n");
+            awaitAnnounced();
+            copyElsewhere();
+
+            ask(socket, commands, "e OK STORE completed\r\n");
+
+            assertThat(ask(socket, "f UID SEARCH SEEN", "SEARCH completed\r\n")).contains("* SEARCH 1 2");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"EXPUNGE", "CLOSE"})
+    void expungesAMessageThatItHadNotAppliedYet(String command) throws IOException {
+        try (Socket socket = connect()) {
+            ask(
+                    socket,
+                    "a LOGIN anna secret\r\nb APPEND INBOX (\\Deleted) {1+}\r\nx\r\nc SELECT INBOX",
+                    "Selected\r\n");
+            awaitAnnounced();
+            copyElsewhere();
+
+            ask(socket, "d " + command, "completed\r\n");
+
+            assertThat(ask(socket, "e SELECT INBOX", "Selected\r\n")).contains("* 0 EXISTS");
+        }
+    }
+
+    @Test
+    void storesNothingUnderANameThatIsNotConfirmed() throws IOException {
+        startImpatient();
+        node.write(new Command.CreateMailbox(account, "Work"));
+        node.log.commitElsewhere(new Command.RenameMailbox(account, "Work", "Trash/Work"));
+        node.log.confirmsNoReads = true;
+
+        assertThat(talk("a LOGIN anna secret\r\nb APPEND Work {1+}\r\nx\r\nc LOGOUT\r\n"))
+                .contains("b NO [UNAVAILABLE]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"1:2", "1:*"})
+    void copiesAMessageThatItHadNotAppliedYet(String uids) throws IOException {
+        try (Socket socket = connect()) {
+            ask(socket, "a LOGIN anna secret\r\nb APPEND INBOX {1+}\r\nx\r\nc SELECT INBOX", "Selected\r\n");
+            awaitAnnounced();
+            copyElsewhere();
+
+            assertThat(ask(socket, "d UID COPY " + uids + " INBOX", "completed\r\n"))
+                    .contains(" 1:2 3:4]");
         }
     }
 

@@ -10,15 +10,11 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.FlagMode;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.UidSet;
-import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.security.Authenticator;
 import dev.agora.core.security.Authenticator.LoginOutcome;
 import dev.agora.core.session.Sessions;
 import dev.agora.core.store.command.Command;
-import dev.agora.core.store.command.CommandCodec;
-import dev.agora.core.store.command.Entry;
-import dev.agora.core.store.command.Operation;
 import dev.agora.core.store.command.OperationResult;
 import dev.agora.core.wire.imap.execute.ImapServices;
 import dev.agora.core.wire.net.TlsContextSource;
@@ -29,7 +25,6 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -92,23 +87,18 @@ abstract class OneImapNode {
 
     /** Another node flags the first message; this one has not applied that yet. */
     void flagElsewhere() {
-        node.log.others.add(entry(new Command.ChangeMessages(
+        node.log.commitElsewhere(new Command.ChangeMessages(
                 account,
                 node.inbox(account).id(),
                 UidSet.range(1, 1),
-                new Command.Change.SetFlags(FlagMode.ADD, List.of("\\Flagged"), Optional.empty()))));
+                new Command.Change.SetFlags(FlagMode.ADD, List.of("\\Flagged"), Optional.empty())));
     }
 
     /** Another node copies the first message within the inbox; this one has not applied that yet. */
     void copyElsewhere() {
         MailboxId inbox = node.inbox(account).id();
-        node.log.others.add(entry(
-                new Command.ChangeMessages(account, inbox, UidSet.range(1, 1), new Command.Change.CopyTo(inbox))));
-    }
-
-    private static byte[] entry(Command command) {
-        Operation operation = new Operation(RandomSource.secure().operationId(), Instant.EPOCH, command);
-        return CommandCodec.encode(new Entry(Instant.EPOCH, List.of(operation)));
+        node.log.commitElsewhere(
+                new Command.ChangeMessages(account, inbox, UidSet.range(1, 1), new Command.Change.CopyTo(inbox)));
     }
 
     Socket connect() throws IOException {

@@ -10,13 +10,16 @@ import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
 import dev.agora.core.model.SetEdit;
 import dev.agora.core.store.command.Command;
+import dev.agora.core.store.rocks.RocksStore;
 import dev.agora.core.submission.Vacation;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Calls of {@code /set} that another writer overtakes. The account has the messages e1 and e2. */
 final class OvertakenSetTest extends OnJmapNode {
@@ -40,6 +43,15 @@ final class OvertakenSetTest extends OnJmapNode {
 
         assertThat(response.at("/updated/e1").isNull()).isTrue();
         assertThat(response.path("oldState").isNull()).isTrue();
+    }
+
+    @Test
+    void asksForAResyncWhenItsReplicaLacksTheWrite(@TempDir Path folder) throws IOException {
+        try (RocksStore leader = RocksStore.open(folder, (_, _, _) -> {})) {
+            node.node.log.before(Command.ChangeEmails.class, () -> node.node.log.leaveBehind(leader));
+
+            assertThat(call("Email/set", READ_THE_FIRST).toString()).contains("serverPartialFail");
+        }
     }
 
     @Test

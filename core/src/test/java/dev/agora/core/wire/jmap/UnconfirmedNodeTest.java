@@ -50,6 +50,16 @@ final class UnconfirmedNodeTest {
     }
 
     @Test
+    void callsNoMessageNotFoundBeforeItKnowsThatItIsCutOff() throws IOException {
+        node.node.log.confirmsNoReads = true;
+
+        assertThat(node.call("Email/set", "{'update':{'e2':{'keywords/$seen':true}}}")
+                        .path("type")
+                        .asText())
+                .isEqualTo("serverUnavailable");
+    }
+
+    @Test
     void sendsNoMailBeforeItKnowsThatItIsCutOff() throws IOException {
         JsonNode identity = node.call("Identity/get", "{}").at("/list/0/id");
         node.node.log.hasMajority = false;

@@ -30,7 +30,7 @@ final class AppendCommand {
             client.out.tagged(append.tag(), "NO A message without octets cancels the APPEND");
             return;
         }
-        client.mailbox(append.tag(), append.mailbox(), "TRYCREATE")
+        client.target(append.tag(), append.mailbox(), "TRYCREATE")
                 .ifPresent(mailbox -> append(mailbox, append, pipeline.behind(ImapCommand.Append.class)));
     }
 

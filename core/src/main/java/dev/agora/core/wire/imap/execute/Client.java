@@ -32,6 +32,7 @@ public final class Client {
     private static final int MOST_BAD_IN_A_ROW = 100;
 
     private static final String UNCONFIRMED = "the other nodes did not confirm in time that it is the newest";
+    private static final int TRIES_BEFORE_A_WRITE = 3;
     private static final String BEHIND = "this node is behind the others: try again, or on another node";
 
     final Connection connection;
@@ -313,9 +314,13 @@ public final class Client {
         return mayRead(tag, freshness());
     }
 
-    /** The same where old mail will not do. */
+    /** The same for a write, which must not rest on old mail. Outwaits an election, as the write itself would. */
     boolean isNewest(String tag) {
-        boolean isNewest = freshness() == Freshness.NEWEST;
+        Freshness freshness = freshness();
+        for (int tried = 1; tried < TRIES_BEFORE_A_WRITE && freshness == Freshness.UNCONFIRMED; tried++) {
+            freshness = freshness();
+        }
+        boolean isNewest = freshness == Freshness.NEWEST;
         if (!isNewest) {
             out.tagged(tag, "NO [UNAVAILABLE] this node may lack the latest changes: try again, or on another node");
         }
@@ -363,6 +368,11 @@ public final class Client {
                             : "NO [UNAVAILABLE] the other nodes did not confirm in time whether the mailbox exists: try again");
         }
         return found;
+    }
+
+    /** The same for a write. On old rows the name may lead to a mailbox that is in the trash by now. */
+    Optional<MailboxInfo> target(String tag, String name, String absent) {
+        return isNewest(tag) ? mailbox(tag, name, absent) : Optional.empty();
     }
 
     /** Answers a write: {@code done} makes the reply of success; true when it was. {@code absent} is the code for a mailbox that is not there. */

@@ -115,7 +115,7 @@ public final class Commands {
     private boolean isReadyFor(ImapCommand.OfMailbox command) {
         return client.mayTouchMail(command.tag())
                 && (!(command instanceof ImapCommand.OfMessages messages) || client.news.tellBefore(messages))
-                && (!changesOnlyUnknownUids(command) || learnsAllUids(command.tag()));
+                && (!changesUnknownUids(command) || learnsAllUids(command.tag()));
     }
 
     private boolean learnsAllUids(String tag) {
@@ -127,11 +127,11 @@ public final class Commands {
     }
 
     /** The client may have such UIDs from another node. An OK would make it forget a change that nobody made. */
-    private boolean changesOnlyUnknownUids(ImapCommand.OfMailbox command) {
+    private boolean changesUnknownUids(ImapCommand.OfMailbox command) {
         Optional<MessageSet> uids = command instanceof ImapCommand.Changing change && change.uid()
                 ? Optional.of(change.set())
                 : command instanceof ImapCommand.Expunge expunge ? expunge.uids() : Optional.empty();
-        return uids.map(client.selected()::namedByUid).filter(UidSet::isEmpty).isPresent();
+        return uids.filter(client.selected()::mayLackSomeOf).isPresent();
     }
 
     private void lose(Stake stake) {

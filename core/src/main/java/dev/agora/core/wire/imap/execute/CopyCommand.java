@@ -58,7 +58,7 @@ final class CopyCommand {
     /** Where the messages go; empty when the command was answered. */
     private Optional<MailboxInfo> target(ImapCommand.Changing command, UidSet uids, String name) {
         String tag = command.tag();
-        Optional<MailboxInfo> target = client.mailbox(tag, name, "TRYCREATE");
+        Optional<MailboxInfo> target = client.target(tag, name, "TRYCREATE");
         if (target.isPresent() && uids.isEmpty()) {
             client.out.tagged(tag, "OK Nothing to do");
             return Optional.empty();

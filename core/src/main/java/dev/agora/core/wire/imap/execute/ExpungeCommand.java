@@ -16,11 +16,11 @@ final class ExpungeCommand {
     }
 
     void expunge(ImapCommand.Expunge expunge) {
-        if (mailbox.refusesChange(expunge.tag())) {
+        if (mailbox.refusesChange(expunge.tag()) || (expunge.uids().isEmpty() && !client.isNewest(expunge.tag()))) {
             return;
         }
         WriteResult<Long> result =
-                expunge(expunge.uids().map(mailbox::namedByUid).orElseGet(mailbox::uids));
+                expunge(expunge.uids().map(mailbox::namedByUid).orElseGet(this::marked));
         if (result instanceof WriteResult.Done<Long>) {
             client.news.tellAfterWrite(expunge.uid());
         }
@@ -37,13 +37,17 @@ final class ExpungeCommand {
                 : client.mail.expunge(client.account(), mailbox.id(), named);
     }
 
+    /** Also those that the client was not told of yet. */
+    private UidSet marked() {
+        return client.mail.withFlag(client.account(), mailbox.id(), "\\Deleted", 1, Uid.MAX);
+    }
+
     void close(ImapCommand.Close close) {
-        // Also those that the client was not told of yet.
-        WriteResult<Long> result = expunge(
-                mailbox.view().isReadOnly()
-                        ? UidSet.EMPTY
-                        : mailbox.uids()
-                                .or(client.mail.withFlag(client.account(), mailbox.id(), "\\Deleted", 1, Uid.MAX)));
+        boolean isReadOnly = mailbox.view().isReadOnly();
+        if (!isReadOnly && !client.isNewest(close.tag())) {
+            return;
+        }
+        WriteResult<Long> result = expunge(isReadOnly ? UidSet.EMPTY : marked());
         if (client.answer(close.tag(), result, "NONEXISTENT", _ -> "CLOSE completed")) {
             client.unselect();
         }

@@ -103,7 +103,7 @@ final class MetadataCommands {
         }
         Optional<MailboxId> mailbox = Optional.empty();
         if (!set.mailbox().isEmpty()) {
-            mailbox = client.mailbox(set.tag(), set.mailbox(), "NONEXISTENT").map(MailboxInfo::id);
+            mailbox = client.target(set.tag(), set.mailbox(), "NONEXISTENT").map(MailboxInfo::id);
             if (mailbox.isEmpty()) {
                 return;
             }

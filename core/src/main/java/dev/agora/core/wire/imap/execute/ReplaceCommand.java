@@ -32,7 +32,7 @@ final class ReplaceCommand {
             client.out.tagged(replace.tag(), "NO There is nothing to replace, or nothing in its place");
             return;
         }
-        Optional<MailboxInfo> target = client.mailbox(replace.tag(), replace.mailbox(), "TRYCREATE");
+        Optional<MailboxInfo> target = client.target(replace.tag(), replace.mailbox(), "TRYCREATE");
         if (target.isEmpty()) {
             return;
         }

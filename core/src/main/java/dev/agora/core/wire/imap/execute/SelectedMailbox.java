@@ -153,6 +153,13 @@ final class SelectedMailbox {
         };
     }
 
+    /** Whether a set of UIDs may name messages that this session has not heard of yet: it has {@code *}, goes beyond the last one, or names none. */
+    boolean mayLackSomeOf(MessageSet set) {
+        return (set instanceof MessageSet.Named(SequenceSet given)
+                        && (given.hasLargest() || given.exceeds(uids().last())))
+                || namedByUid(set).isEmpty();
+    }
+
     /** The messages that a command names; empty when it was answered: a number that no message has is a mistake of the client (RFC 9051 §9 seq-number), a UID is not. */
     Optional<UidSet> named(String tag, MessageSet set, boolean uid) {
         return named(tag, set, uid, uids());

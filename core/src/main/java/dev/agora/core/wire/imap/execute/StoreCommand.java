@@ -29,7 +29,11 @@ final class StoreCommand {
             client.useCondstore();
         }
         if (!mailbox.refusesChange(store.tag())) {
-            mailbox.named(store).ifPresent(uids -> store(store, uids, pipeline.behind(ImapCommand.Store.class)));
+            // The others are carried out one by one, so that the node catches up for them.
+            List<ImapCommand.Store> behind = pipeline.behind(ImapCommand.Store.class).stream()
+                    .takeWhile(next -> !mailbox.mayLackSomeOf(next.set()))
+                    .toList();
+            mailbox.named(store).ifPresent(uids -> store(store, uids, behind));
         }
     }
 

@@ -97,7 +97,7 @@ public final class CallContext {
     }
 
     /** The same, but asks the others again first, and outwaits an election. Not to be called within a read. */
-    public void awaitConfirmed() {
+    void awaitConfirmed() {
         isConfirmed = isConfirmed || mail.catchUp(PATIENCE) == Freshness.NEWEST;
         requireConfirmed();
     }

@@ -111,7 +111,7 @@ record SubmissionSet(Outgoing outgoing, WallClock clock, JmapMethod emailSet) {
     }
 
     private ObjectNode send(SetCall call, ObjectNode object) {
-        call.context().awaitConfirmed(); // A message that is sent and not noted stays a draft, and is sent again.
+
         call.context().requireCredential();
         if (call.context().isReadOnly(call.account())) {
             throw new MethodError("forbidden", "the right to send from this account has ended");
