@@ -5,6 +5,7 @@
   <variable name="format" value="${agora.log.format:-text}"/>
   <conversionRule conversionWord="priority" class="dev.agora.core.bootstrap.JournalPriority"/>
   <conversionRule conversionWord="text" class="dev.agora.core.bootstrap.LogText"/>
+  <turboFilter class="dev.agora.core.bootstrap.FatalFailureFilter"/>
   <appender name="text" class="dev.agora.core.bootstrap.StandardError">
     <filter class="dev.agora.core.bootstrap.EarlyEntryFilter"/>
     <encoder class="ch.qos.logback.classic.encoder.PatternLayoutEncoder"><pattern>%priority%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level [%thread] %logger{0}: %text</pattern></encoder>

@@ -5,10 +5,12 @@
  *
  * CALLS are of open, read, write, sync, rename and unlink. They fail for files whose path contains PATH. With ERRNO 0 they succeed after half a second.
  * With a negative one the process dies before the call: by a power cut that keeps the file system's journal (-1) or loses it (-2), or by a kill (-3).
+ * The order "clone 11 100 /" refuses new threads.
  */
 #define _GNU_SOURCE
 #include <dlfcn.h>
 #include <errno.h>
+#include <pthread.h>
 #include <signal.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -69,3 +71,6 @@ WRAP(int, unlink, "unlink", path, -1, (const char *path), (path))
 #undef FAILED
 #define FAILED NULL
 WRAP(void *, opendir, "open", path, -1, (const char *path), (path))
+#undef FAILED
+#define FAILED errno
+WRAP(int, pthread_create, "clone", "/", -1, (pthread_t *id, const pthread_attr_t *how, void *(*run)(void *), void *with), (id, how, run, with))

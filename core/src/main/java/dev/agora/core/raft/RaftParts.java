@@ -82,7 +82,6 @@ record RaftParts(
     private static void prepareProcess() {
         ExitUtils.disableSystemExit();
         // Ratis has just set a handler of its own, which logs "Terminating" although nothing is.
-        Thread.setDefaultUncaughtExceptionHandler(
-                (thread, failure) -> UncaughtFailures.report(thread.getName(), failure));
+        UncaughtFailures.install();
     }
 }

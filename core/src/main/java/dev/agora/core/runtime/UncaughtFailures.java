@@ -7,12 +7,9 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Logs the uncaught exceptions of threads and of lane tasks. The node goes on, unless it can start no thread. Called by the thread that failed. */
+/** Logs the uncaught exceptions of threads and of lane tasks. The node goes on, unless it is one of the {@link FatalFailures}. Called by the thread that failed. */
 public final class UncaughtFailures {
     private static final Logger log = LoggerFactory.getLogger(UncaughtFailures.class);
-
-    /** As the JVM ends when its heap is full. */
-    private static final int OUT_OF_MEMORY = 3;
 
     /** While a disk fails, each request of a client fails in the same place. The code has only so many places. */
     private static final Map<String, Repeats> BY_PLACE = new ConcurrentHashMap<>();
@@ -22,9 +19,15 @@ public final class UncaughtFailures {
 
     private UncaughtFailures() {}
 
+    /** Takes what threads leave uncaught. Also loads the classes that end the node, because they are needed when none can be loaded any more. */
+    public static void install() {
+        var _ = FatalFailures.reason(new Throwable());
+        Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> report(thread.getName(), failure));
+    }
+
     /** Logs a failure of the work with that name. */
     public static void report(String name, Throwable failure) {
-        endWithoutThreads(failure);
+        FatalFailures.endOn(failure);
         if (failure instanceof UnavailableException) {
             log.debug("a task of {} is dropped: {}", name, failure.getMessage());
             return;
@@ -44,19 +47,5 @@ public final class UncaughtFailures {
         Throwable root = Causes.root(failure);
         return root.getClass() + " at "
                 + Stream.of(root.getStackTrace()).limit(FRAMES).toList();
-    }
-
-    /** Ends the process if the system has refused it a thread. No lane and no part of Ratis asks a second time, so the node would seem alive and do nothing. */
-    public static void endWithoutThreads(Throwable failure) {
-        if (Causes.root(failure) instanceof OutOfMemoryError refused
-                && String.valueOf(refused.getMessage()).contains("native thread")) {
-            try {
-                log.error(
-                        "the node ends, for it cannot start a thread; raise its limit of tasks (TasksMax, pids.max, ulimit -u)",
-                        failure);
-            } finally {
-                Runtime.getRuntime().halt(OUT_OF_MEMORY);
-            }
-        }
     }
 }

@@ -23,6 +23,8 @@ record IoErrors(boolean isIntermittent) implements IoFault {
     static final String SLOW = "sync 0 100";
 
     static final String NO_INODES = "open 28 100";
+    static final String NO_THREADS = "clone 11 100";
+    static final String NO_READS = "read 5 100";
     static final String POWER_CUT_AT_OPEN = "open -2 100";
 
     private static final List<String> CALLS =

@@ -176,7 +176,11 @@ public final class BlobFiles {
         }
     }
 
-    /** Whether the blob's file has another digest than its name; false when there is no file. Reads all of it, unless that was done within the hour. */
+    /**
+     * Whether the blob's file has another digest than its name; false when there is no file. Reads all of it, unless that was done within the hour.
+     *
+     * @throws UncheckedIOException when the process can open no file at all
+     */
     boolean isDamaged(BlobId blob) {
         try {
             FileTime modified = Files.getLastModifiedTime(path(blob));
@@ -191,8 +195,21 @@ public final class BlobFiles {
         } catch (ClosedByInterruptException ended) {
             return true; // Not known to be sound, and no fault of the disk.
         } catch (IOException unreadable) {
+            requireOpenings();
             log.warn("blob file {} cannot be read, and is taken for damaged: {}", path(blob), unreadable.toString());
             return true;
+        }
+    }
+
+    /** A process that can open nothing learns nothing about a file. */
+    private void requireOpenings() {
+        try {
+            FileChannel.open(root).close();
+        } catch (IOException refused) {
+            throw new UncheckedIOException(
+                    "no large message can be opened (" + refused.getMessage()
+                            + "): check the limit of open files and the disk",
+                    refused);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.agora.core.wire.net;
 
+import dev.agora.core.runtime.FatalFailures;
 import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.runtime.UncaughtFailures;
 import java.util.Queue;
@@ -56,7 +57,7 @@ final class SerialTasks {
         } catch (UnavailableException away) {
             turnAway("This node cannot reach the mail at the moment: try again", String.valueOf(away.getMessage()));
         } catch (OutOfMemoryError full) { // Of buffers outside the heap: a full heap ends the node.
-            UncaughtFailures.endWithoutThreads(full);
+            FatalFailures.endOn(full);
             log.warn("{}: the connection is closed, there is no memory for what it sends: {}", name, full.getMessage());
             owner.cut();
         } catch (RuntimeException | Error fault) { // Else no later task would run, not even the one that cleans up.
