@@ -70,7 +70,9 @@ public final class Main {
             if (failed instanceof OutputClosedException) {
                 return ExitCode.OUTPUT_CLOSED;
             }
-            environment.err().println("agora: " + Objects.requireNonNullElse(failed.getMessage(), failed.toString()));
+            String reason = Objects.requireNonNullElse(failed.getMessage(), failed.toString());
+            // It may name a user's file, and a terminal obeys control characters.
+            environment.err().println("agora: " + reason.replaceAll("[\\p{Cc}&&[^\\n]]", "?"));
             return failed instanceof CommandFailure failure ? failure.exitCode() : ExitCode.FAILURE;
         });
         return commandLine.execute(args);

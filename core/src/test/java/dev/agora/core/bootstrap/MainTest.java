@@ -295,6 +295,26 @@ class MainTest {
     }
 
     @Test
+    void givesNoPasswordToAnotherUsersSocketBelowData() throws Exception {
+        Path data = Files.createDirectories(directory.resolve("data"));
+        String user = System.getProperty("user.name");
+        try (AdminServer _ = AdminServers.start(data, Map.of("x:Account/add", arguments -> arguments))) {
+            if (user.equals("root")) {
+                Files.setAttribute(data, "unix:uid", 1000);
+            } else {
+                System.setProperty("user.name", "root");
+            }
+
+            assertThat(run("account", "add", "a@b.example", "--password-stdin", "--force"))
+                    .isEqualTo(ExitCode.USAGE);
+        } finally {
+            System.setProperty("user.name", user);
+        }
+
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains(data + " belongs to", "--data.path");
+    }
+
+    @Test
     void speaksToTheOneNodeThatRunsBelowDataAndListsSeveral() throws Exception {
         Path one = Files.createDirectories(directory.resolve("data/one"));
         Path two = Files.createDirectories(directory.resolve("data/two"));

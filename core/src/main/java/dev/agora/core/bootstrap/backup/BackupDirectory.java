@@ -1,5 +1,6 @@
 package dev.agora.core.bootstrap.backup;
 
+import dev.agora.core.bootstrap.files.Links;
 import dev.agora.core.model.Sha256;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -29,7 +30,12 @@ public final class BackupDirectory {
 
     static final String END = "# end";
 
-    private static final Pattern LINE = Pattern.compile("([0-9a-f]{64})  (.+)");
+    /** Patterns of names, which lead nowhere else: of a file of the store, and of a large message. */
+    static final String FILE = "[\\w-][\\w.-]*";
+
+    static final String BLOB = "blobs/[0-9a-f]{2}/[0-9a-f]{62}";
+
+    private static final Pattern LINE = Pattern.compile("([0-9a-f]{64})  (state-\\d+/" + FILE + "|" + BLOB + ")");
     private static final int BUFFER_BYTES = 128 * 1024;
 
     private final Path root;
@@ -41,6 +47,11 @@ public final class BackupDirectory {
 
     Path root() {
         return root;
+    }
+
+    /** To be called before files of it are changed, or given to a node. @throws IOException when it holds a symbolic link */
+    public void requireNoLinks() throws IOException {
+        Links.requireNoneIn(root, "{blobs,state-*,backup.lock," + SUMS + "*}");
     }
 
     /** Takes a file of the backup. */

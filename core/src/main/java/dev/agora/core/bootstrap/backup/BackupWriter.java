@@ -25,6 +25,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /** Writes a new backup beside the former one; {@link #commit} puts it in its place. Confined to the command that makes it. */
 public final class BackupWriter implements AutoCloseable {
@@ -50,6 +51,11 @@ public final class BackupWriter implements AutoCloseable {
      * @throws IOException also when it would take the place of anything but a backup of the same cluster, or another one is being written there
      */
     public BackupWriter(BackupDirectory directory, Map<String, String> label) throws IOException {
+        if (label.toString().chars().anyMatch(Character::isISOControl)) {
+            throw new IOException(
+                    "the node's label of the backup has a control character: check who listens on its socket");
+        }
+        directory.requireNoLinks();
         root = directory.root();
         DurableFiles.createPrivateDirectory(root);
         requireOwn(directory, label.getOrDefault("cluster", ""));
@@ -120,6 +126,16 @@ public final class BackupWriter implements AutoCloseable {
      * @param modified microseconds since 1970
      */
     public record Offer(String name, long octets, long modified) {
+        private static final Pattern NAME =
+                Pattern.compile("(store/)?" + BackupDirectory.FILE + "|" + BackupDirectory.BLOB);
+
+        /** Checks the name: the command may have more rights than the node. */
+        public Offer {
+            if (!NAME.matcher(name).matches()) {
+                throw new IllegalArgumentException("the node offers '" + name + "', which is no file of a backup");
+            }
+        }
+
         boolean isBlob() {
             return BackupDirectory.isBlob(name);
         }

@@ -138,8 +138,7 @@ final class ExportCommand extends NodeCommand implements Runnable {
     /** Tells it at once: after a kill, the next run does not meet the same message again. */
     private void leaveOut(String what, Meter meter) {
         if (leftOut.add(what)) {
-            meter.interrupt();
-            environment().err().println("left out: " + what);
+            meter.say("left out: " + what);
         }
     }
 

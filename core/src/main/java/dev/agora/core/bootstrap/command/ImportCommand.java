@@ -61,8 +61,7 @@ final class ImportCommand extends NodeCommand implements Runnable {
         MailUpload.Outcome outcome;
         try (PartChannel parts =
                 node.transfer("x:Mail/import", NodeOptions.noArguments().put("address", subject))) {
-            outcome = new MailUpload(environment(), parts, into, Meter.of(environment(), "messages", source.units()))
-                    .run(source);
+            outcome = new MailUpload(parts, into, Meter.of(environment(), "messages", source.units())).run(source);
         } catch (IOException failed) {
             throw new CommandFailure(NodeOptions.reason(failed));
         }

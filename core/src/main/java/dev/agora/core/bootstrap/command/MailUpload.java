@@ -9,7 +9,6 @@ import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.PartChannel;
 import dev.agora.core.bootstrap.files.MailSource;
 import dev.agora.core.bootstrap.terminal.CommandFailure;
-import dev.agora.core.bootstrap.terminal.Environment;
 import dev.agora.core.bootstrap.terminal.Meter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +24,6 @@ final class MailUpload implements MailSource.Reader {
     /** More than a message can keep, and less than the node reads as one line. In an mbox the sender may have chosen them. */
     private static final int MOST_FLAG_OCTETS = 40_000;
 
-    private final Environment environment;
     private final PartChannel parts;
     private final String into;
     private final Meter meter;
@@ -38,8 +36,8 @@ final class MailUpload implements MailSource.Reader {
      *
      * @param into takes the place of the inbox, other mailboxes go below it; empty to leave them where they are
      */
-    MailUpload(Environment environment, PartChannel parts, String into, Meter meter) {
-        this.environment = environment;
+    MailUpload(PartChannel parts, String into, Meter meter) {
+
         this.parts = parts;
         this.into = into;
         this.meter = meter;
@@ -171,8 +169,7 @@ final class MailUpload implements MailSource.Reader {
     @Override
     public void leftOut(String source, String reason) {
         leftOut.incrementAndGet();
-        meter.interrupt();
-        environment.err().println("left out: " + source + ": " + reason);
+        meter.say("left out: " + source + ": " + reason);
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.agora.core.bootstrap.terminal.Settings;
 import dev.agora.core.config.load.ConfigLoader;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
@@ -16,6 +17,8 @@ import java.util.stream.Stream;
 final class NodeFinder {
     private static final String BELOW = "data";
 
+    /** What Java calls a user without an entry in /etc/passwd, as in a container. */
+    private static final String NAMELESS = "?";
     /** Where packages of systems put it. */
     private static final Path OF_THE_SYSTEM = Path.of("/var/lib/agora");
 
@@ -56,7 +59,30 @@ final class NodeFinder {
             throw new CommandFailure(
                     "several nodes run below ./" + BELOW + "; choose one by\n  --data.path=" + choices, ExitCode.USAGE);
         }
+        requireOwn(workingDirectory.resolve(BELOW));
+        requireOwn(running.getFirst());
         return running.getFirst();
+    }
+
+    /** Anybody can listen in {@code /tmp/data}, and would be given passwords, keys and mail. */
+    private static void requireOwn(Path found) {
+        String user = System.getProperty("user.name", NAMELESS);
+        try {
+            String owner = Files.getOwner(found, LinkOption.NOFOLLOW_LINKS).getName();
+            if (!owner.equals("root") && !owner.equals(user) && !user.equals(NAMELESS)) {
+                throw new CommandFailure(
+                        found + " belongs to " + owner
+                                + "; name the directory of the node that you mean by --data.path",
+                        ExitCode.USAGE);
+            }
+        } catch (IOException unknown) {
+            throw unreadable(unknown);
+        }
+    }
+
+    private static CommandFailure unreadable(IOException cause) {
+        return new CommandFailure(
+                "./" + BELOW + " cannot be read (" + cause + "); name the node's directory by --data.path");
     }
 
     private static List<Path> running(Path below) {
@@ -68,9 +94,8 @@ final class NodeFinder {
                     .filter(Files::isDirectory)
                     .filter(AdminClient::isRunning)
                     .toList();
-        } catch (IOException unreadable) {
-            throw new CommandFailure(
-                    "./" + BELOW + " cannot be read (" + unreadable + "); name the node's directory by --data.path");
+        } catch (IOException failed) {
+            throw unreadable(failed);
         }
     }
 }

@@ -66,6 +66,7 @@ final class RestoreCommand extends NodeCommand implements Runnable {
         BackupDirectory backup = new BackupDirectory(path);
         try {
             ObjectNode arguments = NodeOptions.noArguments().put("merge", isMerged);
+            backup.requireNoLinks();
             Map<String, String> label = backup.label();
             arguments.put("cluster", label.get("cluster")).put("key", label.get("key"));
             try (PartChannel parts = node.transfer("x:Backup/restore", arguments)) {
@@ -121,11 +122,8 @@ final class RestoreCommand extends NodeCommand implements Runnable {
         while (part.has("stored") || part.has("reason")) {
             if (part.has("reason")) {
                 leftOut++;
-                messages.interrupt();
-                environment()
-                        .err()
-                        .println("left out: " + part.path("source").asText() + ": "
-                                + part.path("reason").asText());
+                messages.say("left out: " + part.path("source").asText() + ": "
+                        + part.path("reason").asText());
             }
             stored += part.path("stored").asLong();
             messages.count(stored);

@@ -36,11 +36,15 @@ final class ExportJournal implements AutoCloseable {
 
     /** Opens the journal of the export that {@code subject} names, or begins it in a directory that is absent or empty. */
     static ExportJournal open(Path directory, String subject) throws IOException {
-        DurableFiles.createPrivateDirectory(directory);
+
         Path file = directory.resolve(FILE);
-        if (!Files.exists(file) && !DurableFiles.entries(directory).isEmpty()) {
+        if (Files.isDirectory(directory)
+                && !Files.exists(file)
+                && !DurableFiles.entries(directory).isEmpty()) {
             throw new IOException(directory + " is not empty; name a new directory, so that nothing is mixed up");
         }
+        Links.requireNoneIn(directory, "*");
+        DurableFiles.createPrivateDirectory(directory);
         ExportJournal journal = new ExportJournal(
                 FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE));
         try {

@@ -5,11 +5,9 @@ import java.nio.file.FileSystemLoopException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.UserPrincipal;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -20,24 +18,19 @@ import java.util.function.Predicate;
 
 /** A directory with all that is below it, and what of that cannot be read. Links are followed, except those that lead upwards or to another user's files. */
 final class FileTree {
-    static final String FOREIGN = "it is a link to what another user owns";
 
     private final SortedSet<Path> paths = new TreeSet<>();
     private final Map<Path, String> unreadable = new TreeMap<>();
 
     /** Looks through {@code root}, but not into the directories that are passed over. */
     FileTree(Path root, Predicate<Path> isPassedOver) throws IOException {
-        for (Path way = root.toAbsolutePath(); way != null; way = way.getParent()) {
-            if (isForeignLink(way)) {
-                throw new IOException(way + " is not read: " + FOREIGN);
-            }
-        }
+        Links.requireNoForeignOneTo(root);
         Path real = Files.isDirectory(root) ? root.toRealPath() : root; // A pipe has no real path.
         Files.walkFileTree(root, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path folder, BasicFileAttributes attributes) throws IOException {
-                if (isForeignLink(folder)) {
-                    unreadable.put(folder, FOREIGN);
+                if (Links.isForeign(folder)) {
+                    unreadable.put(folder, Links.FOREIGN);
                     return FileVisitResult.SKIP_SUBTREE;
                 }
                 // Above the root lies the mail of other people.
@@ -52,8 +45,8 @@ final class FileTree {
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) throws IOException {
                 if (attributes.isSymbolicLink()) {
                     unreadable.put(file, "it is a link that leads nowhere");
-                } else if (isForeignLink(file)) {
-                    unreadable.put(file, FOREIGN);
+                } else if (Links.isForeign(file)) {
+                    unreadable.put(file, Links.FOREIGN);
                 } else {
                     paths.add(file);
                 }
@@ -68,15 +61,6 @@ final class FileTree {
                 return FileVisitResult.CONTINUE;
             }
         });
-    }
-
-    /** Root runs the import. A user's link must not bring that user the cluster key, or other people's mail. */
-    static boolean isForeignLink(Path path) throws IOException {
-        if (!Files.isSymbolicLink(path)) {
-            return false;
-        }
-        UserPrincipal maker = Files.getOwner(path, LinkOption.NOFOLLOW_LINKS);
-        return !maker.getName().equals("root") && !maker.equals(Files.getOwner(path));
     }
 
     /** The files and directories that are wanted, sorted. */

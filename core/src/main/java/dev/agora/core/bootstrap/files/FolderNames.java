@@ -29,17 +29,23 @@ final class FolderNames {
 
     /** The directory of a mailbox in a Maildir. */
     static String ofMaildir(String mailbox) {
-        return "." + ModifiedUtf7.encode(mailbox).replace(".", DOVECOT_DOT).replace('/', '.');
+        return "." + encode(mailbox).replace(".", DOVECOT_DOT).replace('/', '.');
     }
 
     /** The path of a mailbox's mbox file. */
     static String ofMbox(String mailbox) {
-        return ModifiedUtf7.encode(mailbox).replaceAll("(?<=^|/)\\.|\\.(?=(mbox|sbd|gz)(/|$))", DOT) + ".mbox";
+        return encode(mailbox).replaceAll("(?<=^|/)\\.|\\.(?=(mbox|sbd|gz|mozmsgs)(/|$))", DOT) + ".mbox";
     }
 
-    /** Whether a file system takes each level of a path that this class has made. */
+    /** A backslash is escaped only where it would be read as an escape. */
+    private static String encode(String mailbox) {
+        return ModifiedUtf7.encode(mailbox).replaceAll("\\\\(?=2e|5c)", "\\\\5c");
+    }
+
+    /** Whether a path that this class has made stays below its directory, and a file system takes each level. */
     static boolean fits(String path) {
-        return Stream.of(path.split("/", -1)).allMatch(level -> level.length() <= LONGEST);
+        return Stream.of(path.split("/", -1))
+                .allMatch(level -> !level.matches("\\.{0,2}") && level.length() <= LONGEST);
     }
 
     /**
@@ -60,11 +66,11 @@ final class FolderNames {
     static String decode(Stream<String> levels) {
         String name =
                 levels.filter(level -> !level.isEmpty()).map(FolderNames::level).collect(Collectors.joining("/"));
-        return name.isBlank() ? MailboxName.INBOX : MailboxName.canonical(name);
+        return name.isEmpty() ? MailboxName.INBOX : MailboxName.canonical(name);
     }
 
     private static String level(String name) {
-        String restored = name.replace(DOT, ".").replace(DOVECOT_DOT, ".");
+        String restored = name.replace(DOT, ".").replace(DOVECOT_DOT, ".").replace("\\5c", "\\");
         return ModifiedUtf7.decode(restored).orElse(restored).replace('/', '_');
     }
 }

@@ -52,8 +52,9 @@ public interface MailTarget extends AutoCloseable {
         /** The mailbox cannot be written there; what is there stays as it is. */
         record Taken(String reason) implements Place {
             /** For a mailbox whose name no file can have. */
-            static Taken tooLong() {
-                return new Taken("its name is too long for a file; rename the mailbox, and run the export again");
+            static Taken badName() {
+                return new Taken(
+                        "its name is too long for a file, or has an empty level; rename the mailbox, and run the export again");
             }
 
             /** For files that an earlier mailbox of the same name was written to. Its UIDs say nothing of the present one. */

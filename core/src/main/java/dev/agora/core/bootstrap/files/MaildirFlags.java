@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 /** Flags in a Maildir's file names: capitals for those that all know, {@code a} to {@code z} for the folder's keywords in {@code dovecot-keywords}. */
 final class MaildirFlags {
     private static final String FILE = "dovecot-keywords";
+    private static final String BYTE_ORDER_MARK = "^\\xEF\\xBB\\xBF";
     private static final int LETTERS = 26;
     /** Windows allows no colon: mail programs write {@code ;} or {@code !} for it, and programs that copy files one of the others. */
     private static final Pattern INFO = Pattern.compile(".+(?:[:;!\\uF022\\uF03A]|%3A|_(?=2,[A-Za-z]*$))2,(.*)");
@@ -51,9 +52,9 @@ final class MaildirFlags {
     static MaildirFlags read(Path folder) throws IOException {
         List<String> keywords = new ArrayList<>();
         Path file = folder.resolve(FILE);
-        if (Files.exists(file)) {
-            for (String line :
-                    Files.readString(file, StandardCharsets.ISO_8859_1).split("\n", -1)) {
+        if (Files.isRegularFile(file) && !Links.isForeign(file)) {
+            String text = Files.readString(file, StandardCharsets.ISO_8859_1).replaceFirst(BYTE_ORDER_MARK, "");
+            for (String line : text.split("\n", -1)) {
                 String[] words = line.strip().split(" ", 2);
                 if (words.length == 2 && words[0].matches("\\d{1,2}")) {
                     int number = Integer.parseInt(words[0]);

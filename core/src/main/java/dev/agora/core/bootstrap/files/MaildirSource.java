@@ -72,9 +72,16 @@ final class MaildirSource implements MailSource {
         for (String part : PARTS) {
             Path directory = folder.resolve(part);
             // The tree tells of those that are left out.
-            if (isPart(directory) && Files.isReadable(directory) && !FileTree.isForeignLink(directory)) {
-                try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory, "[!.]*")) {
-                    entries.forEach(files::add);
+            if (Files.isDirectory(directory) && Files.isReadable(directory) && !Links.isForeign(directory)) {
+                // A part that is also a folder has other files and folders in it. Names of messages begin with a time.
+                boolean isPlain = isPart(directory);
+                try (DirectoryStream<Path> entries =
+                        Files.newDirectoryStream(directory, isPlain ? "[!.]*" : "[0-9]*")) {
+                    for (Path entry : entries) {
+                        if (isPlain || !Files.isDirectory(entry)) {
+                            files.add(entry);
+                        }
+                    }
                 }
             }
         }
@@ -130,8 +137,8 @@ final class MaildirSource implements MailSource {
                 reader.leftOut(file.toString(), attributes.isRegularFile() ? "it is empty" : "it is no file");
                 return;
             }
-            if (FileTree.isForeignLink(file)) {
-                reader.leftOut(file.toString(), FileTree.FOREIGN);
+            if (Links.isForeign(file)) {
+                reader.leftOut(file.toString(), Links.FOREIGN);
                 return;
             }
             opened = openWhole(file);

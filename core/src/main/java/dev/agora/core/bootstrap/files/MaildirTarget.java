@@ -48,7 +48,7 @@ final class MaildirTarget implements MailTarget {
     public Place mailbox(String name, long validity) throws IOException {
         finish();
         if (!FolderNames.fits(FolderNames.ofMaildir(name))) {
-            return Place.Taken.tooLong();
+            return Place.Taken.badName();
         }
         uidValidity = validity;
         folder = name.equals("INBOX") ? root : root.resolve(FolderNames.ofMaildir(name));
@@ -77,7 +77,7 @@ final class MaildirTarget implements MailTarget {
 
     private void create() throws IOException {
         for (String part : List.of("tmp", "new", "cur")) {
-            Files.createDirectories(folder.resolve(part));
+            DurableFiles.createPrivateDirectory(folder.resolve(part));
         }
         Path mark = folder.resolve("maildirfolder");
         if (!folder.equals(root) && !Files.exists(mark)) {

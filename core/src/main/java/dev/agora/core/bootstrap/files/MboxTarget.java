@@ -11,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -43,7 +44,7 @@ final class MboxTarget implements MailTarget {
     public Place mailbox(String name, long validity) throws IOException {
         finish();
         if (!FolderNames.fits(FolderNames.ofMbox(name) + PART)) {
-            return Place.Taken.tooLong();
+            return Place.Taken.badName();
         }
         mailbox = name;
         uidValidity = validity;
@@ -86,7 +87,7 @@ final class MboxTarget implements MailTarget {
     private void create() throws IOException {
         journal.add(mailbox, new Saved(uidValidity, 0, UidSet.EMPTY));
         Files.createDirectories(part().toAbsolutePath().getParent());
-        Files.createFile(part());
+        Files.createFile(part(), PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         Path made = root;
         for (Path level : Path.of(FolderNames.ofMbox(mailbox))) {
             DurableFiles.sync(made);

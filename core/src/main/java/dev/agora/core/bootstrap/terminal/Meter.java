@@ -101,6 +101,12 @@ public final class Meter {
         }
     }
 
+    /** Prints a line of its own. It may hold users' names, whose control characters a terminal would obey. */
+    public synchronized void say(String line) {
+        interrupt();
+        out.println(line.replaceAll("\\p{Cc}", "?"));
+    }
+
     /** Something else is printed now. */
     public synchronized void interrupt() {
         if (width > 0) {

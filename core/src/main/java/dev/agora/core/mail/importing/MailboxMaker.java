@@ -30,7 +30,7 @@ final class MailboxMaker {
     /** A name that is allowed, or almost: what it must not have becomes {@code _}. Accents are composed, as in every name that a client asks for. */
     static String allowed(String name) {
         return Stream.of(MailboxName.levels(LinearText.composed(name)))
-                .filter(level -> !level.isBlank())
+                .filter(level -> !level.isEmpty())
                 .map(level -> level.replaceAll("[\\x00-\\x1F*%\\x7F-\\x9F\\uFFFD\\u2028\\u2029]", "_"))
                 .collect(Collectors.joining(String.valueOf(MailboxName.SEPARATOR)));
     }

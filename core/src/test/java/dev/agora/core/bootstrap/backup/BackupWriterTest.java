@@ -2,6 +2,7 @@ package dev.agora.core.bootstrap.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.agora.core.model.Sha256;
 import java.io.IOException;
@@ -50,6 +51,44 @@ final class BackupWriterTest {
                             .map(file -> home.relativize(file).toString()))
                     .containsExactlyInAnyOrder("SHA256SUMS", "SHA256SUMS.new", "backup.lock", "state-1/former");
         }
+    }
+
+    @Test
+    void removesNothingThatALabelNames(@TempDir Path etc) throws IOException {
+        Path passwd = Files.createFile(etc.resolve("passwd"));
+        backUp("one");
+        Map<String, String> label = new BackupDirectory(home).label();
+        label.put("z", "\n" + "0".repeat(64) + "  blobs/../" + home.relativize(etc) + "/x");
+
+        Throwable refusal = catchThrowable(() -> {
+            try (BackupWriter writer = new BackupWriter(new BackupDirectory(home), label)) {
+                writer.commit();
+            }
+        });
+
+        assertThat(passwd).exists();
+        assertThat(refusal).hasMessageContaining("control character");
+    }
+
+    @Test
+    void removesNothingThroughALink(@TempDir Path etc) throws IOException {
+        Path passwd = Files.createFile(etc.resolve("passwd"));
+        backUp("one");
+        Files.createSymbolicLink(home.resolve("blobs/00"), etc);
+
+        Throwable refusal = catchThrowable(() -> backUp("two"));
+
+        assertThat(passwd).exists();
+        assertThat(refusal).hasMessageContaining("blobs/00 is a link");
+    }
+
+    @Test
+    void takesNoNameThatLeadsOutside() throws IOException {
+        Files.writeString(home.resolve("SHA256SUMS"), "0".repeat(64) + "  state-1/../../etc/shadow\n");
+
+        assertThatThrownBy(() -> new BackupDirectory(home).each((_, _) -> {})).hasMessageContaining("cannot be read");
+        assertThatThrownBy(() -> new BackupWriter.Offer("blobs/../../etc/shadow", 0, 0))
+                .hasMessageContaining("no file of a backup");
     }
 
     @Test

@@ -277,6 +277,36 @@ class MailSourceTest {
                 .hasMessageContaining("another user");
     }
 
+    @Test
+    void readsNoKeywordsThroughALinkToAnotherUsersFile() throws IOException {
+        put("M/cur/1:2,a", "A: own");
+        link("M/dovecot-keywords", "/etc");
+
+        assertThat(maildir())
+                .containsExactlyInAnyOrder(
+                        "left out: it is a link to what another user owns", "[INBOX]" + EARLY + "A: own");
+    }
+
+    @Test
+    void readsNewMailBesideAFolderCalledNew() throws IOException {
+        put("M/cur/1", "A: old");
+        put("M/new/2", "A: new");
+        put("M/new/dovecot-uidlist", "3 V1 N2");
+        put("M/new/cur/3", "A: below");
+
+        assertThat(maildir())
+                .hasSize(3)
+                .anyMatch(message -> message.startsWith("[INBOX]") && message.endsWith("A: new"));
+    }
+
+    @Test
+    void readsTheFirstKeywordBehindAByteOrderMark() throws IOException {
+        put("M/cur/1:2,a", "A: own");
+        Files.writeString(home.resolve("M/dovecot-keywords"), "\uFEFF0 work\r\n");
+
+        assertThat(maildir()).singleElement().asString().contains("[work]");
+    }
+
     /** Makes a link that does not belong to root, whoever runs the test. */
     private void link(String name, String target) throws IOException {
         Path link = Files.createSymbolicLink(home.resolve(name), Path.of(target));

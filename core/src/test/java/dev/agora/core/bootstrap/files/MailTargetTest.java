@@ -2,6 +2,7 @@ package dev.agora.core.bootstrap.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import dev.agora.core.bootstrap.files.MailTarget.Place;
 import dev.agora.core.model.UidSet;
@@ -10,6 +11,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -130,5 +132,51 @@ class MailTargetTest {
         assertThatIOException()
                 .isThrownBy(() -> MailTarget.mbox(out, "bob@example.org"))
                 .withMessageContaining("another account");
+    }
+
+    /** Root exports into a user's directory, where the user has put a link in the place of an unfinished file. */
+    @Test
+    void cutsAndWritesNoFileThroughALink(@TempDir Path etc) throws IOException {
+        Path passwd = Files.writeString(etc.resolve("passwd"), "root:x:0:0");
+        try (MailTarget first = MailTarget.mbox(home, ANN)) {
+            var _ = first.mailbox("INBOX", VALIDITY);
+        }
+        Path part = home.resolve("INBOX.mbox.part");
+        Files.delete(part);
+        Files.createSymbolicLink(part, passwd);
+
+        Throwable refusal = catchThrowable(() -> {
+            try (MailTarget second = MailTarget.mbox(home, ANN)) {
+                var _ = second.mailbox("INBOX", VALIDITY);
+            }
+        });
+
+        assertThat(passwd).hasContent("root:x:0:0");
+        assertThat(refusal).hasMessageContaining(part + " is a link");
+    }
+
+    @Test
+    void writesNoMailboxOutsideItsDirectory(@TempDir Path etc) throws IOException {
+        try (MailTarget mbox = MailTarget.mbox(home.resolve("mbox"), ANN);
+                MailTarget maildir = MailTarget.maildir(home.resolve("maildir"), ANN)) {
+            assertThat(mbox.mailbox(etc + "/profile", VALIDITY)).isInstanceOf(Place.Taken.class);
+            assertThat(maildir.mailbox("/", VALIDITY)).isInstanceOf(Place.Taken.class);
+        }
+
+        assertThat(etc).isEmptyDirectory();
+    }
+
+    @Test
+    void hidesMailFromOtherUsersInADirectoryThatExists(@TempDir Path boxes) throws IOException {
+        try (MailTarget mbox = MailTarget.mbox(boxes, ANN);
+                MailTarget maildir = MailTarget.maildir(home, ANN)) {
+            var _ = mbox.mailbox("INBOX", VALIDITY);
+            var _ = maildir.mailbox("INBOX", VALIDITY);
+        }
+
+        for (Path mail : List.of(boxes.resolve("INBOX.mbox.part"), home.resolve("cur"), home.resolve("tmp"))) {
+            assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(mail)))
+                    .endsWith("------");
+        }
     }
 }

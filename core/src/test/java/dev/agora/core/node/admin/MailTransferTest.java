@@ -61,7 +61,8 @@ class MailTransferTest {
             List.of("\\Seen", "\\Flagged", "\\Answered", "\\Draft", "\\Deleted", "$Forwarded", "work", "$MDNSent");
     private static final List<String> LINES =
             List.of("From the start", ">From here", ">>From ann@example.org Thu Jan  1 10:00:00 2026", "", ">", "text");
-    private static final List<String> MAILBOXES = List.of("INBOX", "a.b/c & d", "Büro/Ablage", "Sent", "a", "~x");
+    private static final List<String> MAILBOXES =
+            List.of("INBOX", "a.b/c & d", "Büro/Ablage", "Sent", "a", "~x", "a.mozmsgs/b", " ", "a/ ", "x\\2ey\\5c");
 
     @TempDir
     private Path home = Path.of("");
@@ -89,6 +90,15 @@ class MailTransferTest {
     void stop() {
         server.close();
         node.close();
+    }
+
+    @Test
+    void printsNoEscapeOfAFileName() throws IOException {
+        Files.createFile(Files.createDirectories(home.resolve("M/cur")).resolve("1\033[2J"));
+
+        run("import", BOB, "--maildir", "M");
+
+        assertThat(command.err()).contains("1?[2J: it is empty");
     }
 
     private int run(String... arguments) {
