@@ -334,9 +334,13 @@ public final class Pushers implements ChangeListener, AutoCloseable {
     }
 
     private void greet(Target target, JsonNode message, int failures) {
-        // A replica that is behind would not find the subscription, and take it for ended.
-        boolean hasFailed =
-                mail.catchUp(CONFIRMATION) != Freshness.NEWEST || send(target, _ -> message) == Outcome.FAILED;
+        boolean hasFailed = true;
+        try {
+            // A replica that is behind would not find the subscription, and take it for ended.
+            hasFailed = mail.catchUp(CONFIRMATION) != Freshness.NEWEST || send(target, _ -> message) == Outcome.FAILED;
+        } catch (RuntimeException failed) {
+            UncaughtFailures.report("push", failed);
+        }
         if (hasFailed && failures < 6) {
             var _ = lane.after(
                     Duration.ofSeconds(1L << (2 * failures)),

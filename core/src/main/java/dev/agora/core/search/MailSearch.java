@@ -8,7 +8,9 @@ import dev.agora.core.model.EmailId;
 import dev.agora.core.model.Position;
 import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.Repeats;
 import dev.agora.core.runtime.Ticker;
+import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.store.ChangeListener;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.Store;
@@ -63,7 +65,8 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
     private static final Duration START = Duration.ofSeconds(10);
 
     private static final Duration REST = Duration.ofSeconds(1);
-    private static final Duration REST_AFTER_FAILURE = Duration.ofMinutes(1);
+    private static final Duration REST_AFTER_FAILURES = Duration.ofMinutes(1);
+    private static final Duration BETWEEN_ERASURES = Duration.ofDays(1);
     private static final Duration BETWEEN_SAVES = Duration.ofMinutes(1);
     /** How much longer than a portion took it rests in busy times: the index takes a tenth of one processor then. */
     private static final int BUSY_REST = 9;
@@ -98,6 +101,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
     /** The last search of each account that waits for the index. The next one waits for it, so an account has one turn on the lane. */
     private final Map<AccountId, CompletableFuture<Void>> asked = new ConcurrentHashMap<>();
 
+    private final Repeats failures = new Repeats(Duration.ofHours(1));
     private final Quarantine quarantine;
     private final UnreadMail unread;
     private final Lane checks = new Lane("search-check");
@@ -293,13 +297,18 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
             }
         } catch (StoreClosedException stopping) {
             log.debug("the search index stays behind: {}", stopping.getMessage());
-        } catch (IOException | UncheckedIOException | AlreadyClosedException failed) {
+        } catch (IOException | UncheckedIOException | UnavailableException | AlreadyClosedException failed) {
             log.warn("the search index stays behind: {}", failed.toString());
             isBegun = false;
-            rest = REST_AFTER_FAILURE;
+            rest = restAfterFailure(REST_AFTER_FAILURES);
         } finally {
             var _ = lane.after(rest, this::follow);
         }
+    }
+
+    /** One failure an hour is tried again at once. */
+    private Duration restAfterFailure(Duration otherwise) {
+        return failures.next() > 0 ? REST : otherwise;
     }
 
     private static Duration restAfter(Duration portion) {
@@ -394,10 +403,9 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
         lane.execute(() -> {
             try {
                 step.run(open());
-            } catch (IOException | UncheckedIOException | StoreClosedException failed) {
-                log.warn(
-                        "words of deleted mail stay in the search index until it is written anew the next time: {}",
-                        failed.toString());
+            } catch (IOException | UncheckedIOException | UnavailableException | AlreadyClosedException failed) {
+                log.warn("words of deleted mail stay in the search index, it is tried again: {}", failed.toString());
+                var _ = lane.after(restAfterFailure(BETWEEN_ERASURES), this::erase);
             }
         });
     }

@@ -196,6 +196,22 @@ class PushersTest {
     }
 
     @Test
+    void repeatsAVerificationWhoseReadFailed() {
+        subscribe(EnumSet.allOf(ChangeType.class), Optional.empty());
+        long id = node.objects
+                .read(anna, view -> view.objects(ObjectKind.PUSH_SUBSCRIPTION))
+                .orElseThrow()
+                .getFirst()
+                .id();
+        isStoreAway.set(true);
+
+        pushers.greet(anna, id, words(Map.of()));
+
+        assertThat(receiver.await(0).json()).isEqualTo(words(Map.of()));
+        assertThat(isStoreAway).isFalse();
+    }
+
+    @Test
     void goesOnAfterAnAnswerThatNeverEnds() {
         subscribe(EnumSet.allOf(ChangeType.class), Optional.empty());
         receiver.answerBy(exchange -> {

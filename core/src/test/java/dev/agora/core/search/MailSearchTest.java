@@ -12,6 +12,7 @@ import dev.agora.core.model.EmailId;
 import dev.agora.core.model.FlagMode;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.UidSet;
+import dev.agora.core.store.AbsentStore;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.OperationResult;
 import java.io.IOException;
@@ -299,6 +300,25 @@ final class MailSearchTest {
         search.erase();
 
         awaitErased("zyxwvu");
+    }
+
+    @Test
+    void goesOnErasingAfterAFailedRead() {
+        store("Subject: one\n\nzyxwvu");
+        assertThat(find(Words.Field.TEXT, "zyxwvu")).containsExactly(1L);
+        search.close();
+        node.write(new Command.DeleteAccount("anna"));
+        AbsentStore away = new AbsentStore(node.store);
+        away.leaveAfter(0);
+        search = new MailSearch(folder.resolve("search"), away, _ -> Optional.empty(), Duration.ofDays(1));
+
+        search.erase();
+        await().atMost(Duration.ofSeconds(30)).until(() -> away.failures() > 0);
+        away.comeBack();
+
+        await().atMost(Duration.ofSeconds(30))
+                .ignoreExceptionsInstanceOf(IOException.class)
+                .untilAsserted(() -> assertThat(words()).doesNotContain("zyxwvu"));
     }
 
     /** The index is closed meanwhile, as on a node that is away until the log of changes has forgotten the message. */

@@ -17,6 +17,7 @@ import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.OperationResult;
+import dev.agora.core.store.remote.StoreUnreachableException;
 import dev.agora.core.store.rocks.Damage;
 import dev.agora.spi.tck.LogLines;
 import java.io.IOException;
@@ -58,6 +59,24 @@ final class SearchRecoveryTest {
 
             assertThat(finds(search, account, "present")).isTrue();
             assertThat(finds(search, account, "former")).isFalse();
+        }
+    }
+
+    @Test
+    void goesOnIndexingAnAccountAfterAFailedRead() {
+        AtomicInteger reads = new AtomicInteger();
+        try (SingleNodeMail node = new SingleNodeMail(data)) {
+            accountWith(node, "harbour");
+            MessageSource awayOnce = email -> {
+                if (reads.incrementAndGet() == 1) {
+                    throw new StoreUnreachableException("no replica answers");
+                }
+                return Optional.empty();
+            };
+
+            try (MailSearch _ = search(node, awayOnce)) {
+                await().atMost(LONG).untilAsserted(() -> assertThat(reads).hasValueGreaterThan(1));
+            }
         }
     }
 

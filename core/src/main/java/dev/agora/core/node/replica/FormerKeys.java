@@ -2,10 +2,10 @@ package dev.agora.core.node.replica;
 
 import dev.agora.core.node.keys.StoreSecret;
 import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.LaneTimer;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.write.OperationWriter;
 import java.time.Duration;
-import java.util.Optional;
 
 /**
  * Stores the keys that this node has sealed with before, so that new nodes can open secrets such as the coordinator's password. That is needed when the node stood
@@ -44,13 +44,11 @@ public final class FormerKeys {
         if (!replication.raft().readiness().now().isReady()) {
             return;
         }
+        LaneTimer again = lane.after(PAUSE, this::give); // Looks whether it arrived, or repeats a read that failed.
         if (writer.catchUp()) {
-            Optional<byte[]> keys = secret.sealMissing(replication.served());
-            if (keys.isEmpty()) {
-                return;
-            }
-            writer.write(new Command.PutSetting(StoreSecret.FORMER, keys.get()));
+            secret.sealMissing(replication.served())
+                    .ifPresentOrElse(
+                            keys -> writer.write(new Command.PutSetting(StoreSecret.FORMER, keys)), again::cancel);
         }
-        var _ = lane.after(PAUSE, this::give); // Looks whether it arrived.
     }
 }

@@ -1,6 +1,7 @@
 package dev.agora.core.store.blob;
 
 import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.LaneTimer;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.row.LargeBlob;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import java.util.function.Consumer;
 final class BlobScrub implements AutoCloseable {
     private static final Duration FIRST = Duration.ofHours(1);
     private static final Duration EACH = Duration.ofDays(7);
+    private static final Duration AFTER_FAILURE = Duration.ofMinutes(10);
     private static final int PAGE = 100;
 
     private final Lane lane = new Lane("blob-scrub");
@@ -37,8 +39,10 @@ final class BlobScrub implements AutoCloseable {
 
     private void goOn(byte[] after) {
         lane.execute(() -> {
+            LaneTimer retry = lane.after(AFTER_FAILURE, () -> goOn(after));
             List<LargeBlob> page = store.read(reads -> reads.largeBlobsAfter(after, PAGE));
             page.forEach(look);
+            retry.cancel();
             if (!page.isEmpty()) {
                 goOn(page.getLast().blob().toByteArray());
             }

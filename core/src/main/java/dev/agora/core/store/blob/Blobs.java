@@ -17,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -113,6 +114,8 @@ public final class Blobs implements BlobListener, AutoCloseable {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             return false;
+        } finally {
+            used(blob, octets); // Others may have pushed it out of the list before its file was in place.
         }
     }
 
@@ -123,6 +126,8 @@ public final class Blobs implements BlobListener, AutoCloseable {
         }
         try (FileChannel channel = files.read(blob.blob())) {
             return Optional.of(channel.map(FileChannel.MapMode.READ_ONLY, 0, blob.octets()));
+        } catch (NoSuchFileException evicted) {
+            return Optional.empty();
         } catch (IOException failed) {
             throw new UncheckedIOException("blob " + blob.blob() + " cannot be read", failed);
         }

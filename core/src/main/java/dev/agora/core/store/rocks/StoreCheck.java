@@ -2,6 +2,7 @@ package dev.agora.core.store.rocks;
 
 import dev.agora.core.model.NodeId;
 import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.LaneTimer;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,7 @@ public final class StoreCheck implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(StoreCheck.class);
     private static final Duration FIRST = Duration.ofSeconds(10);
     private static final Duration EACH = Duration.ofDays(7);
+    private static final Duration AFTER_FAILURE = Duration.ofHours(6);
     private static final Duration BETWEEN_REVIEWS = Duration.ofSeconds(5);
     private static final Duration BETWEEN_LOOKS = Duration.ofMinutes(1);
 
@@ -38,8 +40,16 @@ public final class StoreCheck implements AutoCloseable {
         check.lane.after(FIRST, () -> attempt(store::lookAfter));
         check.lane.every(BETWEEN_LOOKS, () -> attempt(store::lookAfter));
         check.lane.every(BETWEEN_REVIEWS, store::reviewDamage);
-        check.lane.every(EACH, () -> attempt(store::verify));
+        check.lane.every(EACH, check::verify);
         return check;
+    }
+
+    private void verify() {
+        LaneTimer retry = lane.after(AFTER_FAILURE, this::verify);
+        attempt(() -> {
+            store.verify();
+            retry.cancel();
+        });
     }
 
     /** Why {@code holder} must not leave yet: it may have the last sound copy of a message. Begins a look for it, and does not block. */

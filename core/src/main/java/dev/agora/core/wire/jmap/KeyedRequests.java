@@ -100,11 +100,16 @@ record KeyedRequests(MailObjects mail, Sources sources) {
     /** Writes the object {@code id}, a new one for 0, unless somebody did so under this name; returns it as it is then, empty when that is not known. */
     private Optional<SmallObject> claim(AccountId account, String name, long id, ObjectNode mine) {
         WriteResult<List<Outcome>> written = write(account, name, id, mine);
-        Optional<SmallObject> found = object(account, written);
+
         boolean isStored = written instanceof WriteResult.Done<List<Outcome>>(List<Outcome> outcomes, var _)
-                && outcomes.stream().allMatch(outcome -> outcome.refusal().isEmpty());
-        if (written instanceof WriteResult.Unknown || (isStored && found.isEmpty())) {
-            Thread.ofVirtual().name("keyed-request").start(() -> withdraw(account, name, id, mine));
+                && outcomes.getLast().refusal().isEmpty();
+        Optional<SmallObject> found = Optional.empty();
+        try {
+            found = object(account, written);
+        } finally {
+            if (written instanceof WriteResult.Unknown || (isStored && found.isEmpty())) {
+                Thread.ofVirtual().name("keyed-request").start(() -> withdraw(account, name, id, mine));
+            }
         }
         return found;
     }
@@ -113,12 +118,15 @@ record KeyedRequests(MailObjects mail, Sources sources) {
     private void withdraw(AccountId account, String name, long id, ObjectNode mine) {
         ObjectNode withdrawn = mine.deepCopy().put(WITHDRAWN, true);
         long end = sources.ticker().nanos() + REPEATED.toNanos();
-        try {
-            while (sources.ticker().nanos() < end && !tryToWithdraw(account, name, id, withdrawn)) {
-                LockSupport.parkNanos(PAUSE.toNanos());
+        while (sources.ticker().nanos() < end) {
+            try {
+                if (tryToWithdraw(account, name, id, withdrawn)) {
+                    return;
+                }
+            } catch (UnavailableException away) {
+                log.debug("a claim of account {} stays for now: {}", account, away.getMessage());
             }
-        } catch (UnavailableException away) {
-            log.debug("a claim of account {} stays, and a repeat is told to look: {}", account, away.getMessage());
+            LockSupport.parkNanos(PAUSE.toNanos());
         }
     }
 

@@ -14,6 +14,7 @@ import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.command.Command;
+import dev.agora.core.store.remote.StoreUnreachableException;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.RequestError;
 import dev.agora.core.wire.jmap.call.User;
@@ -137,6 +138,26 @@ final class KeyedRequestsTest extends OnJmapNode {
             var _ = answer(hasty, "one", run);
             assertThat(runs).hasValue(1);
         }
+    }
+
+    /** The read behind the claim fails, and so does the first one of its withdrawal. */
+    @Test
+    void carriesOutARepeatWhenTheFirstClaimCouldNotBeRead() {
+        AtomicInteger failures = new AtomicInteger();
+        node.node.log.before(Command.SetObjects.class, () -> failures.set(2));
+        node.node.counted.afterRead = _ -> {
+            if (failures.getAndDecrement() > 0) {
+                throw new StoreUnreachableException("no replica answers");
+            }
+        };
+
+        assertThatThrownBy(() -> answer("one", _ -> done("first"))).isInstanceOf(StoreUnreachableException.class);
+
+        Awaitility.await()
+                .atMost(Duration.ofSeconds(30))
+                .ignoreException(StoreUnreachableException.class)
+                .untilAsserted(
+                        () -> assertThat(answer("one", _ -> done("repeat"))).isEqualTo(done("repeat")));
     }
 
     @Test
