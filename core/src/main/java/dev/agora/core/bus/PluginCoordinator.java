@@ -8,6 +8,7 @@ import dev.agora.spi.MessageHandler;
 import dev.agora.spi.Payload;
 import dev.agora.spi.Reading;
 import dev.agora.spi.Subscription;
+import dev.agora.spi.support.Threads;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -18,6 +19,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,12 +33,15 @@ final class PluginCoordinator implements Coordinator {
     /** A start returns by itself when its backend is absent. One that does not would hold up each later change of the coordinator. */
     private static final Duration START_LIMIT = Duration.ofMinutes(1);
 
+    /** The SPI allows five seconds. */
+    private static final Duration CLOSE_LIMIT = Duration.ofSeconds(6);
+
     private static final int MAX_REMARK_CHARS = 500;
     private static final Pattern CONTROLS = Pattern.compile("\\p{Cc}+");
 
     private final Coordinator made;
     private final PluginCalls calls;
-    private volatile boolean isStuck; // published to who closes
+
     private volatile String readingsFault = ""; // published to who asks for the remark
 
     PluginCoordinator(Coordinator made, PluginCalls calls) {
@@ -49,9 +54,17 @@ final class PluginCoordinator implements Coordinator {
         start(START_LIMIT);
     }
 
-    /** Starts the plug-in on a thread of its own, which is interrupted after {@code limit}. */
     void start(Duration limit) {
-        FutureTask<Boolean> start = new FutureTask<>(() -> calls.run("when it was started", made::start), true);
+        var _ = within(limit, "when it was started", () -> {
+            made.start();
+            return true;
+        });
+    }
+
+    /** Runs a step of the start on a thread of its own, which is interrupted after {@code limit}. */
+    private <T> T within(Duration limit, String occasion, Supplier<T> step) {
+        FutureTask<T> start = new FutureTask<>(() -> calls.call(occasion, step));
+        boolean isStuck = false;
         Thread starting = Thread.ofPlatform().daemon().name("coordinator-start").start(start);
         try {
             isStuck = !starting.join(limit);
@@ -69,6 +82,7 @@ final class PluginCoordinator implements Coordinator {
         if (start.state() == Future.State.FAILED) {
             throw (CoordinatorException) start.exceptionNow();
         }
+        return start.resultNow();
     }
 
     @Override
@@ -82,8 +96,8 @@ final class PluginCoordinator implements Coordinator {
 
     @Override
     public Subscription subscribe(MessageHandler handler) {
-        Subscription given =
-                calls.call("to subscribe", () -> Objects.requireNonNull(made.subscribe(handler), "no subscription"));
+        Subscription given = within(
+                START_LIMIT, "to subscribe", () -> Objects.requireNonNull(made.subscribe(handler), "no subscription"));
         return () -> close("to end a subscription", given::close);
     }
 
@@ -97,10 +111,21 @@ final class PluginCoordinator implements Coordinator {
     @Override
     public CoordinatorHealth health() {
         try {
-            return calls.call("to say how it is", () -> Objects.requireNonNull(made.health(), "no health"));
+            return calls.call("to say how it is", this::wholeHealth);
         } catch (CoordinatorException failure) {
             return new CoordinatorHealth.Down(failure.getMessage(), Instant.EPOCH);
         }
+    }
+
+    private CoordinatorHealth wholeHealth() {
+        CoordinatorHealth said = Objects.requireNonNull(made.health(), "no health");
+        Objects.requireNonNull(said.since(), "no time");
+        switch (said) {
+            case CoordinatorHealth.Up _ -> {}
+            case CoordinatorHealth.Degraded degraded -> Objects.requireNonNull(degraded.reason(), "no reason");
+            case CoordinatorHealth.Down down -> Objects.requireNonNull(down.reason(), "no reason");
+        }
+        return said;
     }
 
     /** One line of bounded length. When the plug-in throws here or for its readings, the remark says so: payloads may travel all the same. */
@@ -142,15 +167,21 @@ final class PluginCoordinator implements Coordinator {
 
     @Override
     public void close() {
-        Runnable closing = () -> close("when it was closed", made::close);
-        if (isStuck) {
-            Thread.ofPlatform().daemon().name("coordinator-close").start(closing); // It may wait for the start.
-        } else {
-            closing.run();
+        close("when it was closed", made::close);
+    }
+
+    /** A client may flush for ever to a broker that is dead, and that is when operators switch. */
+    private void close(String occasion, Runnable closing) {
+        Thread thread =
+                Thread.ofPlatform().daemon().name("coordinator-close").start(() -> closeHere(occasion, closing));
+        Threads.awaitEnd(thread, CLOSE_LIMIT);
+        if (thread.isAlive()) {
+            thread.interrupt();
+            log.warn("the plug-in {} did not close within {} s; tell its author", calls.jar(), CLOSE_LIMIT.toSeconds());
         }
     }
 
-    private void close(String occasion, Runnable closing) {
+    private void closeHere(String occasion, Runnable closing) {
         try {
             calls.run(occasion, closing);
         } catch (CoordinatorException failure) {

@@ -4,10 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.model.BootId;
+import dev.agora.spi.Coordinator;
+import dev.agora.spi.CoordinatorHealth;
 import dev.agora.spi.Reading;
+import dev.agora.spi.tck.InMemoryProvider;
 import dev.agora.spi.tck.LogLines;
+import dev.agora.spi.tck.fault.Forwarding;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.AbstractList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -81,6 +88,41 @@ class PluginCoordinatorTest {
             await().until(() -> log.has("remarks: two partitions"));
             assertThat(node.bus.health().isUp()).isTrue();
             assertThat(node.bus.health().remark()).startsWith("two partitions!").hasSizeLessThanOrEqualTo(500);
+        }
+    }
+
+    @Test
+    @SuppressWarnings("NullAway") // A stranger's plug-in is not checked.
+    void namesThePluginWhoseHealthHasNoReason() {
+        Coordinator mute = new Forwarding(node.coordinator(new InMemoryProvider())) {
+            @Override
+            public CoordinatorHealth health() {
+                return new CoordinatorHealth.Down(null, Instant.EPOCH);
+            }
+        };
+
+        node.bus.use("Mute", new PluginCoordinator(mute, new PluginCalls(mute.getClass())));
+
+        assertThat(node.bus.health().words()).contains("failed to say how it is");
+    }
+
+    @Test
+    void givesUpACloseThatNeverReturns() {
+        CompletableFuture<Boolean> gate = new CompletableFuture<>();
+        Coordinator stuck = new Forwarding(node.coordinator(new InMemoryProvider())) {
+            @Override
+            public void close() {
+                sound.close();
+                var _ = gate.join();
+            }
+        };
+        node.bus.backends().openBeside(2, "Stuck", new PluginCoordinator(stuck, new PluginCalls(stuck.getClass())));
+
+        try {
+            assertThat(CompletableFuture.runAsync(() -> node.bus.backends().dropBeside(2, "rolled back")))
+                    .succeedsWithin(Duration.ofSeconds(30));
+        } finally {
+            gate.complete(true);
         }
     }
 }

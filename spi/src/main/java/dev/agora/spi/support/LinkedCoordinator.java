@@ -218,15 +218,15 @@ public final class LinkedCoordinator implements Coordinator {
         closed.countDown();
         window.shut(new CoordinatorException(
                 Kind.BUG, "CLOSED", "the coordinator was closed before " + backend + " had answered for the payload"));
-        dialler.abort();
+        closing(dialler::abort);
         Link open = link;
         if (open != null) {
-            open.close();
+            closing(open::close);
         }
         thread.interrupt();
         Threads.awaitEnd(thread, CLOSE_PATIENCE);
         drop();
-        dialler.close();
+        closing(dialler::close);
         inboxes.join(LAST_PATIENCE);
     }
 
@@ -336,7 +336,16 @@ public final class LinkedCoordinator implements Coordinator {
         Link open = link;
         link = null;
         if (open != null) {
-            open.close();
+            closing(open::close);
+        }
+    }
+
+    /** Some clients refuse to close what is not connected; the rest must be closed all the same. */
+    private void closing(Runnable step) {
+        try {
+            step.run();
+        } catch (Throwable failure) {
+            LOG.log(Level.WARNING, () -> "closing the link to " + backend + " failed", failure);
         }
     }
 }

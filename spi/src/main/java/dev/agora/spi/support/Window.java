@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds each payload from {@link #publish} until the backend acknowledges it, oldest first. Bounded in number and
- * bytes. Refuses payloads while there is no link. Safe for all threads; stages complete outside its lock.
+ * bytes. Refuses payloads while there is no link. Safe for all threads; stages complete outside its locks.
  *
  * @since 1.2
  */
@@ -50,6 +50,9 @@ public final class Window {
         }
     }
 
+    /** Held while a payload is sent, and taken before this. An answer does not need it, because a client may send and answer under one lock of its own. */
+    private final Object sending = new Object();
+
     private final int bound;
     private final Set<Place> underWay = new LinkedHashSet<>(); // guarded by this
     private volatile int lastSize; // published to who asks for readings
@@ -74,23 +77,9 @@ public final class Window {
         Place place = new Place(payload);
         boolean interrupted = Thread.interrupted();
         try {
-            synchronized (this) {
-                if (shut != null) {
-                    throw again(shut);
-                }
-                if (underWay.size() >= bound || bytes + payload.size() > MAX_BYTES) {
-                    throw CoordinatorException.passing(
-                            "WINDOW_FULL",
-                            underWay.size() + " payloads of " + bytes + " bytes wait for the backend's answer, at most "
-                                    + bound + " and " + MAX_BYTES + " may; publish again later");
-                }
-                underWay.add(place);
-                lastSize = underWay.size();
-                bytes += payload.size();
+            synchronized (sending) {
+                enter(place);
                 send.accept(place);
-                if (underWay.size() == 1) {
-                    notifyAll();
-                }
             }
         } catch (CoordinatorException refused) {
             place.refused(refused);
@@ -105,9 +94,30 @@ public final class Window {
         return place.done.minimalCompletionStage();
     }
 
-    /** How many are under way. */
-    public synchronized int size() {
-        return underWay.size();
+    private synchronized void enter(Place place) {
+        if (shut != null) {
+            throw again(shut);
+        }
+        if (underWay.size() >= bound || bytes + place.payload.size() > MAX_BYTES) {
+            throw CoordinatorException.passing(
+                    "WINDOW_FULL",
+                    underWay.size() + " payloads of " + bytes + " bytes wait for the backend's answer, at most " + bound
+                            + " and " + MAX_BYTES + " may; publish again later");
+        }
+        underWay.add(place);
+        lastSize = underWay.size();
+        bytes += place.payload.size();
+
+        if (underWay.size() == 1) {
+            notifyAll();
+        }
+    }
+
+    /** How many are under way. Waits for one that is being sent. */
+    public int size() {
+        synchronized (sending) {
+            return lastSize;
+        }
     }
 
     /** As {@link #size}, but without the lock, which a client that is stuck in a send holds. */
@@ -116,7 +126,12 @@ public final class Window {
     }
 
     /** Waits until a payload is under way, {@link #wake} is called, or the time is over; returns how many are under way. */
-    public synchronized int await(Duration atMost) throws InterruptedException {
+    public int await(Duration atMost) throws InterruptedException {
+        awaitAny(atMost);
+        return size();
+    }
+
+    private synchronized void awaitAny(Duration atMost) throws InterruptedException {
         long deadline = System.nanoTime() + atMost.toNanos();
         for (long left = atMost.toNanos();
                 underWay.isEmpty() && !woken && left > 0;
@@ -124,7 +139,6 @@ public final class Window {
             TimeUnit.NANOSECONDS.timedWait(this, left);
         }
         woken = false;
-        return underWay.size();
     }
 
     /** Ends a wait, the present one or the next. */
@@ -156,8 +170,10 @@ public final class Window {
 
     /** Refuses all that are under way, and all that come until there is a link again. */
     public void shut(CoordinatorException why) {
-        synchronized (this) {
-            shut = why;
+        synchronized (sending) {
+            synchronized (this) {
+                shut = why;
+            }
         }
         answered(Integer.MAX_VALUE, why);
         wake();

@@ -261,4 +261,33 @@ class LinkedCoordinatorTest {
         }
         assertThat(publisher.join(LIMIT)).isTrue();
     }
+
+    @Test
+    void closesAlthoughItsLinkThrows() {
+        Link rude = new Link() {
+            @Override
+            public void send(Window.Place sent) {}
+
+            @Override
+            public String tend() throws InterruptedException {
+                return onTend.take().toString();
+            }
+
+            @Override
+            public void close() {
+                throw new IllegalStateException("not connected");
+            }
+        };
+        LinkedCoordinator made = new LinkedCoordinator(
+                context,
+                "loop",
+                CoordinatorCapabilities.atMostOnce(),
+                new LinkedCoordinator.Bounds(1, 1),
+                (_, _) -> rude);
+        made.start();
+
+        made.close();
+
+        assertThat(made.health()).isInstanceOf(Down.class);
+    }
 }

@@ -96,4 +96,19 @@ class WindowTest {
         assertThat(window.await(Duration.ofMinutes(1))).isEqualTo(1);
         assertThat(isDoneAtOnce.join()).isFalse();
     }
+
+    /** A client may send and acknowledge under one lock of its own. */
+    @Test
+    void takesAnAnswerWhileASendWaitsForIt() {
+        window.open();
+        CompletableFuture<Void> first = publish();
+        List<Boolean> answered = new ArrayList<>();
+
+        var _ = window.publish(PAYLOAD, _ -> {
+            Threads.awaitEnd(Thread.ofPlatform().start(sent.getFirst()::taken), Duration.ofSeconds(20));
+            answered.add(first.isDone());
+        });
+
+        assertThat(answered).containsExactly(true);
+    }
 }
