@@ -5,9 +5,11 @@ import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.Reason;
+import dev.agora.core.model.Uid;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.Command.Deliver.Target;
+import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.command.NewMessage;
 import dev.agora.core.store.command.OperationResult;
 import dev.agora.core.store.command.OperationResult.DeliveryOutcome;
@@ -59,9 +61,13 @@ final class DeliveryCommands {
             return new Recipient(DeliveryOutcome.OVER_QUOTA, account.get().position());
         }
         AccountEdit edit = new AccountEdit(writes, account.get(), place);
+        MailboxId mailbox = choose(edit, target.mailbox());
+        if (edit.mailboxes().require(mailbox).uids().next() > Uid.MAX
+                && edit.reads().logFormat() >= LogFormats.CLEAN_REFUSALS) {
+            return new Recipient(DeliveryOutcome.OVER_QUOTA, account.get().position());
+        }
         var content = new StoredEmail.Content(message.body().blob(), target.header(), octets, at);
-        StoredEmail email =
-                Arrivals.add(edit, List.of(choose(edit, target.mailbox())), message, content, Flags.of(List.of()));
+        StoredEmail email = Arrivals.add(edit, List.of(mailbox), message, content, Flags.of(List.of()));
         edit.log().changed(ChangeType.EMAIL_DELIVERY, email.changes().last());
         edit.finish().ifPresent(move -> moved.accept(edit.id(), move));
         if (isFingerprinted) {

@@ -57,8 +57,12 @@ final class EmailChanges {
         edit.load().add(email.keywords().size() + email.mailboxes().size());
         StoredEmail after = switch (change) {
             case EmailChange.Destroy _ -> in(email, new TreeMap<>());
-            case EmailChange.Update update ->
+            case EmailChange.Update update
+            when edit.reads().logFormat() < LogFormats.CLEAN_REFUSALS ->
                 in(email, places(edit, email, update)).withKeywords(keywords(edit, email, update));
+            // The keywords may be refused, so they come before the places take UIDs.
+            case EmailChange.Update update ->
+                in(email.withKeywords(keywords(edit, email, update)), places(edit, email, update));
         };
         if (!after.equals(email)) {
             edit.emails().replace(email, after);

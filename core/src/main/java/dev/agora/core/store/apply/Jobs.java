@@ -23,10 +23,12 @@ import dev.agora.core.store.row.StoredEmail.Membership;
 import dev.agora.core.store.row.Table;
 import dev.agora.core.store.row.UidBlock;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.PrimitiveIterator;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Changes that are too long for one entry: the first step belongs to the operation itself, {@link Command.Continue} does each further one. What is to do
@@ -35,6 +37,8 @@ import java.util.function.Function;
 final class Jobs {
     private static final int MOST_ROWS = 1000;
     private static final JobProgress BEGIN = new JobProgress(0, MessagesChanged.NOTHING);
+
+    private static final int MOST_ORIGINALS = 100;
 
     private Jobs() {}
 
@@ -173,17 +177,39 @@ final class Jobs {
         return new OperationResult.Running();
     }
 
-    /**
-     * Whether a copy is all that will be left of its original, which a client may have removed because it saw the copy. A copy that is a message of its own arrived
-     * together with its place, and does not count.
-     */
+    /** Whether a copy is all that will be left of its original, which a client may have removed because it saw the copy. */
     private static boolean isLastPlace(AccountEdit edit, StoredEmail copy, MailboxId mailbox) {
         Membership own = copy.in(mailbox).orElseThrow();
-        return own.changed().isAfter(copy.changes().arrived())
-                && copy.mailboxes().entrySet().stream()
-                        .filter(other -> !other.getKey().equals(mailbox))
-                        .allMatch(other -> (other.getValue().isDeleted() && !own.isDeleted())
-                                || EmailChanges.isDropped(edit, other.getKey()));
+        // A twin is a copy that is a message of its own. It arrived together with its place.
+        boolean isTwin = !own.changed().isAfter(copy.changes().arrived());
+        if (isTwin && edit.reads().logFormat() < LogFormats.CLEAN_REFUSALS) {
+            return false;
+        }
+        return !outlasts(edit, copy.without(mailbox), own) && !(isTwin && hasOriginal(edit, copy, own));
+    }
+
+    /** Whether a message has a place that is no nearer to its end than the copy is. */
+    private static boolean outlasts(AccountEdit edit, StoredEmail email, Membership copy) {
+        return email.mailboxes().entrySet().stream()
+                .anyMatch(place -> (!place.getValue().isDeleted() || copy.isDeleted())
+                        && !EmailChanges.isDropped(edit, place.getKey()));
+    }
+
+    /** Looks at a bounded number of messages with the same bytes; false in doubt. */
+    private static boolean hasOriginal(AccountEdit edit, StoredEmail twin, Membership own) {
+        Predicate<StoredEmail> isOriginal = other -> !other.id().equals(twin.id())
+                && Arrays.equals(other.content().header(), twin.content().header())
+                && outlasts(edit, other, own);
+        int[] left = {MOST_ORIGINALS};
+        return edit.reads()
+                .messages(edit.id())
+                .firstOf(twin.content().blob(), other -> {
+                    edit.load()
+                            .add(1 + other.keywords().size() + other.mailboxes().size());
+                    return --left[0] == 0 || isOriginal.test(other);
+                })
+                .filter(isOriginal)
+                .isPresent();
     }
 
     /** Removes messages of a mailbox without a name; then what else it had, and the mailbox. */

@@ -63,9 +63,15 @@ public record LogFormats(int highest, Map<Class<? extends Command>, Integer> sin
     /** From this format on, a change of settings may name the state that it expects (ADR 63). */
     public static final int SETTINGS_STATES = 16;
 
+    /**
+     * From this format on, a refusal harms nothing else: a COPY keeps the twins whose originals have gone, an update of a message takes no UID, and a mailbox without
+     * UIDs refuses mail for its own recipient only.
+     */
+    public static final int CLEAN_REFUSALS = 17;
+
     /** The formats of this version. */
     public static final LogFormats CURRENT = new LogFormats(
-            SETTINGS_STATES,
+            CLEAN_REFUSALS,
             Map.ofEntries(
                     Map.entry(Command.ChangeEmails.class, 3),
                     Map.entry(Command.ChangeMailbox.class, 3),

@@ -12,6 +12,7 @@ import dev.agora.core.model.EmailId;
 import dev.agora.core.model.FlagMode;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.OperationId;
+import dev.agora.core.model.Uid;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.store.command.Body;
@@ -22,6 +23,8 @@ import dev.agora.core.store.command.NewMessage;
 import dev.agora.core.store.command.Operation;
 import dev.agora.core.store.command.OperationResult;
 import dev.agora.core.store.row.Keys;
+import dev.agora.core.store.row.RowCodec;
+import dev.agora.core.store.row.StoredMailbox;
 import dev.agora.core.store.row.Table;
 import dev.agora.core.store.row.Tombstone;
 import java.nio.file.Path;
@@ -172,6 +175,30 @@ class ManyThingsTest {
                 .toList());
 
         assertThat(written).containsExactly(2, 0);
+    }
+
+    @Test
+    void deliversToTheOthersWhenOneInboxHasNoUidLeft() {
+        node.useLatestFormat();
+        node.write(new Command.CreateAccount("bob@example.org", "hash"));
+        Command.Deliver toAnn = (Command.Deliver) delivery(1, false);
+        var bob = new Command.Deliver.Target(new AccountId(2), Optional.empty(), new byte[] {'x'}, new byte[0]);
+        Command both = new Command.Deliver(
+                toAnn.message(), List.of(bob, toAnn.recipients().getFirst()));
+        long index = node.store.appliedIndex() + 1;
+
+        long delivered = node.store.read(reads -> {
+            StoredMailbox inbox = reads.mailbox(ANN, "INBOX").orElseThrow();
+            WriteSet state = new WriteSet(reads.rows());
+            state.put(
+                    Table.MAILBOXES,
+                    Keys.mailbox(ANN, inbox.id()),
+                    RowCodec.encode(inbox.withUids(new StoredMailbox.Uids(1, Uid.MAX + 1, 1))));
+            Entry entry = new Entry(reads.time(), List.of(new Operation(new OperationId(1, 1), reads.time(), both)));
+            return EntryApplier.compute(state, entry, index).deliveries(index);
+        });
+
+        assertThat(delivered).isEqualTo(1);
     }
 
     private long forgottenBy(Command command) {

@@ -27,6 +27,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -72,7 +73,7 @@ final class OvertakenJobsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {LogFormats.WHOLE_COPIES, LogFormats.OVERTAKEN_JOBS})
+    @ValueSource(ints = {LogFormats.WHOLE_COPIES, LogFormats.OVERTAKEN_JOBS, LogFormats.CLEAN_REFUSALS})
     void removesItsCopiesWhenALaterStepExceedsTheQuota(int format) {
         apply(new Command.FormatVersion(format));
         apply(new Command.SetQuota("ann", MESSAGES + 1100));
@@ -300,6 +301,32 @@ final class OvertakenJobsTest {
 
         assertRefused(finish(copy), Reason.NOT_FOUND);
         assertThat(uids(target)).isEqualTo(UidSet.range(1, 500));
+    }
+
+    @Test
+    void keepsATwinWhoseOriginalIsMarkedDeleted() {
+        apply(new Command.FormatVersion(LogFormats.CLEAN_REFUSALS));
+        apply(new Command.SetQuota("ann", MESSAGES + 600));
+        OperationId copy = begin(new Change.CopyTo(source));
+        finish(begin(new Change.SetFlags(FlagMode.ADD, List.of("\\Deleted"), Optional.empty())));
+
+        assertRefused(finish(copy), Reason.OVER_QUOTA);
+        finish(begin(new Change.Expunge()));
+
+        assertThat(uids(source)).isEqualTo(UidSet.range(MESSAGES + 1, MESSAGES + 500));
+    }
+
+    @Test
+    void takesNoUidForARefusedUpdate() {
+        apply(new Command.FormatVersion(LogFormats.CLEAN_REFUSALS));
+        List<String> tooMany =
+                IntStream.range(0, 129).mapToObj(number -> "k" + number).toList();
+
+        assertThat(update(SetEdit.replace(tooMany), SetEdit.replace(List.of(target))))
+                .isPresent();
+        append(target, 1);
+
+        assertThat(uids(target)).isEqualTo(UidSet.of(1));
     }
 
     private static void assertRefused(OperationResult result, Reason reason) {
