@@ -225,4 +225,13 @@ final class ImapTranscriptTest extends OneImapNode {
 
         assertThat(transcript).contains("a BAD Literal too large", "* BYE Too many bad commands");
     }
+
+    @Test
+    void leavesUnseenWhatItCannotDecode() throws IOException {
+        String message = "MIME-Version: 1.0\r\nContent-Transfer-Encoding: x-odd\r\n\r\nx";
+
+        assertThat(talk("a LOGIN anna secret\r\nb APPEND INBOX {" + message.length() + "+}\r\n" + message
+                        + "\r\nc SELECT INBOX\r\nd FETCH 1 BINARY[1]\r\ne SEARCH UNSEEN\r\nf LOGOUT\r\n"))
+                .contains("d NO [UNKNOWN-CTE]", "* SEARCH 1\r\n");
+    }
 }

@@ -104,6 +104,48 @@ final class OvertakenNotifyTest extends OneImapNode {
                 .startsWith("f OK");
     }
 
+    @Test
+    void tellsAtNoopTheFlagsThatWereNotPushed() throws IOException {
+        ask(socket, "d NOTIFY SET (selected (MessageNew MessageExpunge))", "completed\r\n");
+        asAnotherClient("STORE 1 +FLAGS (\\Flagged)\r\nd APPEND INBOX {1+}\r\ny");
+        readUntil(socket, "2 EXISTS");
+
+        assertThat(ask(socket, "e NOOP", "e OK")).contains("* 1 FETCH (UID 1 FLAGS (\\Flagged");
+    }
+
+    @Test
+    void hidesNoFlagBehindASilentStoreAfterNotifyNone() throws IOException {
+        ask(socket, "d NOTIFY NONE", "completed\r\n");
+        asAnotherClient("STORE 1 +FLAGS (\\Flagged)");
+
+        assertThat(ask(socket, "e STORE 1 +FLAGS.SILENT (\\Seen)\r\nf NOOP", "f OK"))
+                .contains("\\Flagged");
+    }
+
+    @Test
+    void answersVanishedWhenOnlyOtherMailboxesAreWatched() throws IOException {
+        ask(socket, "d ENABLE QRESYNC\r\ne NOTIFY SET (personal (MailboxName))", "NOTIFY completed\r\n");
+        asAnotherClient("MOVE 1 Trash");
+
+        assertThat(ask(socket, "f UID FETCH 1:* FLAGS (CHANGEDSINCE 1 VANISHED)", "f OK"))
+                .contains("* VANISHED 1");
+    }
+
+    @Test
+    void tellsTheSubscriptionOfANewMailbox() throws IOException {
+        ask(socket, "d NOTIFY SET (personal (SubscriptionChange))", "completed\r\n");
+        node.log.before(Command.ChangeMessages.class, () -> {
+            node.writeMany(1, _ -> new Command.CreateMailbox(account, "New", ""));
+            node.writeMany(1, _ -> new Command.Subscribe(account, "New", true));
+        });
+
+        assertThat(ask(socket, "e STORE 1 +FLAGS (\\Seen)", "\"New\"")).contains("\\Subscribed");
+    }
+
+    private void asAnotherClient(String commands) throws IOException {
+        var _ = talk("a LOGIN anna secret\r\nb SELECT INBOX\r\nc " + commands + "\r\nz LOGOUT\r\n");
+    }
+
     private void copyTo(String name) {
         var copy = new Command.Change.CopyTo(
                 node.mail.mailbox(account, name).orElseThrow().id());

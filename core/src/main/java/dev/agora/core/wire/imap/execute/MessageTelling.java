@@ -39,6 +39,13 @@ final class MessageTelling {
         if (content.isEmpty() && need != FetchWriter.Need.ROW) {
             return false;
         }
+        if (items.stream()
+                .anyMatch(item -> item instanceof FetchItem.Binary binary
+                        && item.setsSeen()
+                        && !content.orElseThrow().isDecodable(binary.part()))) {
+            isComplete = false;
+            return false;
+        }
         isComplete &= mailbox.updates().fetch(message.row(), items, content);
         return true;
     }

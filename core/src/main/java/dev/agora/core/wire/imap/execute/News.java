@@ -151,6 +151,9 @@ final class News {
         }
         client.selected().beginCommand();
         tell(arrived() || isHeard, !command.usesNumbers(), command.uid());
+        if (!wantsMessages() && command instanceof ImapCommand.Fetch fetch && fetch.vanished()) {
+            tellAll(true); // RFC 7162 §3.2.6: it asks for expunges, whatever NOTIFY says.
+        }
         return true;
     }
 
@@ -209,7 +212,10 @@ final class News {
     void idling(boolean waits) {
         isIdling = waits;
         if (waits && wantsMessages()) {
-            tellOrOwe(() -> tellAll(false));
+            tellOrOwe(() -> {
+                var _ = arrived();
+                tell(true, true, false);
+            });
         }
     }
 

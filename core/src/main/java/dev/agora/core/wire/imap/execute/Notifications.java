@@ -140,6 +140,8 @@ final class Notifications {
             if (old == null && !isOwn && wants(info, MailEvent.MAILBOX_NAME)) {
                 writer.list(attributes(info), info.name());
                 parents.add(Renamings.parent(info.name()));
+            } else if (old == null && !isOwn && info.isSubscribed() && wants(info, MailEvent.SUBSCRIPTION_CHANGE)) {
+                writer.list(attributes(info), info.name());
             } else if (old != null && !old.equals(info)) {
                 if (!isOwn
                         && old.isSubscribed() != info.isSubscribed()

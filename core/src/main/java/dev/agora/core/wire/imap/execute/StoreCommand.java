@@ -101,7 +101,9 @@ final class StoreCommand {
                 client.mail.store(client.account(), mailbox.id(), uids, store.change(), unchangedSince);
         if (result instanceof WriteResult.Done<FlagsStored> done) {
             isShown = client.showsOwn(done);
-            mailbox.view().know(isShown ? done.value().own() : List.of());
+            // A silent change shows nothing of what others did to a message, and NOTIFY may have kept that back.
+            boolean knowsFlags = isShown && (!store.silent() || client.news.wantsFlags());
+            mailbox.view().know(knowsFlags ? done.value().own() : List.of());
         }
         return result;
     }

@@ -46,6 +46,12 @@ final class Updates {
     /** Messages whose flags the client was told without asking, since its last command ended. After NOTIFY they may cross its next one on the wire. */
     private UidSet toldFlags = UidSet.EMPTY;
 
+    /** Messages whose flags changed while the client did not want to hear of that (RFC 5465 §5.1). It hears of them when it asks. */
+    private UidSet withheld = UidSet.EMPTY;
+
+    /** What {@link #toldModSeq} was before the first of those changes. */
+    private long beforeWithheld;
+
     /** The highest MODSEQ of a message that the client was shown since its last HIGHESTMODSEQ. */
     private long shownModSeq;
 
@@ -102,12 +108,23 @@ final class Updates {
                     client.bye("[LIMIT] Too many sessions wait for too many keywords");
                     return;
                 }
+                beforeWithheld = toldModSeq();
                 tell(view.update(changes.get(), manner.mayExpunge), manner);
             }
             tellArrived();
             isComplete = changes.get().isComplete() || client.connection.isClosing();
         }
+        if (manner.withFlags && !withheld.isEmpty()) {
+            mailbox.messages(withheld, row -> flags(row, flagItems(manner.withUid, false)));
+            toldFlags = toldFlags.or(withheld);
+            withheld = UidSet.EMPTY;
+        }
         holdBack();
+    }
+
+    /** The MODSEQ up to which the client knows each change. */
+    private long toldModSeq() {
+        return withheld.isEmpty() ? mailbox.view().toldModSeq().value() : beforeWithheld;
     }
 
     private static long octetsOfFlags(List<MessageRow> rows) {
@@ -119,7 +136,7 @@ final class Updates {
 
     /** Whether the client was shown a MODSEQ from which it must not resynchronise, because it may lack an earlier change. */
     boolean hasShownTooMuch() {
-        return shownModSeq > mailbox.view().toldModSeq().value();
+        return shownModSeq > toldModSeq();
     }
 
     /** A client goes on from the highest MODSEQ that it saw, unless HIGHESTMODSEQ names a lower one (RFC 7162 §3.2, §6). */
@@ -151,13 +168,18 @@ final class Updates {
         } else if (hasFewerRecent) {
             recent(); // A client cannot count it down: it need not know which messages are recent.
         }
-        UidSet.Builder told = new UidSet.Builder();
-        for (MessageRow row : manner.withFlags ? update.changed() : List.<MessageRow>of()) {
-            flags(row, flagItems(manner.withUid, false));
-            told.add(row.uid().value());
-            client.drainWhenLarge();
+        UidSet changed = UidSet.of(
+                update.changed().stream().mapToLong(row -> row.uid().value()).toArray());
+        if (manner.withFlags) {
+            for (MessageRow row : update.changed()) {
+                flags(row, flagItems(manner.withUid, false));
+                client.drainWhenLarge();
+            }
+            toldFlags = toldFlags.or(changed);
         }
-        toldFlags = toldFlags.or(told.build());
+        if (!manner.withFlags || !withheld.isEmpty()) {
+            withheld = (manner.withFlags ? withheld.without(changed) : withheld.or(changed)).without(update.expunged());
+        }
     }
 
     void endCommand() {
@@ -288,6 +310,6 @@ final class Updates {
 
     /** RFC 7162 §7: a MODSEQ is at least 1. */
     long modSeq() {
-        return Math.max(1, mailbox.view().toldModSeq().value());
+        return Math.max(1, toldModSeq());
     }
 }
