@@ -1,5 +1,7 @@
 package dev.agora.core.admin;
 
+import dev.agora.core.runtime.UnknownOutcomeException;
+
 /** A command that failed in an expected way; the reason is one line for the operator. */
 public final class AdminException extends Exception {
     private static final long serialVersionUID = 1L;
@@ -38,6 +40,12 @@ public final class AdminException extends Exception {
     /** The change may have been made or not (RFC 8620 §3.6.2). */
     public static AdminException unknownOutcome(String reason) {
         return new AdminException("serverPartialFail", reason);
+    }
+
+    /** The error for a change that failed so. */
+    public static AdminException of(Exception failed) {
+        String reason = String.valueOf(failed.getMessage());
+        return failed instanceof UnknownOutcomeException ? unknownOutcome(reason) : new AdminException(reason, failed);
     }
 
     /** The type of the error in the API. */

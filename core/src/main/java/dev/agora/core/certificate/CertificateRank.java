@@ -34,7 +34,9 @@ public final class CertificateRank {
     }
 
     /** What a node with a file shows: first its certificate, or the stored one that replaces it; then the other valid stored ones. A certificate that is not valid gives way to one for any of its names. */
-    public static List<KeyedChain> beside(KeyedChain file, List<KeyedChain> stored, Instant now) {
+    public static List<KeyedChain> beside(KeyedChain filed, List<KeyedChain> stored, Instant now) {
+        KeyedChain file =
+                stored.stream().filter(one -> one.lengthens(filed)).findFirst().orElse(filed);
         boolean isValid = file.isValid(now);
         List<KeyedChain> others = stored.stream()
                 .filter(one -> one.isValid(now) && !one.fingerprint().equals(file.fingerprint()))

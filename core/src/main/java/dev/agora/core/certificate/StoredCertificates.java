@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import dev.agora.core.crypto.SecretSealer;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.Reason;
+import dev.agora.core.runtime.UnknownOutcomeException;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.store.SettingsState;
 import dev.agora.core.store.Store;
@@ -81,11 +82,12 @@ public final class StoredCertificates {
      */
     public boolean offer(KeyedChain file) throws IOException {
         Instant now = clock.instant();
-        if (!now.isBefore(file.ends())) {
-            return false;
-        }
+
         if (now.isBefore(file.begins())) {
             throw new IOException("it is not valid before " + file.begins());
+        }
+        if (file.flaw(now).isPresent()) {
+            return false;
         }
         if (!catchUp()) {
             throw new IOException("this node cannot confirm which certificates the cluster has");
@@ -102,8 +104,12 @@ public final class StoredCertificates {
         if (store.read(reads -> reads.setting(SEEN + file.fingerprint())).isPresent()) {
             return false;
         }
-        boolean isNews = CertificateRank.isNews(
-                file, all.stream().flatMap(row -> row.chain().stream()).toList(), now);
+        // Its own row is there already when an earlier try was interrupted.
+        List<KeyedChain> others = all.stream()
+                .filter(row -> !row.key().equals(key))
+                .flatMap(row -> row.chain().stream())
+                .toList();
+        boolean isNews = CertificateRank.isNews(file, others, now);
         if (isNews) {
             write(placing(file, key, all));
         }
@@ -179,8 +185,13 @@ public final class StoredCertificates {
     }
 
     private void write(List<PutSetting> commands) throws IOException {
-        for (Command command : commands) {
-            write(command);
+        write(commands.getFirst());
+        try {
+            for (Command command : commands.subList(1, commands.size())) {
+                write(command);
+            }
+        } catch (IOException failed) {
+            throw new UnknownOutcomeException("the cluster took only a part of the change: repeat it", failed);
         }
     }
 
@@ -196,7 +207,7 @@ public final class StoredCertificates {
             case CommitOutcome.NotLeader<Applied> _ ->
                 throw new IOException("no node that leads can be reached, so nothing was changed: try again");
             case CommitOutcome.Unknown<Applied>(String reason) ->
-                throw new IOException(
+                throw new UnknownOutcomeException(
                         reason + "; it may be done: look with 'agora certificate list' before trying again");
         }
     }

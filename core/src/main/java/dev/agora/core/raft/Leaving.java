@@ -5,6 +5,7 @@ import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.Ticker;
+import dev.agora.core.runtime.UnknownOutcomeException;
 import dev.agora.core.wireformat.raft.JoinAnswer;
 import dev.agora.core.wireformat.raft.RemoveRequest;
 import java.io.IOException;
@@ -43,8 +44,8 @@ record Leaving(Supplier<LogStatus> status, Membership membership, NodeRpc rpc, D
         String remedy = last.equals(GroupKeeper.NO_LEADER)
                 ? " (if a majority is gone for good, use 'agora cluster recover')"
                 : "";
-        throw new IOException("node " + node + " was not removed within " + limit.toSeconds() + " s: " + last + remedy
-                + "; look at 'agora cluster status' and try again");
+        throw new UnknownOutcomeException("node " + node + " was not removed within " + limit.toSeconds() + " s: "
+                + last + remedy + "; look at 'agora cluster status' and try again");
     }
 
     /** A node that is out of the group already hears of no leader, so it asks the other replicas in turn. */

@@ -71,6 +71,15 @@ class CertificateRankTest {
         assertThat(CertificateRank.beside(expired, List.of(OTHER, NEW), NOW)).containsExactly(NEW, OTHER);
     }
 
+    @Test
+    void showsTheStoredIssuersThatAFileLacks() throws Exception {
+        TestChain made = TestChain.of("EC", NOW);
+        KeyedChain whole = KeyedChain.of(made.own() + made.middle(), made.key());
+
+        assertThat(CertificateRank.beside(KeyedChain.of(made.own(), made.key()), List.of(whole), NOW))
+                .containsExactly(whole);
+    }
+
     private static KeyedChain selfSigned(int seed, int daysAgo, List<String> names) {
         TlsMaterial made =
                 SelfSigned.certificate(names, () -> NOW.minus(Duration.ofDays(daysAgo)), RandomSource.seeded(seed));

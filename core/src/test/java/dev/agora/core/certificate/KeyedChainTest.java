@@ -3,8 +3,12 @@ package dev.agora.core.certificate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.agora.core.crypto.KeyRing;
 import dev.agora.core.crypto.Pem;
+import dev.agora.core.crypto.SecretSealer;
 import dev.agora.core.crypto.SelfSigned;
+import dev.agora.core.crypto.TestKeys;
+import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.spi.TlsMaterial;
@@ -197,6 +201,22 @@ class KeyedChainTest {
         write(OTHER.chainPem(), OTHER.privateKeyPem());
 
         assertThat(files.changed(_ -> {})).isPresent();
+    }
+
+    @Test
+    void sharesNoFileWhoseKeyMayNotSign() throws Exception {
+        KeyPair pair = KeyPairGenerator.getInstance("EC").generateKeyPair();
+        Extension agreeing = Extension.create(Extension.keyUsage, false, new KeyUsage(KeyUsage.keyAgreement));
+        KeyedChain file = KeyedChain.of(
+                selfSigned(pair, agreeing),
+                Pem.encode("PRIVATE KEY", pair.getPrivate().getEncoded()));
+        SecretSealer sealer =
+                new SecretSealer(KeyRing.of(TestKeys.named("secret".repeat(8))), RandomSource.secure()::bytes);
+
+        try (SingleNodeMail node = new SingleNodeMail(folder)) {
+            assertThat(new StoredCertificates(node.store, node.writer, sealer, CLOCK).offer(file))
+                    .isFalse();
+        }
     }
 
     private void write(String chain, String key) throws IOException {

@@ -3,6 +3,7 @@ package dev.agora.core.certificate;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.agora.core.admin.AdminException;
 import dev.agora.core.crypto.KeyRing;
 import dev.agora.core.crypto.SecretSealer;
 import dev.agora.core.crypto.SelfSigned;
@@ -84,6 +85,27 @@ class StoredCertificatesTest {
         node.write(new Command.PutSetting("colour", new byte[] {2}));
 
         assertThat(stored.state()).isEqualTo("6f1ae2139a8d8048e8977cb60a7f3e2f");
+    }
+
+    @Test
+    void endsAnOfferThatWasInterrupted() throws IOException {
+        KeyedChain file = chain("a.example");
+        node.log.mostEntries = node.log.entries.size() + 1;
+        assertThatThrownBy(() -> stored.offer(file)).isInstanceOf(IOException.class);
+        node.log.mostEntries = Integer.MAX_VALUE;
+
+        assertThat(stored.offer(file)).as("to be announced").isTrue();
+    }
+
+    @Test
+    void callsAHalfDoneChangeNoRefusal() throws IOException {
+        stored.put(chain("a.example"));
+        node.log.mostEntries = node.log.entries.size() + 1;
+
+        assertThatThrownBy(() -> stored.put(chain("a.example", "b.example")))
+                .isInstanceOfSatisfying(
+                        IOException.class,
+                        failed -> assertThat(AdminException.of(failed).type()).isEqualTo("serverPartialFail"));
     }
 
     private static KeyedChain chain(String... names) {

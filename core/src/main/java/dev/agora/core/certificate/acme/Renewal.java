@@ -52,6 +52,9 @@ record Renewal(List<String> names, String directory) {
         if (state.setback().isPresent()) {
             return new Decision.Order("the last order had failed");
         }
+        if (state.order().isPresent()) {
+            return new Decision.Order("an order had not ended");
+        }
         Instant due =
                 issued.map(last -> last.suggestion().renew()).orElseGet(() -> Suggestion.afterTwoThirds(present.get()));
         return now.isBefore(due)

@@ -36,7 +36,7 @@ final class AdminWrites {
         try {
             change.run();
         } catch (IOException refused) {
-            throw new AdminException(String.valueOf(refused.getMessage()), refused);
+            throw AdminException.of(refused);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new AdminException("the node stops", interrupted);

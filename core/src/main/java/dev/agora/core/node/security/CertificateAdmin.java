@@ -123,10 +123,9 @@ record CertificateAdmin(
     }
 
     private static AdminException error(Exception refused) {
-        String reason = String.valueOf(refused.getMessage());
         return refused instanceof CertificatesChangedException
-                ? StateCheck.mismatch(reason)
-                : new AdminException(reason, refused);
+                ? StateCheck.mismatch(CertificatesChangedException.CAUSE)
+                : AdminException.of(refused);
     }
 
     private static boolean isNamed(StoredCertificate row, String named) {

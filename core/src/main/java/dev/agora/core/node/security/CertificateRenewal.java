@@ -105,10 +105,14 @@ final class CertificateRenewal implements BusListener, AutoCloseable {
             throw new AdminException(
                     "this node orders no certificate: set acme.names on all nodes, or ask a node that has it");
         }
-        long id = parts.memory().lastWish() + 1;
-        if (!(writer.write(AcmeMemory.wish(id)) instanceof CommitOutcome.Committed)) {
+        // A replica that is behind would repeat a wish that was granted already.
+        if (!writer.catchUp()) {
             throw new AdminException(
-                    "the cluster did not confirm the wish: try again; 'agora cluster status' says what is the matter");
+                    "this node cannot reach the others, so nothing is ordered; 'agora cluster status' says why");
+        }
+        if (!(writer.write(AcmeMemory.wish(parts.memory().lastWish() + 1)) instanceof CommitOutcome.Committed)) {
+            throw AdminException.unknownOutcome(
+                    "the cluster did not confirm the wish: look with 'agora certificate list' before trying again");
         }
         publish.accept(new SettingsChanged(List.of(AcmeMemory.WISH)));
         changed(AcmeMemory.WISH);

@@ -211,6 +211,22 @@ class AcmeRenewalIT {
                 .isNotEqualTo(before.pair().getPublic());
     }
 
+    @Test
+    void endsAnOrderWhoseNodeDiedAfterStoring() throws Exception {
+        UnaryOperator<Command> dying = command -> {
+            if (!stored.all().isEmpty()) {
+                throw new IllegalStateException("the node dies");
+            }
+            return command;
+        };
+        assertThatThrownBy(() -> run(Challenge.HTTP_01, dying, "example.org")).hasMessageContaining("dies");
+
+        run(Challenge.HTTP_01, UnaryOperator.identity(), "example.org");
+
+        assertThat(memory.read().order()).isEmpty();
+        assertThat(told).containsExactly(certificate());
+    }
+
     private KeyedChain certificate() {
         return stored.all().stream()
                 .map(StoredCertificate::chain)

@@ -2,6 +2,7 @@ package dev.agora.core.node.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agora.core.certificate.acme.AcmeMemory;
 import dev.agora.core.certificate.acme.TestAcme;
 import dev.agora.core.config.AcmeConfig;
 import dev.agora.core.mail.SingleNodeMail;
@@ -56,6 +57,17 @@ class CertificateRenewalTest {
             renewal.look();
             renewal.look();
             assertThat(runs).hasValue(1);
+        }
+    }
+
+    @Test
+    void makesANewWishOnAReplicaThatIsBehind(@TempDir Path folder) throws Exception {
+        try (SingleNodeMail node = new SingleNodeMail(folder)) {
+            node.log.commitElsewhere(AcmeMemory.wish(1));
+
+            renewal(node, "mail.example.org").wish();
+
+            assertThat(TestAcme.parts(node).memory().lastWish()).isEqualTo(2);
         }
     }
 

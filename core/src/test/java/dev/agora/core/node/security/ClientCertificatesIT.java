@@ -21,6 +21,7 @@ import dev.agora.core.node.security.ClientCertificates.FileUse;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.WallClock;
+import dev.agora.core.store.AbsentStore;
 import dev.agora.core.store.NoOtherNodes;
 import dev.agora.core.store.SingleNodeLog;
 import dev.agora.core.store.rocks.RocksStore;
@@ -58,6 +59,7 @@ class ClientCertificatesIT {
     private final List<ClusterEvent> published = new CopyOnWriteArrayList<>();
     private final AtomicReference<Duration> ahead = new AtomicReference<>(Duration.ZERO);
     private RocksStore store;
+    private AbsentStore rows;
     private SingleNodeLog log;
     private OperationWriter writer;
     private TlsFiles files;
@@ -65,6 +67,7 @@ class ClientCertificatesIT {
     @BeforeEach
     void open() throws IOException {
         store = RocksStore.open(folder.resolve("store"), (account, types, position) -> {});
+        rows = new AbsentStore(store);
         log = new SingleNodeLog(store);
         writer = new OperationWriter(
                 log,
@@ -320,6 +323,20 @@ class ClientCertificatesIT {
     }
 
     @Test
+    void looksAgainAfterAFailedRead() throws IOException {
+        try (ClientCertificates here = start(FileUse.SELF_SIGNED, "secret")) {
+            stored("secret").put(UPLOADED);
+            rows.leaveAfter(0);
+
+            here.logged();
+            Awaitility.await().atMost(LIMIT).until(() -> rows.failures() > 0);
+            rows.comeBack();
+
+            awaitShown(here, UPLOADED);
+        }
+    }
+
+    @Test
     void looksAgainWhenTheLogBringsTheFormerKeys() throws IOException {
         try (ClientCertificates joined = start(FileUse.SELF_SIGNED, "secret")) {
             stored("secret").put(UPLOADED);
@@ -362,7 +379,7 @@ class ClientCertificatesIT {
     private StoredCertificates stored(String secret) {
         KeyRing ring = KeyRing.of(TestKeys.named(secret.repeat(8)));
         return new StoredCertificates(
-                store, writer, new SecretSealer(ring, RandomSource.secure()::bytes), WallClock.system());
+                rows, writer, new SecretSealer(ring, RandomSource.secure()::bytes), WallClock.system());
     }
 
     private void write(KeyedChain chain) throws IOException {

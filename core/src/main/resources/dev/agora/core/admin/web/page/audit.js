@@ -10,7 +10,7 @@ export default {
   view([{ list }, status]) {
     const names = nodeNames(status.members);
     const row = ({ at, node, who, deed, refusal }) => html`<tr><td><time>${moment(at)}</time></td><td>${who}<br><small>on ${names.get(node) ?? `node ${node}`}</small></td>
-      <td class="whole">${named(deed, names)}${refusal ? html`<br><b class="bad">refused:</b> ${named(refusal, names)}` : nothing}</td></tr>`;
+      <td class="whole">${named(deed, names)}${refusal ? html`<br><b class="bad">error:</b> ${named(refusal, names)}` : nothing}</td></tr>`;
     return html`<h1>Audit</h1>
       <p class="lead">Who changed what, on any node, in the page or on the command line. The last 1000 changes are kept.</p>
       ${list.length === 0 ? html`<p class="soft">Nothing was changed yet.</p>` : html`<div class="wide"><table class="stacked">
