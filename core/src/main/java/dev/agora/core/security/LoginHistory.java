@@ -39,6 +39,11 @@ final class LoginHistory {
         failed.invalidate(client);
     }
 
+    /** The password was known from memory. That costs nothing, so it makes up for no failure. */
+    void recognized(AddressRange client, String name) {
+        familiar.asMap().putIfAbsent(place(client, name), 0);
+    }
+
     void denied(AddressRange client, String name) {
         failed.put(client, true);
         familiar.asMap()

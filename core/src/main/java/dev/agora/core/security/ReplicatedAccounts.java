@@ -29,8 +29,11 @@ import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -66,6 +69,12 @@ public final class ReplicatedAccounts implements Authenticator {
     private final String decoy;
     /** Raised when revocations may have been missed: logins verified before are confirmed by the others again. */
     private final AtomicLong period = new AtomicLong();
+
+    /** Counts revocations, so that a login which one of them overtakes is not remembered. */
+    private final AtomicLong revocations = new AtomicLong();
+
+    /** The accounts of which this replica may lack a revocation, each with a mark of the latest one. */
+    private final Map<AccountId, Object> doubted = new ConcurrentHashMap<>();
 
     /** The period in which a login was verified. */
     private final Cache<String, Long> verified = Caffeine.newBuilder()
@@ -179,6 +188,7 @@ public final class ReplicatedAccounts implements Authenticator {
         if (name.length() > MAX_ADDRESS_CHARACTERS || password.length() > MAX_PASSWORD_BYTES) {
             return new LoginOutcome.Denied();
         }
+        long revocationsBefore = revocations.get();
         Optional<Candidate> known = candidate(name, password);
         AddressRange client = AddressRange.ofClient(peer);
         // An answer from memory would tell a guesser the right password, at no cost, while wrong ones are not counted.
@@ -188,18 +198,40 @@ public final class ReplicatedAccounts implements Authenticator {
         if (known.isPresent() && remembered.filter(then -> then == period.get()).isPresent()) {
             // No word from the leader is needed: should the account have changed, this replica ends the session when it
             // hears of it.
+            if (!known.get().isAppPassword) {
+                history.recognized(client, name);
+            }
             return known.get().login;
         }
         long now = period.get();
         Freshness freshness = remembered.isPresent() ? writer.freshness() : freshness();
-        boolean isNewest = freshness == Freshness.NEWEST;
-        if (!isNewest && known.isPresent() && remembered.isPresent()) {
+        if (freshness == Freshness.UNCONFIRMED
+                && known.isPresent()
+                && remembered.isPresent()
+                && revocations.get() == revocationsBefore) {
             return known.get().login;
         }
         if (!mayAccept(freshness)) {
             history.unconfirmed(client);
             return unconfirmed();
         }
+        return compare(name, password, client, freshness, mayGuess, login -> {
+            verified.put(login, now);
+            if (revocations.get() != revocationsBefore) {
+                verified.invalidate(login);
+            }
+        });
+    }
+
+    /** Compares a password with the hash that this replica has; {@code remember} gets the cache's key for one that fits. */
+    private LoginOutcome compare(
+            String name,
+            String password,
+            AddressRange client,
+            Freshness freshness,
+            boolean mayGuess,
+            Consumer<String> remember) {
+        boolean isNewest = freshness == Freshness.NEWEST;
         Optional<Candidate> usable = candidate(name, password);
         // Without an account the same work is done, so that the time does not tell.
         String hash = usable.map(Candidate::hash).orElse(decoy);
@@ -225,7 +257,7 @@ public final class ReplicatedAccounts implements Authenticator {
             history.denied(client, name);
             return !isNewest ? unconfirmed() : isRepeat ? new LoginOutcome.Denied(true) : denied(name);
         }
-        verified.put(login, now);
+        remember.accept(login);
         if (!usable.get().isAppPassword) { // Whoever finds a phone must not be trusted to know the main password.
             history.accepted(client, name);
         }
@@ -299,8 +331,12 @@ public final class ReplicatedAccounts implements Authenticator {
 
     @Override
     public LoginOutcome recognize(AccountId account, String credential) {
-        if (!isCurrent(account, credential) && !writer.catchUp()) {
+        Object doubt = doubted.get(account);
+        if ((doubt != null || !isCurrent(account, credential)) && !writer.catchUp()) {
             return unconfirmed();
+        }
+        if (doubt != null) {
+            doubted.remove(account, doubt);
         }
         return holder(account, credential)
                 .map(found -> accepted(found, credential))
@@ -324,7 +360,13 @@ public final class ReplicatedAccounts implements Authenticator {
 
     /** Forgets verified logins, after a revocation. */
     public void forgetVerified() {
+        revocations.incrementAndGet();
         verified.invalidateAll();
+    }
+
+    /** This replica may lack a revocation of the account, so its tokens are refused until the other nodes confirm what holds. */
+    public void doubtTokens(AccountId account) {
+        doubted.put(account, new Object());
     }
 
     WriteResult<AccountId> withHash(String address, String password, Function<String, WriteResult<AccountId>> write) {

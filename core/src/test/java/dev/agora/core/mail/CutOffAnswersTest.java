@@ -144,4 +144,25 @@ class CutOffAnswersTest {
 
         assertThat(mail.expunge(ann, inbox, UidSet.of(1))).isInstanceOf(WriteResult.Unavailable.class);
     }
+
+    @Test
+    void acceptsNoDoubtedLoginWhileItIsBehind() {
+        addAnn();
+        assertThat(accounts.verify("ann@example.org", "secret")).isInstanceOf(LoginOutcome.Accepted.class);
+        accounts.doubtVerified();
+        node.log.unapplied = 1;
+
+        assertThat(accounts.verify("ann@example.org", "secret")).isInstanceOf(LoginOutcome.Unavailable.class);
+    }
+
+    @Test
+    void remembersNoLoginThatARevocationOvertook() {
+        addAnn();
+        node.counted.afterRead = _ -> accounts.forgetVerified();
+        var _ = accounts.verify("ann@example.org", "secret");
+        node.counted.afterRead = _ -> {};
+        cutOff();
+
+        assertThat(accounts.verify("ann@example.org", "secret")).isInstanceOf(LoginOutcome.Unavailable.class);
+    }
 }

@@ -64,6 +64,7 @@ record Revocations(ReplicatedAccounts accounts, Sessions sessions) implements Bu
 
     private void end(AccountId account, boolean isKnown) {
         if (!isKnown || !endRevoked(account::equals)) {
+            accounts.doubtTokens(account);
             sessions.endUnless(who -> !who.account().equals(account), UNCONFIRMED);
         }
     }

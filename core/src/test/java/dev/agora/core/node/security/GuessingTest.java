@@ -3,6 +3,7 @@ package dev.agora.core.node.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import dev.agora.core.event.ClusterEvent.CredentialRevoked;
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.mail.WriteResult;
 import dev.agora.core.node.metrics.LoginCounts;
@@ -13,6 +14,7 @@ import dev.agora.core.security.AppPasswords;
 import dev.agora.core.security.Authenticator;
 import dev.agora.core.security.Authenticator.LoginOutcome;
 import dev.agora.core.security.SecurityNode;
+import dev.agora.core.session.Sessions;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -91,5 +93,31 @@ final class GuessingTest {
 
         assertThat(logins.verify(ANN, "a typo", HOME)).isInstanceOf(LoginOutcome.Unavailable.class);
         assertThat(logins.verify(ANN, "her own", HOME)).isInstanceOf(LoginOutcome.Accepted.class);
+    }
+
+    @Test
+    void takesNoTokenAfterARevocationThatItCannotConfirm() {
+        var login = (LoginOutcome.Accepted) logins.verify(ANN, "her own", HOME);
+        Sessions sessions = new Sessions(node.notifier);
+        var session = sessions.open(new Sessions.Who("jmap", login.account(), login.credential()));
+        node.log.hasMajority = false;
+        node.log.isolation = Optional.of("no majority is in sight");
+
+        new Revocations(node.accounts, sessions).told(new CredentialRevoked(login.account()));
+        await().atMost(Duration.ofMinutes(1)).until(() -> session.ended().isPresent());
+
+        assertThat(logins.recognize(login.account(), login.credential())).isInstanceOf(LoginOutcome.Unavailable.class);
+    }
+
+    @Test
+    void knowsAPlaceWhoseLoginWasAnsweredFromMemory() {
+        InetAddress office = InetAddress.ofLiteral("192.0.2.2");
+        assertThat(logins.verify(ANN, "her own", HOME)).isInstanceOf(LoginOutcome.Accepted.class);
+        assertThat(logins.verify(ANN, "her own", office)).isInstanceOf(LoginOutcome.Accepted.class);
+        node.log.hasMajority = false;
+        node.log.isolation = Optional.of("no majority is in sight");
+        assertThat(logins.verify("bob@example.org", "his own", office)).isInstanceOf(LoginOutcome.Unavailable.class);
+
+        assertThat(logins.verify(ANN, "her own", office)).isInstanceOf(LoginOutcome.Accepted.class);
     }
 }
