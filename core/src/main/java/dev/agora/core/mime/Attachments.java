@@ -15,9 +15,10 @@ final class Attachments {
         boolean isRelated = around.subtype().equalsIgnoreCase("RELATED");
         boolean isFirst = true;
         for (PartStructure part : parts) {
+            boolean isFile = part.isAttached() && !part.type().isType("IMAGE");
             // Programs check a signature, and a text shows what it is related to by its id: nobody saves them.
-            boolean isUsed =
-                    !isFirst && (isSigned || (isRelated && part.labels().id().isPresent()));
+            boolean isUsed = !isFirst
+                    && (isSigned || (isRelated && !isFile && part.labels().id().isPresent()));
             if (!isUsed && (isAttachment(part, isFirst) || isAnyIn(part.type(), part.children()))) {
                 return true;
             }

@@ -11,7 +11,7 @@ public record Envelope(
         Participants participants,
         Optional<String> inReplyTo,
         Optional<String> messageId) {
-    private static final int MOST_FIELDS = 16;
+
     private static final int MOST_CHARACTERS = 1500;
     private static final int MOST_ADDRESS_CHARACTERS = 200;
 
@@ -77,7 +77,7 @@ public record Envelope(
 
     private static List<Address> addresses(HeaderBlock header, String field) {
         List<Address> all = new ArrayList<>();
-        for (String value : header.values(field, MOST_FIELDS)) {
+        for (String value : header.values(field, HeaderBlock.MOST_FIELDS)) {
             if (all.size() < AddressRead.MOST) {
                 all.addAll(AddressRead.parse(value));
             }

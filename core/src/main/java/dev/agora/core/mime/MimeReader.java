@@ -76,7 +76,9 @@ final class MimeReader {
         // Each open multipart has one more part when the budget is spent. Its header is not read.
         boolean isRead = headerOctets < MOST_HEADER_OCTETS;
         HeaderBlock fields = isRead ? header : HeaderBlock.at(bytes, header.end(), header.end());
-        headerOctets += Math.min(header.end() - header.start(), HeaderBlock.MOST_OCTETS);
+        // A message in Base64 looks like a long header without a field, and nothing of that is kept.
+        boolean isBase64 = isInEncoded && fields.firstNameBut(String::isEmpty).isEmpty();
+        headerOctets += isBase64 ? 0 : Math.min(header.end() - header.start(), HeaderBlock.MOST_OCTETS);
         int linesBefore = linesPassed;
         MediaType type = fields.value("Content-Type")
                 .map(field -> MediaType.parse(field, otherwise))

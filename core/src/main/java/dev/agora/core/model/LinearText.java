@@ -39,7 +39,7 @@ public final class LinearText {
 
     /** As a search compares it: composed, in small letters, and with one small sigma, since a search text may end within a word. */
     public static String folded(String text) {
-        return lower(composed(text).replace('Σ', 'σ')).replace('ς', 'σ');
+        return lower(composed(text).replace('Σ', 'σ').replace('İ', 'i')).replace('ς', 'σ');
     }
 
     /** Whether {@code wanted} is in {@code text}. Source: Knuth, Morris and Pratt, 1977. */

@@ -82,9 +82,8 @@ public record MessageText(String from, String to, String cc, String bcc, String 
         List<String> names = new ArrayList<>();
         for (Address address : addresses) {
             address.name().map(DecodedText::ofHeader).ifPresent(names::add);
-            address.host()
-                    .ifPresent(host ->
-                            names.add(DecodedText.ofHeader(address.mailbox().orElse("") + "@" + host)));
+            String domain = address.host().map(host -> "@" + host).orElse(""); // The name of a group has none.
+            address.mailbox().ifPresent(local -> names.add(DecodedText.ofHeader(local + domain)));
         }
         return String.join("\n", names);
     }

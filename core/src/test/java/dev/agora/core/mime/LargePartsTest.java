@@ -93,6 +93,20 @@ final class LargePartsTest {
                 .containsExactly(true, true, true, true, false);
     }
 
+    @Test
+    void findsTheFilesBehindMessagesInBase64() {
+        String mail = "--b\r\nContent-Type: message/rfc822\r\nContent-Transfer-Encoding: base64\r\n\r\n"
+                + ("QUJD".repeat(19) + "\r\n").repeat(14_000);
+        String file = "--b\r\nContent-Type: application/pdf; name=a.pdf\r\n\r\nx\r\n";
+
+        MimePart message = read(
+                "Content-Type: multipart/mixed; boundary=b\r\n\r\n" + mail.repeat(4) + file.repeat(2) + "--b--\r\n");
+
+        assertThat(message.children())
+                .extracting(child -> child.structure().fileName())
+                .containsExactly("", "", "", "", "a.pdf", "a.pdf");
+    }
+
     private static MimePart read(String message) {
         return MimePart.of(MessageBytes.of(message.getBytes(StandardCharsets.ISO_8859_1)));
     }

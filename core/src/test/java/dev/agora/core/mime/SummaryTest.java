@@ -174,6 +174,16 @@ class SummaryTest {
         assertThat(of(message).hasAttachment()).isTrue();
     }
 
+    @Test
+    void countsAnAttachedDocumentThatHasAnId() {
+        String message =
+                "Content-Type: multipart/related; boundary=b\r\n\r\n--b\r\nContent-Type: text/html\r\n\r\nx\r\n"
+                        + "--b\r\nContent-Type: application/pdf\r\nContent-ID: <i@x>\r\n"
+                        + "Content-Disposition: attachment; filename=bill.pdf\r\n\r\nx\r\n--b--\r\n";
+
+        assertThat(of(message).hasAttachment()).isTrue();
+    }
+
     @ParameterizedTest
     @CsvSource({
         "AW: Offer, true",

@@ -47,6 +47,14 @@ final class OtherDoorTest extends OnJmapNode {
         assertThat(made.at("/notCreated/b/existingId").asText()).isEqualTo("m1");
     }
 
+    @Test
+    void findsTheNameOfAGroup() throws IOException {
+        append(mail("To: Board: bob@example.org;\r\n\r\n", Set.of(), 1));
+
+        assertThat(node.call("Email/query", "{'filter':{'to':'Board'}}").path("ids"))
+                .hasToString("[\"e1\"]");
+    }
+
     private MailService.NewMail mail(String text, Set<String> flags, int second) {
         return new MailService.NewMail(
                 node.node.spool(text.getBytes(StandardCharsets.UTF_8)), flags, Instant.ofEpochSecond(second));

@@ -155,6 +155,16 @@ final class SubmissionTest extends OnJmapNode {
                 .hasToString("[\"e1\"]");
     }
 
+    @Test
+    void sendsToTheRecipientsOfAllFields() throws IOException {
+        String fields = "Bcc: " + String.join("\r\nBcc: ", subAddresses(20, ""));
+        node.node.fill(node.account, 1, _ -> FROM + fields + "\r\n\r\ntext\r\n");
+
+        JsonNode answer = node.call("EmailSubmission/set", "{'create':{'s':{'emailId':'e1','identityId':'i1'}}}");
+
+        assertThat(answer.at("/created/s/envelope/rcptTo")).hasSize(20);
+    }
+
     private static List<String> subAddresses(int count, String padding) {
         return IntStream.range(0, count)
                 .mapToObj(number -> "anna+" + padding + number + "@example.org")

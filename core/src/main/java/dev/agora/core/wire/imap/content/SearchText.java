@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 final class SearchText {
     private static final int MOST_FIELDS = 64;
     private static final Pattern MARKS = Pattern.compile("[\"<>()]");
+    private static final char SOFT_HYPHEN = 0xAD;
     private static final Pattern BLANKS = Pattern.compile("[ \\t]{2,}+|\\t");
 
     private final MessageContent content;
@@ -24,7 +25,7 @@ final class SearchText {
     /** A text of the client's as it is compared. Made once for a search: folding a long one takes milliseconds. */
     record Wanted(String inHeader, String inBody) {
         static Wanted of(String text) {
-            return new Wanted(line(text), LinearText.folded(text));
+            return new Wanted(line(text), flowing(text));
         }
     }
 
@@ -93,7 +94,7 @@ final class SearchText {
 
     private String body() {
         if (body == null) {
-            body = LinearText.folded(MessageText.body(content.root()));
+            body = flowing(MessageText.body(content.root()));
         }
         return body;
     }
@@ -101,5 +102,18 @@ final class SearchText {
     /** Header text with one blank between words: mail programs fold a line with a tab or with several blanks. */
     private static String line(String text) {
         return BLANKS.matcher(LinearText.folded(text)).replaceAll(" ");
+    }
+
+    /** Body text with one blank between words, wherever its lines were broken, and without soft hyphens. */
+    private static String flowing(String text) {
+        char[] letters = LinearText.folded(text).toCharArray();
+        int length = 0;
+        for (char letter : letters) {
+            boolean isBlank = Character.isWhitespace(letter) || Character.isSpaceChar(letter);
+            if (isBlank ? length == 0 || letters[length - 1] != ' ' : letter != SOFT_HYPHEN) {
+                letters[length++] = isBlank ? ' ' : letter;
+            }
+        }
+        return new String(letters, 0, length);
     }
 }

@@ -226,4 +226,28 @@ class SearchMatcherTest {
                         () -> content))
                 .isTrue();
     }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "html\r\n\r\n<p>annual\r\n  report</p>",
+                "html\r\n\r\nannual&nbsp;report",
+                "html\r\n\r\nannual re&shy;port",
+                "plain; format=flowed\r\n\r\nannual \r\nreport"
+            })
+    void findsAPhraseAsAReaderSeesIt(String rest) {
+        byte[] message = ("Content-Type: text/" + rest).getBytes(StandardCharsets.UTF_8);
+
+        assertThat(matches("BODY \"annual report\"", () -> MessageContent.of(MessageBytes.of(message))))
+                .isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SUBJECT \"sipariş\"", "BODY istanbul"})
+    void takesTheDottedCapitalForAnI(String keys) {
+        byte[] message = "Subject: SİPARİŞ\r\n\r\nİstanbul".getBytes(StandardCharsets.UTF_8);
+
+        assertThat(matches(keys, () -> MessageContent.of(MessageBytes.of(message))))
+                .isTrue();
+    }
 }
