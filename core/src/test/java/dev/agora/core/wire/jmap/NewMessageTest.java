@@ -60,6 +60,17 @@ final class NewMessageTest extends OnJmapNode {
         }
     }
 
+    @Test
+    void keepsAnImageWithoutADispositionWithItsHtml() throws IOException {
+        JsonNode email = written(
+                "`htmlBody`: [{`partId`: `h`}], `bodyValues`: {`h`: {`value`: `<img src=cid:i@x>`}},"
+                        + "`attachments`: [{`blobId`: `#b`, `type`: `image/png`, `cid`: `i@x`, `disposition`: null}]",
+                "`bodyStructure`");
+
+        assertThat(email.at("/bodyStructure/type").asText()).isEqualTo("multipart/related");
+        assertThat(email.at("/bodyStructure/subParts/1/disposition").isNull()).isTrue();
+    }
+
     /** The response to the last of these calls. */
     private JsonNode last(String... calls) throws IOException {
         String json = "[" + String.join(",", calls).replace('`', '"') + "]";

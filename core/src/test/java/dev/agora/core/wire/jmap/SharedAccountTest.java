@@ -199,4 +199,16 @@ final class SharedAccountTest extends OnJmapNode {
                 .satisfies(right -> assertThat(right.getKey()).isEqualTo("mayReadItems"));
         assertThat(writer.path("mayAddItems").asBoolean()).isTrue();
     }
+
+    @Test
+    void destroysTheOriginalWhoseCreationIdTheCopyTakes() throws IOException {
+        var _ = write();
+
+        JsonNode answers =
+                call("[['Email/set', {'accountId': 'a2', 'create': {'k': {'mailboxIds': {'m1': true}}}}, '0'],"
+                        + "['Email/copy', {'fromAccountId': 'a2', 'accountId': 'a1', 'onSuccessDestroyOriginal': true,"
+                        + " 'create': {'k': {'id': '#k', 'mailboxIds': {'m1': true}}}}, '1']]");
+
+        assertThat(answers.at("/2/1/destroyed")).containsExactly(answers.at("/0/1/created/k/id"));
+    }
 }

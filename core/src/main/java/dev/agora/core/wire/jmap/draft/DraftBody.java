@@ -78,10 +78,7 @@ final class DraftBody {
         List<DraftPart> shown = new ArrayList<>(wrapped("alternative", alternatives));
         List<DraftPart> attached = new ArrayList<>();
         for (JsonNode attachment : email.path(ATTACHMENTS)) {
-            boolean isShown = isGiven(HTML)
-                    && attachment.path("disposition").asText().equalsIgnoreCase("inline")
-                    && attachment.hasNonNull("cid");
-            (isShown ? shown : attached).add(part(attachment, ATTACHMENTS));
+            (isShown(attachment) ? shown : attached).add(part(attachment, ATTACHMENTS));
         }
         List<DraftPart> all = new ArrayList<>(wrapped("related", shown));
         all.addAll(attached);
@@ -148,7 +145,7 @@ final class DraftBody {
         if (hasText == hasBlob) {
             throw MethodError.invalidProperties("a part has either a partId or a blobId");
         }
-        String disposition = property.equals(ATTACHMENTS) ? "attachment" : "";
+        String disposition = property.equals(ATTACHMENTS) && !isShown(part) ? "attachment" : "";
         return hasText ? text(part, fields, type, disposition) : stored(part, fields, type, disposition);
     }
 
@@ -191,5 +188,16 @@ final class DraftBody {
         if (octets > mostOctets) {
             throw new MethodError("tooLarge", "a message has at most " + mostOctets + " octets");
         }
+    }
+
+    /** Whether the HTML shows an attachment. Embedded images of received mail often have no disposition. */
+    private boolean isShown(JsonNode attachment) {
+        boolean isImage = attachment.path("type").asText().startsWith("image/");
+        return isGiven(HTML)
+                && attachment.hasNonNull("cid")
+                && attachment
+                        .path("disposition")
+                        .asText(isImage ? "inline" : "")
+                        .equalsIgnoreCase("inline");
     }
 }

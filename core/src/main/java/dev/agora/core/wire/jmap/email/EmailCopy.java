@@ -1,6 +1,5 @@
 package dev.agora.core.wire.jmap.email;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.mail.Spool;
@@ -47,14 +46,20 @@ record EmailCopy(JmapMethod set) {
         }
         boolean destroys = arguments.flag("onSuccessDestroyOriginal");
         var _ = arguments.text("destroyFromIfInState"); // Refuses a malformed one before anything is copied.
+        ArrayNode originals = Json.array();
         ObjectNode response = SetMethod.answer(
                 ChangeType.EMAIL,
                 "create",
                 arguments,
                 context,
-                call -> call.createEach(copy -> copy(call, from, copy)));
+                call -> call.createEach(copy -> {
+                    ObjectNode made = copy(call, from, copy);
+                    // Now, because the copy may take over the creation id of its original.
+                    originals.add(context.id(copy.path("id").asText()));
+                    return made;
+                }));
         if (destroys && response.hasNonNull("created")) {
-            destroy(arguments, response.get("created"), context);
+            destroy(arguments, originals, context);
         }
         return response.retain("accountId", "oldState", "newState", "created", "notCreated")
                 .put(FROM, Ids.of(from));
@@ -79,15 +84,9 @@ record EmailCopy(JmapMethod set) {
         }
     }
 
-    private void destroy(Arguments arguments, JsonNode created, CallContext context) {
+    private void destroy(Arguments arguments, ArrayNode originals, CallContext context) {
         ObjectNode removal = Json.object().put("accountId", arguments.text(FROM).orElse(""));
-        ArrayNode originals = removal.putArray("destroy");
-        created.propertyStream()
-                .forEach(copy -> originals.add(context.id(arguments
-                        .object("create")
-                        .path(copy.getKey())
-                        .path("id")
-                        .asText())));
+        removal.set("destroy", originals);
         Optional<String> state = arguments.text("destroyFromIfInState");
         state.ifPresent(wanted -> removal.put("ifInState", wanted));
         context.also(set, removal);
