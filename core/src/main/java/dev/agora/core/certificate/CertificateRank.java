@@ -35,8 +35,11 @@ public final class CertificateRank {
 
     /** What a node with a file shows: first its certificate, or the stored one that replaces it; then the other valid stored ones. A certificate that is not valid gives way to one for any of its names. */
     public static List<KeyedChain> beside(KeyedChain filed, List<KeyedChain> stored, Instant now) {
-        KeyedChain file =
-                stored.stream().filter(one -> one.lengthens(filed)).findFirst().orElse(filed);
+        // A chain that still has issuers may have been cut on purpose.
+        KeyedChain file = stored.stream()
+                .filter(one -> one.lengthens(filed) && filed.lacksIssuers())
+                .findFirst()
+                .orElse(filed);
         boolean isValid = file.isValid(now);
         List<KeyedChain> others = stored.stream()
                 .filter(one -> one.isValid(now) && !one.fingerprint().equals(file.fingerprint()))

@@ -89,6 +89,11 @@ public record KeyedChain(
         return chainPem.length() > other.chainPem.length() && chainPem.startsWith(other.chainPem);
     }
 
+    /** Whether it is the server's own certificate alone. */
+    boolean lacksIssuers() {
+        return certificates(chainPem).size() == 1;
+    }
+
     /** Whether it is valid at that time. */
     public boolean isValid(Instant now) {
         return !now.isBefore(begins) && now.isBefore(ends);

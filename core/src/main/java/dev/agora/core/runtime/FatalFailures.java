@@ -15,6 +15,9 @@ public final class FatalFailures {
     /** As the JVM ends when its heap is full. */
     private static final int EXIT_CODE = 3;
 
+    /** Causes may form a circle. */
+    private static final int MOST_CAUSES = 100;
+
     private FatalFailures() {}
 
     /** Ends the process if the failure or one of its causes is fatal. */
@@ -31,7 +34,8 @@ public final class FatalFailures {
 
     /** Why the node cannot go on, and the remedy; empty when it can. */
     static Optional<String> reason(Throwable failure) {
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+        int left = MOST_CAUSES;
+        for (Throwable cause = failure; cause != null && left-- > 0; cause = cause.getCause()) {
             if (cause instanceof OutOfMemoryError
                     && String.valueOf(cause.getMessage()).contains("native thread")) {
                 return Optional.of(

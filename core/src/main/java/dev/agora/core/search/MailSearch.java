@@ -66,7 +66,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
 
     private static final Duration REST = Duration.ofSeconds(1);
     private static final Duration REST_AFTER_FAILURES = Duration.ofMinutes(1);
-    private static final Duration BETWEEN_ERASURES = Duration.ofDays(1);
+    private static final Duration REST_AFTER_FAILED_ERASURES = Duration.ofHours(6);
     private static final Duration BETWEEN_SAVES = Duration.ofMinutes(1);
     /** How much longer than a portion took it rests in busy times: the index takes a tenth of one processor then. */
     private static final int BUSY_REST = 9;
@@ -405,7 +405,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
                 step.run(open());
             } catch (IOException | UncheckedIOException | UnavailableException | AlreadyClosedException failed) {
                 log.warn("words of deleted mail stay in the search index, it is tried again: {}", failed.toString());
-                var _ = lane.after(restAfterFailure(BETWEEN_ERASURES), this::erase);
+                var _ = lane.after(restAfterFailure(REST_AFTER_FAILED_ERASURES), this::erase);
             }
         });
     }

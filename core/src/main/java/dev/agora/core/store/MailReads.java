@@ -97,7 +97,7 @@ public final class MailReads {
         return !state.isEmpty(Table.ADDRESSES, new byte[0]);
     }
 
-    /** Whether the restore of a whole backup has begun and not ended, so that accounts may be missing. */
+    /** Whether the restore or merge of a backup has begun and not ended, so that accounts may be missing. */
     public boolean isRestoring() {
         return setting(RESTORING).isPresent();
     }

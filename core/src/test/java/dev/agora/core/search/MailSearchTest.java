@@ -3,26 +3,17 @@ package dev.agora.core.search;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import dev.agora.core.mail.MailService;
-import dev.agora.core.mail.MessageRow;
-import dev.agora.core.mail.SingleNodeMail;
-import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.EmailId;
-import dev.agora.core.model.FlagMode;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.UidSet;
-import dev.agora.core.store.AbsentStore;
 import dev.agora.core.store.command.Command;
-import dev.agora.core.store.command.OperationResult;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.Normalizer;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -34,72 +25,13 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.apache.lucene.index.DirectoryReader;
-import org.apache.lucene.index.MultiTerms;
-import org.apache.lucene.index.Term;
-import org.apache.lucene.index.TermsEnum;
-import org.apache.lucene.store.FSDirectory;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Words are found in what the replica applied, with an index that may be lost. */
-final class MailSearchTest {
-    @TempDir
-    private Path folder = Path.of("");
-
-    private SingleNodeMail node;
-    private AccountId account;
-    private MailSearch search;
-
-    @BeforeEach
-    void start() {
-        node = new SingleNodeMail(folder);
-        account = ((OperationResult.AccountChanged) node.write(new Command.CreateAccount("anna", "hash"))).account();
-        search = search();
-    }
-
-    @AfterEach
-    void stop() {
-        search.close();
-        node.close();
-    }
-
-    private MailSearch search() {
-        return search(folder.resolve("search"));
-    }
-
-    private MailSearch search(Path index) {
-        return new MailSearch(
-                index,
-                node.store,
-                email -> node.bodies
-                        .read(new MessageRow.Source(
-                                email.content().blob(), email.content().header()))
-                        .found());
-    }
-
-    private void store(String message) {
-        store(message, Instant.EPOCH);
-    }
-
-    private void store(String message, Instant received) {
-        byte[] bytes = message.replace("\n", "\r\n").getBytes(StandardCharsets.UTF_8);
-        node.mail.append(
-                account,
-                node.inbox(account).id(),
-                List.of(new MailService.NewMail(node.spool(bytes), Set.of(), received)));
-    }
-
-    private List<Long> find(Words.Field field, String words) {
-        Optional<FoundEmails> found = search.find(account, new Words(field, words), Duration.ofSeconds(30));
-        return LongStream.range(1, 20).filter(found.orElseThrow()).boxed().toList();
-    }
-
+final class MailSearchTest extends OnSearchIndex {
     /** macOS keeps letters and accents apart in the names of files. */
     @ParameterizedTest
     @ValueSource(strings = {"Kündigung", "계약서", "ガイド"})
@@ -289,98 +221,6 @@ final class MailSearchTest {
         node.write(new Command.ChangeMessages(
                 account, node.inbox(account).id(), UidSet.of(1), new Command.Change.Expunge()));
         assertThat(find(Words.Field.TEXT, "first")).containsExactly(2L);
-    }
-
-    @Test
-    void erasesTheWordsOfADeletedAccount() {
-        store("Subject: one\n\nzyxwvu");
-        assertThat(find(Words.Field.TEXT, "zyxwvu")).containsExactly(1L);
-        node.write(new Command.DeleteAccount("anna"));
-
-        search.erase();
-
-        awaitErased("zyxwvu");
-    }
-
-    @Test
-    void goesOnErasingAfterAFailedRead() {
-        store("Subject: one\n\nzyxwvu");
-        assertThat(find(Words.Field.TEXT, "zyxwvu")).containsExactly(1L);
-        search.close();
-        node.write(new Command.DeleteAccount("anna"));
-        AbsentStore away = new AbsentStore(node.store);
-        away.leaveAfter(0);
-        search = new MailSearch(folder.resolve("search"), away, _ -> Optional.empty(), Duration.ofDays(1));
-
-        search.erase();
-        await().atMost(Duration.ofSeconds(30)).until(() -> away.failures() > 0);
-        away.comeBack();
-
-        await().atMost(Duration.ofSeconds(30))
-                .ignoreExceptionsInstanceOf(IOException.class)
-                .untilAsserted(() -> assertThat(words()).doesNotContain("zyxwvu"));
-    }
-
-    /** The index is closed meanwhile, as on a node that is away until the log of changes has forgotten the message. */
-    @Test
-    void erasesTheWordsOfMailThatWentUnnoticed() throws IOException {
-        store("Subject: one\n\nzyxwvu");
-        for (int number = 0; number < 15; number++) {
-            store("Subject: more\n\nmore");
-        }
-        assertThat(find(Words.Field.TEXT, "zyxwvu")).containsExactly(1L);
-        search.close();
-        assertThat(words()).contains("zyxwvu");
-        flag(1, "\\Deleted");
-        node.write(new Command.ChangeMessages(
-                account, node.inbox(account).id(), UidSet.of(1), new Command.Change.Expunge()));
-        await().atMost(Duration.ofSeconds(30)).until(() -> {
-            node.write(new Command.Purge(0));
-            return node.store
-                    .read(reads -> reads.messages(account).email(new EmailId(1)))
-                    .isEmpty();
-        });
-        Position reached = node.store.applied(account);
-        node.write(new Command.RemoveTombstones(
-                account, node.store.read(reads -> reads.tombstones(account, Position.NONE, reached, 10))));
-        search = search();
-
-        search.erase();
-
-        awaitErased("zyxwvu");
-        assertThat(find(Words.Field.TEXT, "more")).hasSize(15);
-    }
-
-    /** Erases again and again, because each time the merges that have ended are saved. */
-    private void awaitErased(String word) {
-        await().atMost(Duration.ofSeconds(30))
-                .ignoreExceptionsInstanceOf(IOException.class)
-                .until(() -> {
-                    search.erase();
-                    return !words().contains(word);
-                });
-    }
-
-    /** The words of bodies in the files of the index, also those of messages that were taken out. */
-    private List<String> words() throws IOException {
-        List<String> words = new ArrayList<>();
-        try (FSDirectory directory = FSDirectory.open(folder.resolve("search"));
-                DirectoryReader reader = DirectoryReader.open(directory)) {
-            var terms = MultiTerms.getTerms(reader, Words.Field.BODY.name());
-            TermsEnum each = terms == null ? TermsEnum.EMPTY : terms.iterator();
-            while (each.next() != null) {
-                words.add(Term.toString(each.term()));
-            }
-        }
-        return words;
-    }
-
-    private void flag(long uid, String flag) {
-        node.write(new Command.ChangeMessages(
-                account,
-                node.inbox(account).id(),
-                UidSet.of(uid),
-                new Command.Change.SetFlags(FlagMode.ADD, List.of(flag), Optional.empty())));
     }
 
     /** A changed message stands behind the others, which are read in portions of 50. */

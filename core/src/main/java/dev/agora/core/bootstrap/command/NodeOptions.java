@@ -30,7 +30,7 @@ class NodeOptions {
             names = {"--data.path", "--db-path"},
             paramLabel = "DIR",
             description =
-                    "Data directory of the node. When absent: that of --config or AGORA_DATA_PATH, else the one that runs below ./data or in /var/lib/agora.")
+                    "Data directory of the node. When absent: that of --config or AGORA_DATA_PATH, else your own that runs below ./data, else the one in /var/lib/agora.")
     private String dataPath = "";
 
     @Option(
@@ -76,7 +76,8 @@ class NodeOptions {
         try {
             do {
                 JsonNode page = ask(command, arguments);
-                page.path("list").forEach(rows::add);
+                // A node of an earlier version gives its certificates as a bare array.
+                (page.isArray() ? page : page.path("list")).forEach(rows::add);
                 arguments.put("from", page.path("next").textValue());
             } while (arguments.hasNonNull("from"));
         } catch (AdminException refused) {

@@ -24,7 +24,7 @@ final class FileTree {
 
     /** Looks through {@code root}, but not into the directories that are passed over. */
     FileTree(Path root, Predicate<Path> isPassedOver) throws IOException {
-        Links.requireNoForeignOneTo(root);
+        Links.requireNoForeignOneTo(root, "root");
         Path real = Files.isDirectory(root) ? root.toRealPath() : root; // A pipe has no real path.
         Files.walkFileTree(root, Set.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, new SimpleFileVisitor<>() {
             @Override

@@ -30,10 +30,11 @@ public final class Links {
         return !maker.getName().equals("root") && !maker.equals(Files.getOwner(path));
     }
 
-    /** Checks each level of a path that exists. */
-    static void requireNoForeignOneTo(Path root) throws IOException {
+    /** Checks each level of a path that exists; links of the user {@code trusted} pass. */
+    static void requireNoForeignOneTo(Path root, String trusted) throws IOException {
         for (Path way = root.toAbsolutePath(); way != null; way = way.getParent()) {
-            if (isForeign(way)) {
+            if (isForeign(way)
+                    && !Files.getOwner(way, LinkOption.NOFOLLOW_LINKS).getName().equals(trusted)) {
                 throw new IOException(way + " is not followed: " + FOREIGN + "; name its target if you mean that");
             }
         }
@@ -46,7 +47,7 @@ public final class Links {
      * @throws IOException naming the first link
      */
     public static void requireNoneIn(Path directory, String glob) throws IOException {
-        requireNoForeignOneTo(directory);
+        requireNoForeignOneTo(directory, System.getProperty("user.name", "root"));
         if (Files.isDirectory(directory)) {
             try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory, glob)) {
                 for (Path entry : entries) {

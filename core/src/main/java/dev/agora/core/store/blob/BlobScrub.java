@@ -29,10 +29,9 @@ final class BlobScrub implements AutoCloseable {
 
     void start() {
         var _ = lane.after(FIRST, this::run);
-        var _ = lane.every(EACH, this::run);
     }
 
-    /** One round; returns at once. */
+    /** Begins a round, whose end plans the next one; returns at once. */
     void run() {
         goOn(new byte[0]);
     }
@@ -45,6 +44,8 @@ final class BlobScrub implements AutoCloseable {
             retry.cancel();
             if (!page.isEmpty()) {
                 goOn(page.getLast().blob().toByteArray());
+            } else {
+                var _ = lane.after(EACH, this::run);
             }
         });
     }

@@ -64,8 +64,8 @@ public record LogFormats(int highest, Map<Class<? extends Command>, Integer> sin
     public static final int SETTINGS_STATES = 16;
 
     /**
-     * From this format on, a refusal harms nothing else: a COPY keeps the twins whose originals have gone, an update of a message takes no UID, and a mailbox without
-     * UIDs refuses mail for its own recipient only.
+     * From this format on, a refusal harms nothing else: a refused COPY keeps the copies whose originals have gone, a refused update of a message takes no UID, and a
+     * mailbox without UIDs refuses mail for its own recipient only.
      */
     public static final int CLEAN_REFUSALS = 17;
 

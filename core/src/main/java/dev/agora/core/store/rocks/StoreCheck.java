@@ -40,7 +40,7 @@ public final class StoreCheck implements AutoCloseable {
         check.lane.after(FIRST, () -> attempt(store::lookAfter));
         check.lane.every(BETWEEN_LOOKS, () -> attempt(store::lookAfter));
         check.lane.every(BETWEEN_REVIEWS, store::reviewDamage);
-        check.lane.every(EACH, check::verify);
+        check.lane.after(EACH, check::verify);
         return check;
     }
 
@@ -49,6 +49,7 @@ public final class StoreCheck implements AutoCloseable {
         attempt(() -> {
             store.verify();
             retry.cancel();
+            var _ = lane.after(EACH, this::verify);
         });
     }
 

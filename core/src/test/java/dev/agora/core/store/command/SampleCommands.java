@@ -81,6 +81,12 @@ public final class SampleCommands {
         all.put("continue", new Command.Continue(ACCOUNT, new OperationId(3, -4)));
         all.put("skip-ids", new Command.SkipIds(5_000_000_000L));
         all.put("purge", new Command.Purge(3_600_000));
+        all.putAll(ofTheCluster());
+        return all;
+    }
+
+    private static Map<String, Command> ofTheCluster() {
+        Map<String, Command> all = new LinkedHashMap<>();
         all.put(
                 "swap-settings",
                 new Command.SwapSettings("k", "0f", List.of(new Command.PutSetting("key", bytes("value")))));

@@ -168,6 +168,7 @@ class RemoteStoreTest {
     @Test
     void keepsItsSnapshotWhileAReadIsBusyElsewhere() {
         first.write(new Command.CreateAccount("ada@example.org", "hash"));
+        second.log.submit(first.log.entries.getFirst());
 
         List<StoredAccount> found = remote.read(reads -> {
             reads.hasAccounts();

@@ -26,7 +26,7 @@ final class MessageTelling {
         this.mailbox = mailbox;
     }
 
-    /** Tells items of one message; to a client that knows MODSEQ flags with theirs (RFC 7162 §3.2). False when its content cannot be had. */
+    /** Tells items of one message; to a client that knows MODSEQ flags with theirs (RFC 7162 §3.2). False when its content cannot be had or decoded. */
     boolean tell(LazyMessage message, List<FetchItem> wanted) {
         List<FetchItem> items = new ArrayList<>(wanted);
         if (client.enabled.isCondstore
