@@ -130,6 +130,7 @@ final class Arrival {
 
     private void prove(LogStatus status) {
         if (status.leader().isEmpty()) {
+            readIndex = OptionalLong.empty(); // A new epoch may go on from a shorter log.
             memberWaits("waits: " + leaderless(status, Math.max(memberNanos, lostNanos)));
         } else if (readIndex.isPresent()) {
             joinIfCaughtUp(status);

@@ -177,6 +177,22 @@ class ArrivalTest {
         assertThat(closed.isolation()).contains("its replica does not open");
     }
 
+    @Test
+    void awaitsNoEntryThatWasLostWithItsLeader() {
+        log.leader = Optional.of(new NodeId(2));
+        log.confirms = true;
+        log.committed = 1000;
+        assertThat(beat(arrival::member).isReady()).isFalse();
+        log.leader = Optional.empty();
+        beat(arrival::member);
+
+        log.committed = 3;
+        log.applied = 3;
+        log.leader = Optional.of(new NodeId(1));
+
+        assertThat(beat(arrival::member).isReady()).isTrue();
+    }
+
     /** A log that does what the test says. */
     private static final class Log implements ReplicatedLog {
         private volatile Optional<NodeId> leader = Optional.empty();

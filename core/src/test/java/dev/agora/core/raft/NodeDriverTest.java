@@ -1,6 +1,7 @@
 package dev.agora.core.raft;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.config.RaftConfig;
@@ -18,6 +19,7 @@ import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.raft.directory.Identity;
 import dev.agora.core.raft.directory.LogMark;
 import dev.agora.core.raft.formation.Founding;
+import dev.agora.core.raft.log.EpochOpening;
 import dev.agora.core.raft.log.LogApplier;
 import dev.agora.core.raft.log.Machines;
 import dev.agora.core.raft.log.RatisGroup;
@@ -40,9 +42,11 @@ import dev.agora.core.runtime.WallClock;
 import dev.agora.spi.tck.LogLines;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -55,10 +59,12 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.apache.ratis.conf.RaftProperties;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.GroupManagementRequest;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLogOutputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -201,6 +207,34 @@ class NodeDriverTest {
             assertThat(directory.identity().epoch()).isEqualTo(1);
             assertThat(ReplicaCheck.of(directory, RANDOM.bootId()).orElseThrow().doubt())
                     .isEmpty();
+        }
+    }
+
+    @Test
+    void keepsADamagedLogWhenAnEpochBeginsAtTheSecondTry() throws IOException {
+        try (DataDirectory directory =
+                DataDirectory.open(home.resolve("n1"), Optional.empty(), new NodeId(1), RANDOM)) {
+            ClusterEpoch old = new ClusterEpoch(RANDOM.clusterId(), 0);
+            directory.change(empty -> empty.alone(old));
+            Path current = Files.createDirectories(directory.group(old).resolve("current"));
+            writeSegment(current.resolve("log_0-2"), 0, 1);
+            writeSegment(current.resolve("log_inprogress_3"), 3, 4);
+            Path obstacle = Files.createDirectories(home.resolve("store/table0")); // A folder cannot be linked.
+            EpochOpening epoch = new EpochOpening(directory, new ListApplier(home.resolve("store/list"), 1));
+            assertThatThrownBy(() -> epoch.begin(1, Instant.EPOCH)).isInstanceOf(IOException.class);
+            Files.delete(obstacle);
+
+            epoch.begin(1, Instant.EPOCH);
+
+            assertThat(directory.path()).isDirectoryContaining("glob:**/damaged-*");
+        }
+    }
+
+    private static void writeSegment(Path file, int... indexes) throws IOException {
+        try (var out = new SegmentedRaftLogOutputStream(file.toFile(), false, 4096, 4096, ByteBuffer.allocate(4096))) {
+            for (int index : indexes) {
+                out.write(LogEntryProto.newBuilder().setTerm(2).setIndex(index).build());
+            }
         }
     }
 

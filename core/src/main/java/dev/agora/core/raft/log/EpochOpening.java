@@ -35,7 +35,7 @@ public final class EpochOpening {
         ClusterEpoch before = directory.identity().replica().orElseThrow();
         ClusterEpoch begun = new ClusterEpoch(before.cluster(), epoch);
         Path old = directory.group(before);
-        boolean isWhole = LogReplay.run(old, applier);
+        boolean isWhole = replay(old, before);
         AppliedEntry last = applier.lastApplied();
         if (last.index() == 0 && LogInspection.of(old).lastIndex() < 0 && hadEntries()) {
             throw new IOException("log and store are both lost: move data.path away and run 'agora restore'");
@@ -61,6 +61,16 @@ public final class EpochOpening {
                 begun.cluster(),
                 at.index(),
                 epoch);
+    }
+
+    /** Applies the log; false when it may hold more. A second try must apply nothing: the entry that the first one added would lead it over a gap. */
+    private boolean replay(Path group, ClusterEpoch before) throws IOException {
+        if (applier.epoch() <= before.epoch()) {
+            return LogReplay.run(group, applier);
+        }
+        LogInspection.Finding found = LogInspection.of(group);
+        return found.damage().isEmpty()
+                && found.lastIndex() <= applier.lastApplied().index();
     }
 
     private boolean hadEntries() throws IOException {

@@ -281,8 +281,15 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
 
     @Override
     public Standing.Contents contents() {
-        return readState(state ->
-                new Standing.Contents(state.number(Table.META, Keys.LAST_ACCOUNT), new MailReads(state).time()));
+        try {
+            return readState(state ->
+                    new Standing.Contents(state.number(Table.META, Keys.LAST_ACCOUNT), new MailReads(state).time()));
+        } catch (StoreException failed) {
+            if (!failed.isDamaged()) {
+                throw failed;
+            }
+            return new Standing.Contents(1, Instant.EPOCH); // Not empty: an empty cluster gives way to any other.
+        }
     }
 
     @Override

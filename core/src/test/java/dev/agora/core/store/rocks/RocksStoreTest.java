@@ -266,6 +266,19 @@ class RocksStoreTest {
                 .hasMessageContainingAll("has format 1, this version reads 2", "move the data directory away");
     }
 
+    /** The code that gives a damaged replica up asks for this first. */
+    @Test
+    void claimsToHoldAccountsWhenTheirCountIsDamaged() throws Exception {
+        try (RocksStore store = open("store")) {
+            apply(store, entries(10));
+            store.prepareCheckpoint();
+            flipAByteOfEachTable(directory.resolve("store"));
+
+            assertThat(store.contents().accounts()).isPositive();
+            assertThat(store.damage()).isPresent();
+        }
+    }
+
     private static Map<Path, FileTime> times(Path store) throws IOException {
         Map<Path, FileTime> times = new HashMap<>();
         try (Stream<Path> files = Files.walk(store)) {
