@@ -41,7 +41,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Posts changes to push subscriptions. Each account has one node that posts for it ({@link Owner}); all nodes remember
- * for a minute what changed, so that whoever follows a dead one posts that again. A post that fails is repeated with
+ * for a minute beyond the throttle what changed, so that whoever follows a dead one posts that again. A post that fails is repeated with
  * the latest state. The lane owns all but {@code news}. Source: RFC 8620 §7.2.
  */
 public final class Pushers implements ChangeListener, AutoCloseable {
@@ -141,7 +141,8 @@ public final class Pushers implements ChangeListener, AutoCloseable {
     }
 
     private void forget() {
-        long old = parts.sources.ticker().nanos() - REMEMBERED.toNanos();
+        long old =
+                parts.sources.ticker().nanos() - REMEMBERED.plus(parts.throttle).toNanos();
         while (!remembered.isEmpty() && (remembered.size() > MOST_REMEMBERED || remembered.getFirst().at < old)) {
             remembered.removeFirst();
         }
@@ -317,6 +318,8 @@ public final class Pushers implements ChangeListener, AutoCloseable {
             pause = doubled.compareTo(LONGEST_PAUSE) < 0 ? doubled : LONGEST_PAUSE;
         } else if (outcome == Outcome.TAKEN) {
             posting.failures = 0;
+        } else {
+            pause = AFTER_FAILED_READ; // A node that is cut off is told so at once, and the throttle may be 0.
         }
         posting.notBefore = parts.sources.ticker().nanos() + pause.toNanos();
         post(target, posting);

@@ -20,7 +20,10 @@ import dev.agora.core.model.NodeId;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
 import dev.agora.core.model.Position;
+import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Sources;
+import dev.agora.core.runtime.Ticker;
+import dev.agora.core.runtime.WallClock;
 import dev.agora.core.security.AddressRanges;
 import dev.agora.core.security.Authenticator;
 import dev.agora.core.store.StoreClosedException;
@@ -89,6 +92,10 @@ class PushersTest {
     }
 
     private Pushers pushers(TestMembers around) throws IOException {
+        return pushers(around, Duration.ofMillis(20), Sources.system());
+    }
+
+    private Pushers pushers(TestMembers around, Duration throttle, Sources sources) throws IOException {
         return new Pushers(
                 node.objects,
                 client(),
@@ -108,9 +115,9 @@ class PushersTest {
                                 return isCurrent;
                             }
                         },
-                        Duration.ofMillis(20),
+                        throttle,
                         (_, changed, _) -> words(changed),
-                        Sources.system()));
+                        sources));
     }
 
     private static JsonNode words(Map<ChangeType, Position> changed) {
@@ -366,5 +373,36 @@ class PushersTest {
         assertThat(PushClient.trustWith(receiver.authority()).getAcceptedIssuers())
                 .contains(usual)
                 .hasSize(usual.length + 1);
+    }
+
+    @Test
+    void pausesBetweenItsTriesWhileItIsCutOff() {
+        subscribe(EnumSet.allOf(ChangeType.class), Optional.empty());
+        node.log.hasMajority = false;
+        node.log.isolation = Optional.of("cut off");
+        int before = node.log.confirmedReads.get();
+        long start = Ticker.system().nanos();
+
+        change(ChangeType.EMAIL, 6);
+        await().atMost(LONG).until(() -> node.log.confirmedReads.get() >= before + 3);
+
+        assertThat(Duration.ofNanos(Ticker.system().nanos() - start)).isGreaterThan(Duration.ofMillis(1500));
+    }
+
+    @Test
+    void postsForADeadNodeWhatItsThrottleHeldBack() throws IOException {
+        subscribe(EnumSet.allOf(ChangeType.class), Optional.empty());
+        TestMembers two = withOtherOwner();
+        AtomicBoolean isNoted = new AtomicBoolean();
+        Ticker ticker = () -> isNoted.getAndSet(true) ? Duration.ofMinutes(2).toNanos() : 0;
+        Sources sources = new Sources(WallClock.system(), ticker, RandomSource.secure());
+        try (Pushers second = pushers(two, Duration.ofMinutes(5), sources)) {
+            second.changed(anna, Set.of(ChangeType.EMAIL), new Position(6));
+            await().atMost(LONG).untilTrue(isNoted);
+            second.open();
+            two.killOthers();
+
+            assertThat(receiver.await(0).json().path("changed").asText()).isEqualTo("{EMAIL=6}");
+        }
     }
 }
