@@ -474,6 +474,14 @@ class MainTest {
                 .doesNotContain("\tat ");
     }
 
+    @Test
+    void quotesNoCoordinatorFileThatIsNoJson() throws Exception {
+        Files.writeString(directory.resolve("bare.json"), "{\"@type\":\"Nats\",\n\"authSecret\": sesame42}");
+
+        assertThat(run("coordinator", "set", "--file", "bare.json")).isEqualTo(ExitCode.USAGE);
+        assertThat(err.toString(StandardCharsets.UTF_8)).contains("line 2").doesNotContain("sesame");
+    }
+
     private static com.fasterxml.jackson.databind.node.ObjectNode tree(String json) {
         try {
             return (com.fasterxml.jackson.databind.node.ObjectNode) new ObjectMapper().readTree(json);

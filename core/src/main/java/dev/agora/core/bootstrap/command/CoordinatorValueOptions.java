@@ -101,8 +101,8 @@ final class CoordinatorValueOptions {
             throw new CommandFailure("there is no file " + resolved + "; name one by --file", ExitCode.USAGE);
         } catch (JsonProcessingException malformed) {
             throw new CommandFailure(
-                    resolved + " is not JSON (" + malformed.getOriginalMessage() + " in line "
-                            + malformed.getLocation().getLineNr() + ")",
+                    resolved + " is not JSON; check the quotes, commas and brackets in line "
+                            + malformed.getLocation().getLineNr(),
                     ExitCode.USAGE);
         } catch (IOException unreadable) {
             throw new CommandFailure(

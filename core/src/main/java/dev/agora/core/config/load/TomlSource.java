@@ -2,6 +2,7 @@ package dev.agora.core.config.load;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import dev.agora.core.config.Origin;
 import java.util.HashMap;
@@ -17,7 +18,9 @@ final class TomlSource {
     private TomlSource() {}
 
     static void read(String text, String file, SourceReading reading) throws JsonProcessingException {
-        JsonNode root = new TomlMapper().readTree(text);
+        JsonNode root = new TomlMapper()
+                .configure(JsonNodeFeature.STRIP_TRAILING_BIGDECIMAL_ZEROES, false) // Else 10.0 reads 1E+1.
+                .readTree(text);
         flatten("", root, new Flattening(file, lines(text), reading));
     }
 

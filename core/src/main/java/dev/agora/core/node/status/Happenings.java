@@ -93,8 +93,11 @@ public final class Happenings implements BusListener, AutoCloseable {
                     case LEFT -> add(moved, "has left the cluster", "it has left the cluster");
                 }
             }
-            case MembershipEvent.Joined(var member) ->
-                add(Optional.of(member.id()), "has joined", Optional.of("it has joined"), Optional.empty());
+            case MembershipEvent.Joined(var member) -> {
+                if (member.state().isLive()) { // Gossip also tells a newcomer of those that went long ago.
+                    add(Optional.of(member.id()), "has joined", Optional.of("it has joined"), Optional.empty());
+                }
+            }
             case MembershipEvent.Described _, MembershipEvent.Forgotten _ -> {
                 // The table of members shows both; neither is something that happened to the member.
             }

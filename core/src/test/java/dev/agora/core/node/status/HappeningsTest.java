@@ -109,6 +109,15 @@ final class HappeningsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"DOWN", "STOPPED", "LEFT"})
+    void saysOfNoAbsentNodeThatItHasJoined(MemberState state) {
+        happenings.moved(new MembershipEvent.Joined(new Member(MEMBER.id(), MEMBER.boot(), state, MEMBER.metadata())));
+
+        assertThat(texts()).isEmpty();
+        assertThat(happenings.state(MEMBER.id())).isEmpty();
+    }
+
+    @ParameterizedTest
     @CsvSource({"1, true", "14, false"})
     void takesOnlyConnectionsThatBrokeAtOnceForACrash(int silentSeconds, boolean isCrash) {
         Silence silence = new Silence(9, 1, true, Duration.ofSeconds(silentSeconds), List.of(), 0);
