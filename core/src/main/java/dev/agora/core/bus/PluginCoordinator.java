@@ -41,7 +41,6 @@ final class PluginCoordinator implements Coordinator {
 
     private final Coordinator made;
     private final PluginCalls calls;
-
     private volatile String readingsFault = ""; // published to who asks for the remark
 
     PluginCoordinator(Coordinator made, PluginCalls calls) {

@@ -82,7 +82,6 @@ public final class StoredCertificates {
      */
     public boolean offer(KeyedChain file) throws IOException {
         Instant now = clock.instant();
-
         if (now.isBefore(file.begins())) {
             throw new IOException("it is not valid before " + file.begins());
         }

@@ -11,7 +11,6 @@ public record Envelope(
         Participants participants,
         Optional<String> inReplyTo,
         Optional<String> messageId) {
-
     private static final int MOST_CHARACTERS = 1500;
     private static final int MOST_ADDRESS_CHARACTERS = 200;
 

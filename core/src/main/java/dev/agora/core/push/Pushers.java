@@ -41,8 +41,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Posts changes to push subscriptions. Each account has one node that posts for it ({@link Owner}); all nodes remember
- * for a minute beyond the throttle what changed, so that whoever follows a dead one posts that again. A post that fails is repeated with
- * the latest state. The lane owns all but {@code news}. Source: RFC 8620 §7.2.
+ * what changed for a minute longer than the throttle, so that whoever follows a dead one posts that again. A post that
+ * fails is repeated with the latest state. The lane owns all but {@code news}. Source: RFC 8620 §7.2.
  */
 public final class Pushers implements ChangeListener, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Pushers.class);

@@ -394,7 +394,6 @@ public final class AddressBlocking implements BusListener, AutoCloseable {
         // blocked it.
         failures.forgive((client.prefix() <= range.prefix() ? client : range).toString());
         if (change.isBlocked()) {
-
             log.info("{} is blocked {}, says {}: {}", change.range(), change.end(), from, change.reason());
         } else {
             log.info("{} is not blocked any more, says {}", change.range(), from);

@@ -107,7 +107,6 @@ public final class Window {
         underWay.add(place);
         lastSize = underWay.size();
         bytes += place.payload.size();
-
         if (underWay.size() == 1) {
             notifyAll();
         }

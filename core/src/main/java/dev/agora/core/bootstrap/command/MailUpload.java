@@ -37,7 +37,6 @@ final class MailUpload implements MailSource.Reader {
      * @param into takes the place of the inbox, other mailboxes go below it; empty to leave them where they are
      */
     MailUpload(PartChannel parts, String into, Meter meter) {
-
         this.parts = parts;
         this.into = into;
         this.meter = meter;

@@ -19,6 +19,7 @@ final class NodeFinder {
 
     /** What Java calls a user without an entry in /etc/passwd, as in a container. */
     private static final String NAMELESS = "?";
+
     /** Where packages of systems put it. */
     private static final Path OF_THE_SYSTEM = Path.of("/var/lib/agora");
 

@@ -72,7 +72,6 @@ class NodeOptions {
     /** Asks for each page of a list, and prints the rows as one array, in JSON or in words. */
     void list(String command, ObjectNode arguments, Function<JsonNode, String> words) {
         ArrayNode rows = JsonNodeFactory.instance.arrayNode();
-
         try {
             do {
                 JsonNode page = ask(command, arguments);

@@ -36,7 +36,6 @@ final class ExportJournal implements AutoCloseable {
 
     /** Opens the journal of the export that {@code subject} names, or begins it in a directory that is absent or empty. */
     static ExportJournal open(Path directory, String subject) throws IOException {
-
         Path file = directory.resolve(FILE);
         if (Files.isDirectory(directory)
                 && !Files.exists(file)

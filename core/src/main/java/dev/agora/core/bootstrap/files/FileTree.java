@@ -18,7 +18,6 @@ import java.util.function.Predicate;
 
 /** A directory with all that is below it, and what of that cannot be read. Links are followed, except those that lead upwards or to another user's files. */
 final class FileTree {
-
     private final SortedSet<Path> paths = new TreeSet<>();
     private final Map<Path, String> unreadable = new TreeMap<>();
 

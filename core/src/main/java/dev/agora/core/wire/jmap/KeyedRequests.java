@@ -100,7 +100,6 @@ record KeyedRequests(MailObjects mail, Sources sources) {
     /** Writes the object {@code id}, a new one for 0, unless somebody did so under this name; returns it as it is then, empty when that is not known. */
     private Optional<SmallObject> claim(AccountId account, String name, long id, ObjectNode mine) {
         WriteResult<List<Outcome>> written = write(account, name, id, mine);
-
         boolean isStored = written instanceof WriteResult.Done<List<Outcome>>(List<Outcome> outcomes, var _)
                 && outcomes.getLast().refusal().isEmpty();
         Optional<SmallObject> found = Optional.empty();

@@ -111,7 +111,6 @@ record SubmissionSet(Outgoing outgoing, WallClock clock, JmapMethod emailSet) {
     }
 
     private ObjectNode send(SetCall call, ObjectNode object) {
-
         call.context().requireCredential();
         if (call.context().isReadOnly(call.account())) {
             throw new MethodError("forbidden", "the right to send from this account has ended");
