@@ -176,10 +176,21 @@ class SummaryTest {
 
     @Test
     void countsAnAttachedDocumentThatHasAnId() {
-        String message =
-                "Content-Type: multipart/related; boundary=b\r\n\r\n--b\r\nContent-Type: text/html\r\n\r\nx\r\n"
-                        + "--b\r\nContent-Type: application/pdf\r\nContent-ID: <i@x>\r\n"
-                        + "Content-Disposition: attachment; filename=bill.pdf\r\n\r\nx\r\n--b--\r\n";
+        String message = """
+                Content-Type: multipart/related; boundary=b
+
+                --b
+                Content-Type: text/html
+
+                x
+                --b
+                Content-Type: application/pdf
+                Content-ID: <i@x>
+                Content-Disposition: attachment; filename=bill.pdf
+
+                x
+                --b--
+                """.replace("\n", "\r\n");
 
         assertThat(of(message).hasAttachment()).isTrue();
     }

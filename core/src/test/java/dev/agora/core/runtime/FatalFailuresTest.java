@@ -44,6 +44,14 @@ class FatalFailuresTest {
         }
     }
 
+    @Test
+    void goesOnWhenCausesFormACircle() {
+        Throwable first = new IllegalStateException();
+        first.initCause(new IOException(first));
+
+        assertThat(FatalFailures.reason(first)).isEmpty();
+    }
+
     private static Optional<String> reasonOf(Throwable missing) {
         return FatalFailures.reason(new NoClassDefFoundError().initCause(missing));
     }
