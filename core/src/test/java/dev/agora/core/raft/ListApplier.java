@@ -33,6 +33,9 @@ final class ListApplier implements LogApplier {
 
     volatile boolean isCheckDue;
 
+    /** Runs for each entry that Ratis passes, also for one that it only replays. */
+    volatile Runnable onEntry = () -> {};
+
     /** How many files that never change a checkpoint has beside the list. They are checked when one is installed. */
     private final int furtherFiles;
 
@@ -121,8 +124,13 @@ final class ListApplier implements LogApplier {
     }
 
     @Override
-    public synchronized History history() {
-        return new History(runs, last.index());
+    public History history() {
+        if (Thread.currentThread().getName().endsWith("StateMachineUpdater")) {
+            onEntry.run();
+        }
+        synchronized (this) {
+            return new History(runs, last.index());
+        }
     }
 
     @Override

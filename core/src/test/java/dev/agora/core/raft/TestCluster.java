@@ -72,6 +72,9 @@ final class TestCluster implements AutoCloseable {
     /** For nodes that start from now on: how many files their snapshots have beside the list. */
     volatile int furtherFiles;
 
+    /** For the appliers of nodes that start from now on. */
+    volatile Runnable onEntry = () -> {};
+
     /** For nodes that start from now on: an empty one joins when this is complete. */
     volatile CompletableFuture<Void> preparation = CompletableFuture.completedFuture(null);
 
@@ -105,6 +108,7 @@ final class TestCluster implements AutoCloseable {
         Optional<ReplicaCheck> check = ReplicaCheck.of(directory, boot);
         ListApplier applier =
                 new ListApplier(Files.createDirectories(path.resolve("store")).resolve("list"), furtherFiles);
+        applier.onEntry = onEntry;
         Member before = members.get(node);
         HostPort listen = before != null ? before.metadata().rpc() : new HostPort("127.0.0.1", TestContext.freePort());
         Identity identity = directory.identity();

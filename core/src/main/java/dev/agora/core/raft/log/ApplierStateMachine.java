@@ -65,6 +65,10 @@ public final class ApplierStateMachine extends BaseStateMachine {
         return appliedIndex;
     }
 
+    long passedIndex() {
+        return Math.min(replayedIndex, appliedIndex);
+    }
+
     /** Why an entry could not be applied; empty while all could. */
     Optional<String> failure() {
         return Optional.ofNullable(failure);

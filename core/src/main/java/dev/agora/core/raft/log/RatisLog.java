@@ -223,6 +223,11 @@ public final class RatisLog {
         }
     }
 
+    /** The last entry that was applied or passed over. After a start it moves while the applied index stands, because Ratis replays the log from its last snapshot. */
+    public long passedIndex() {
+        return machines.current().passedIndex();
+    }
+
     /** Why the leader's log lacks entries that this replica has applied; empty while that is not so. */
     public Optional<String> divergence() {
         return machines.current().divergence();

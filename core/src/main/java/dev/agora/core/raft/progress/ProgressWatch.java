@@ -91,7 +91,8 @@ public final class ProgressWatch implements AutoCloseable {
         notePace(flushes.look(entries.getNextIndex() - 1, flushed, now));
         long committed = entries.getLastCommittedIndex();
         long applied = ratis.status().appliedIndex();
-        boolean isStuck = applying.look(committed, applied, now).compareTo(Lag.LIMIT) >= 0;
+        long passed = ratis.passedIndex();
+        boolean isStuck = applying.look(committed, passed, now).compareTo(Lag.LIMIT) >= 0;
         boolean isBehind = lag.isBehind(committed(division), applied, now)
                 && readiness.now().isolation().isEmpty();
         noteLag(isBehind ? Optional.of(isStuck ? STUCK : BEHIND) : Optional.empty());
@@ -109,7 +110,7 @@ public final class ProgressWatch implements AutoCloseable {
         }
         // A leader that waits for space hands over only to a node that has some (ADR 28).
         boolean mayGo = isDispensable && !readiness.now().has(Hindrance.Kind.NO_SPACE);
-        if (answers.shouldGo(mayGo ? committed : applied, applied, now)) {
+        if (answers.shouldGo(mayGo ? committed : passed, passed, now)) {
             group.makeRoom(division, UNAPPLIED);
         }
     }
