@@ -7,9 +7,9 @@ import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Promise;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Resolves names for the client library, and lets no connection be tried before the call that asks for it has returned.
@@ -17,32 +17,36 @@ import org.jspecify.annotations.Nullable;
  * slower than the server's refusal, that handler is gone, and the refusal is reported as "RedisHandshakeHandler not registered".
  */
 final class ConnectGate extends AddressResolverGroup<InetSocketAddress> {
-    private volatile CompletableFuture<@Nullable Void> asked = CompletableFuture.completedFuture(null);
+    private volatile CompletableFuture<Integer> asked = CompletableFuture.completedFuture(0);
 
-    /** Runs {@code connect}, whose connection is tried when it has returned; one caller at a time. */
-    synchronized <T> T holding(Supplier<T> connect) {
-        CompletableFuture<@Nullable Void> returned = new CompletableFuture<>();
+    /** Runs {@code connect}, whose connection is tried when it has returned, at the name's address whose {@code turn} it is; one caller at a time. */
+    synchronized <T> T holding(int turn, Supplier<T> connect) {
+        CompletableFuture<Integer> returned = new CompletableFuture<>();
         asked = returned;
         try {
             return connect.get();
         } finally {
-            returned.complete(null);
+            returned.complete(turn);
         }
     }
 
     /** The platform's resolver, behind the gate; Lettuce has it resolve numeric addresses too. */
     @Override
     protected AddressResolver<InetSocketAddress> newResolver(EventExecutor executor) {
-        DefaultNameResolver names = new DefaultNameResolver(executor);
         return new DefaultNameResolver(executor) {
             @Override
             protected void doResolve(String host, Promise<InetAddress> promise) {
-                var _ = asked.thenRunAsync(
-                        () -> {
-                            var _ = names.resolve(host, promise);
-                        },
-                        executor);
+                var _ = asked.thenAcceptAsync(turn -> choose(host, turn, promise), executor);
             }
         }.asAddressResolver();
+    }
+
+    private static void choose(String host, int turn, Promise<InetAddress> promise) {
+        try {
+            InetAddress[] all = InetAddress.getAllByName(host);
+            promise.trySuccess(all[Math.floorMod(turn, all.length)]);
+        } catch (UnknownHostException unknown) {
+            promise.tryFailure(unknown);
+        }
     }
 }

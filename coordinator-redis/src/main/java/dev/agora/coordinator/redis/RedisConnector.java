@@ -2,6 +2,7 @@ package dev.agora.coordinator.redis;
 
 import dev.agora.coordinator.redis.RedisServer.Account;
 import dev.agora.spi.Payload;
+import dev.agora.spi.support.Failures;
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.MaintNotificationsConfig;
 import io.lettuce.core.RedisClient;
@@ -16,8 +17,9 @@ import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.metrics.CommandLatencyRecorder;
 import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
 import io.lettuce.core.resource.DefaultClientResources;
+import java.net.SocketException;
 import java.time.Duration;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -43,7 +45,9 @@ final class RedisConnector implements AutoCloseable {
     private final RedisSettings settings;
     private final ConnectGate gate = new ConnectGate();
     private final ConnectionLimit limit;
-    private final Set<StatefulConnection<?, ?>> open = ConcurrentHashMap.newKeySet();
+    private final Map<StatefulConnection<?, ?>, RedisServer> open = new ConcurrentHashMap<>();
+    // Attempts in a row that reached nobody: each takes the next address of the server's name.
+    private final Map<RedisServer, Integer> misses = new ConcurrentHashMap<>();
     private @Nullable RedisClient client; // has threads, so it is made by the first attempt
 
     RedisConnector(RedisSettings settings) {
@@ -100,16 +104,19 @@ final class RedisConnector implements AutoCloseable {
 
     private <C extends StatefulConnection<?, ?>> C opened(
             RedisServer server, Function<RedisURI, CompletionStage<C>> connect) throws InterruptedException {
-        CompletableFuture<C> opening = limit.within(server, () -> gate.holding(() -> connect.apply(uri(server))))
+        int turn = misses.getOrDefault(server, 0);
+        CompletableFuture<C> opening = limit.within(server, () -> gate.holding(turn, () -> connect.apply(uri(server))))
                 .toCompletableFuture();
         long millis = settings.times().connect().toMillis();
         try {
             C connection = opening.get(millis, TimeUnit.MILLISECONDS);
-            open.add(connection);
+            open.put(connection, server);
             return connection;
         } catch (ExecutionException e) {
+            misses.put(server, Failures.cause(e, SocketException.class).isPresent() ? turn + 1 : 0);
             throw RedisErrors.connecting(e, server);
         } catch (TimeoutException e) {
+            misses.put(server, turn + 1);
             var _ = opening.thenCompose(StatefulConnection::closeAsync); // should it succeed all the same
             throw RedisErrors.connecting(
                     new RedisCommandTimeoutException("no answer within " + millis + " ms"), server);
@@ -135,12 +142,14 @@ final class RedisConnector implements AutoCloseable {
 
     /** Closes all connections. */
     void hangUp() {
-        open.forEach(this::hangUp);
+        open.keySet().forEach(this::hangUp);
     }
 
     /** Closes a connection, unless that was done before, and waits a moment for it. */
     void hangUp(StatefulConnection<?, ?> connection) {
-        if (open.remove(connection)) {
+        RedisServer server = open.remove(connection);
+        if (server != null) {
+            misses.remove(server);
             connection
                     .closeAsync()
                     .completeOnTimeout(null, GOODBYE_MILLIS, TimeUnit.MILLISECONDS)

@@ -35,7 +35,7 @@ class RedisConnectorTest {
                 ConnectGate gate = new ConnectGate();
                 AddressResolver<InetSocketAddress> resolver = gate.getResolver(executor)) {
             InetSocketAddress address = InetSocketAddress.createUnresolved("127.0.0.1", 6379);
-            Future<InetSocketAddress> resolved = gate.holding(() -> {
+            Future<InetSocketAddress> resolved = gate.holding(0, () -> {
                 Future<InetSocketAddress> asked = resolver.resolve(address);
                 executor.submit(() -> {}).awaitUninterruptibly(); // all that was ready to run there has run
                 assertThat(asked.isDone()).isFalse();

@@ -11,6 +11,7 @@ import dev.agora.spi.Payload;
 import dev.agora.spi.tck.LogLines;
 import dev.agora.spi.tck.TestContext;
 import dev.agora.spi.tck.fault.TcpFaultProxy;
+import dev.agora.spi.tck.server.SteeredNames;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -232,6 +233,17 @@ class RedisOutageTest {
 
         assertThat(older.gaps()).isEmpty();
         assertThat(older.coordinator().health()).isInstanceOf(CoordinatorHealth.Up.class);
+    }
+
+    @Test
+    void triesTheNextAddressOfAName() {
+        RedisProcess server = opened(RedisProcess.start());
+        SteeredNames.give("redis.agora.test", "127.0.0.2", "127.0.0.1", "127.0.0.3");
+
+        TestNode node = node(1, "redis://redis.agora.test:" + server.port());
+
+        node.awaitHears(node(2, server.url()), "found");
+        assertThat(node.received()).contains("found");
     }
 
     private TestNode node(int id, String url) {

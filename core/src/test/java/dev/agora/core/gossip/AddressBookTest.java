@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.model.HostPort;
-import dev.agora.core.raft.SteeredNames;
 import dev.agora.core.runtime.Ticker;
+import dev.agora.spi.tck.server.SteeredNames;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;

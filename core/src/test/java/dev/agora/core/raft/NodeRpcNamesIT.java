@@ -13,6 +13,7 @@ import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.rpc.RpcDispatcher;
 import dev.agora.core.rpc.RpcException;
 import dev.agora.core.runtime.RandomSource;
+import dev.agora.spi.tck.server.SteeredNames;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;

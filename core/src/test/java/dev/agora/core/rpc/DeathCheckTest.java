@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
-import dev.agora.core.raft.SteeredNames;
+import dev.agora.spi.tck.server.SteeredNames;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;

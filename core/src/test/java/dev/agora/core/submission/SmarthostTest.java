@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.mime.Slice;
 import dev.agora.core.model.HostPort;
-import dev.agora.core.raft.SteeredNames;
 import dev.agora.core.submission.Outgoing.Letter;
 import dev.agora.core.submission.Outgoing.Sent;
+import dev.agora.spi.tck.server.SteeredNames;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;

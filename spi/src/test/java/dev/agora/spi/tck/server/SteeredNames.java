@@ -1,4 +1,4 @@
-package dev.agora.core.raft;
+package dev.agora.spi.tck.server;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -9,17 +9,22 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
-/** Host names that a test answers itself; all others are looked up as ever. Java finds it by its service file. Safe for all threads. */
+/** Host names that a test answers itself; all others are looked up as ever. A module that uses it names it in a service file. Safe for all threads. */
 public final class SteeredNames extends InetAddressResolverProvider {
     private static final Map<String, List<Answer>> ANSWERS = new ConcurrentHashMap<>();
 
     /** Answers lookups of one name, on the thread that asks. */
     @FunctionalInterface
-    interface Answer {
+    public interface Answer {
+        /** The address that the name has now. */
         InetAddress address() throws UnknownHostException;
     }
 
-    static void steer(String host, Answer answer) {
+    /** Made by Java. */
+    public SteeredNames() {}
+
+    /** Has {@code answer} asked at each lookup of a name. */
+    public static void steer(String host, Answer answer) {
         ANSWERS.put(host, List.of(answer));
     }
 
