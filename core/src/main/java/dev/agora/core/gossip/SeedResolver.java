@@ -1,23 +1,20 @@
 package dev.agora.core.gossip;
 
 import dev.agora.core.model.HostPort;
+import dev.agora.core.runtime.Hosts;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /** Looks up all addresses of all seeds, on a thread of its own, at every attempt; leaves out this node's own. Safe for all threads. */
 final class SeedResolver {
-    private static final Logger log = LoggerFactory.getLogger(SeedResolver.class);
 
     private final List<Seed> seeds;
     private final InetSocketAddress bound;
@@ -53,7 +50,7 @@ final class SeedResolver {
         int own = 0;
         for (Seed seed : seeds) {
             for (HostPort candidate : seed.candidates(bound.getPort())) {
-                for (InetAddress address : addresses(candidate.host())) {
+                for (InetAddress address : Hosts.addresses(candidate.host())) {
                     if (isOwn(address, candidate.port())) {
                         own++;
                     } else {
@@ -64,15 +61,6 @@ final class SeedResolver {
         }
         onlySelf.set(own > 0 && others.isEmpty());
         return new ArrayList<>(others);
-    }
-
-    private static List<InetAddress> addresses(String host) {
-        try {
-            return List.of(InetAddress.getAllByName(host));
-        } catch (UnknownHostException unknown) {
-            log.debug("seed {} has no address now; tried again", host);
-            return List.of();
-        }
     }
 
     /** Whether this node itself listens there. */

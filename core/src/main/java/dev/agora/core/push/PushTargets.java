@@ -1,5 +1,6 @@
 package dev.agora.core.push;
 
+import dev.agora.core.runtime.Hosts;
 import dev.agora.core.security.AddressRanges;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -61,11 +62,7 @@ final class PushTargets extends SystemDefaultDnsResolver {
 
     /** A member may have a name, and IPv6 addresses have many spellings. */
     private static boolean isAt(String member, InetAddress address) {
-        try {
-            return List.of(InetAddress.getAllByName(member)).contains(address);
-        } catch (UnknownHostException gone) {
-            return false;
-        }
+        return Hosts.addresses(member).contains(address);
     }
 
     /** An AAAA record can give an IPv4 address in the form of IPv6, and a connection then goes to that address (RFC 4291 §2.5.5.2). */

@@ -2,9 +2,9 @@ package dev.agora.core.raft;
 
 import dev.agora.core.membership.Member;
 import dev.agora.core.model.HostPort;
+import dev.agora.core.runtime.Hosts;
 import java.net.Inet4Address;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -20,7 +20,7 @@ final class SeedMatch {
 
     /** Asks the system's resolver; Java remembers its answers for half a minute. */
     SeedMatch() {
-        this(SeedMatch::addresses);
+        this(Hosts::addresses);
     }
 
     SeedMatch(Function<String, List<InetAddress>> lookUp) {
@@ -82,13 +82,5 @@ final class SeedMatch {
                 new ArrayList<>(lookUp.apply(member.metadata().rpc().host()));
         hosts.addAll(lookUp.apply(member.gossip().host()));
         return hosts;
-    }
-
-    private static List<InetAddress> addresses(String host) {
-        try {
-            return List.of(InetAddress.getAllByName(host));
-        } catch (UnknownHostException unknown) {
-            return List.of(); // The caller says whom it waits for.
-        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.agora.core.runtime;
 
+import dev.agora.spi.support.Failures;
 import java.util.concurrent.CompletionException;
 
 /** Follows the causes of a failure. Pure. */
@@ -8,11 +9,7 @@ public final class Causes {
 
     /** The failure that the chain began with; the given one when it has no cause. */
     public static Throwable root(Throwable failure) {
-        Throwable root = failure;
-        while (root.getCause() != null) {
-            root = root.getCause();
-        }
-        return root;
+        return Failures.causes(failure).getLast();
     }
 
     /** The failure itself, without the {@link CompletionException} in which a dependent stage wraps it. */

@@ -4,9 +4,13 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 
 /**
- * Bounds a whole exchange over blocking sockets. A socket's own timeout bounds one read: it does not end a write to a peer that reads nothing, nor an answer
+ * Bounds a wait, or a whole exchange over blocking sockets. A socket's own timeout bounds one read: it does not end a write to a peer that reads nothing, nor an answer
  * that comes a byte at a time. Stateless.
  */
 public final class Deadline {
@@ -53,6 +57,19 @@ public final class Deadline {
     public static boolean endsWithin(Duration limit, Thread thread) {
         try {
             return thread.join(limit);
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            return false;
+        }
+    }
+
+    /** Waits for a future to succeed or fail; false when it has done neither in time, or the caller is interrupted. */
+    public static boolean endsWithin(Duration limit, Future<?> future) {
+        try {
+            future.get(limit.toNanos(), TimeUnit.NANOSECONDS);
+            return true;
+        } catch (ExecutionException | TimeoutException unsuccessful) {
+            return future.isDone(); // The future keeps its failure for the caller.
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             return false;

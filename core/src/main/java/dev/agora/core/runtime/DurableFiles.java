@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.nio.file.PathMatcher;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.FileAttribute;
@@ -98,6 +99,14 @@ public final class DurableFiles {
         try (Stream<Path> entries = Files.list(directory)) {
             return entries.sorted().toList();
         }
+    }
+
+    /** Those of them whose name fits a glob. */
+    public static List<Path> entries(Path directory, String glob) throws IOException {
+        PathMatcher names = directory.getFileSystem().getPathMatcher("glob:" + glob);
+        return entries(directory).stream()
+                .filter(entry -> names.matches(entry.getFileName()))
+                .toList();
     }
 
     /** Deletes a file, or a directory with all that is below it; nothing happens when there is none. Follows no link, and does not wait for the disk. */

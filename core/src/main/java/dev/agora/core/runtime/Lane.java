@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -90,6 +91,20 @@ public final class Lane implements AutoCloseable {
     /** Runs {@code task} every {@code period}, first after one period. Periods that were missed, as in a frozen process, are not made up for. */
     public LaneTimer every(Duration period, Runnable task) {
         return plan(new LaneTimer(task, System.nanoTime() + period.toNanos(), Math.max(1, period.toNanos())));
+    }
+
+    /** Runs {@code attempt} after the tasks given before, and again after each {@code pause} while it returns false or throws. */
+    public void retry(Duration pause, BooleanSupplier attempt) {
+        execute(() -> {
+            boolean isDone = false;
+            try {
+                isDone = attempt.getAsBoolean();
+            } finally {
+                if (!isDone) {
+                    var _ = after(pause, () -> retry(pause, attempt));
+                }
+            }
+        });
     }
 
     /** Fails when a thread calls that does not run a task of this lane. */

@@ -6,6 +6,7 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.EmailId;
 import dev.agora.core.model.Position;
+import dev.agora.core.runtime.Deadline;
 import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Repeats;
@@ -16,7 +17,6 @@ import dev.agora.core.store.MailReads;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.StoreClosedException;
 import dev.agora.core.store.row.StoredAccount;
-import dev.agora.core.store.row.StoredChange;
 import dev.agora.core.store.row.StoredEmail;
 import java.io.EOFException;
 import java.io.IOException;
@@ -37,13 +37,8 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import org.apache.lucene.index.CorruptIndexException;
 import org.apache.lucene.index.IndexFormatTooNewException;
@@ -75,11 +70,6 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
 
     /** A portion costs several times more when it is saved than when it is read. With one every two seconds, the index took a twelfth of a busy node. */
     private static final Duration REST_AT_FULL_LOAD = Duration.ofSeconds(15);
-
-    /** Changes that are read at once, which takes some 20 ms. */
-    private static final int PORTION = 50;
-    /** Changes that are looked at for them: most are of flags, which the index does not have. */
-    private static final int LOOKED_AT = 1_000;
 
     private final Path folder;
     private final Store store;
@@ -164,18 +154,14 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
                 Objects.requireNonNullElse(asked.put(account, ready), CompletableFuture.completedFuture(null));
         var _ = ready.whenComplete((_, _) -> asked.remove(account, ready));
         var _ = before.whenComplete((_, _) -> lane.execute(() -> bring(account, wanted, ready)));
-        try {
-            ready.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
-            return askNow(question);
-        } catch (TimeoutException late) {
-            return Optional.empty();
-        } catch (ExecutionException failed) {
-            log.warn("mail cannot be searched: {}", String.valueOf(failed.getCause()));
-            return Optional.empty();
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
+        if (!Deadline.endsWithin(timeout, ready)) {
             return Optional.empty();
         }
+        if (ready.isCompletedExceptionally()) {
+            log.warn("mail cannot be searched: {}", ready.exceptionNow().toString());
+            return Optional.empty();
+        }
+        return askNow(question);
     }
 
     /** Asks the index as it is; empty when there is none, or it was closed after a failure of the disk. */
@@ -198,7 +184,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
         try {
             WordIndex open = open();
             if (wanted.isAfter(complete.getOrDefault(account, Position.NONE))
-                    && !readPortion(open, account, () -> false).isLast) {
+                    && !readPortion(open, account, () -> false).isLast()) {
                 lane.execute(() -> bring(account, wanted, ready));
                 return;
             }
@@ -207,45 +193,6 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
             ready.complete(null);
         } catch (IOException | RuntimeException | Error failed) { // All later searches of the account wait for it.
             ready.completeExceptionally(failed);
-        }
-    }
-
-    /**
-     * The next batch of an account's changes to index.
-     *
-     * @param upTo position up to which this is all that changed
-     * @param isLast whether there is no more
-     * @param gone messages that no mailbox holds any more; one with {@code \\Deleted} is in its mailbox, and IMAP finds it
-     * @param added messages that the index may lack
-     */
-    private record Portion(Position upTo, boolean isLast, Set<EmailId> gone, List<StoredEmail> added) {
-        static Portion of(MailReads reads, AccountId account, Position from, Predicate<StoredChange> isIn) {
-            boolean areFlags =
-                    reads.changes(account, ChangeType.EMAIL, from, 1).stream().allMatch(isIn);
-            int most = areFlags ? LOOKED_AT : PORTION;
-            List<StoredChange> changes = reads.changes(account, ChangeType.EMAIL, from, most);
-            List<StoredChange> wanted = changes.stream()
-                    .filter(change -> change.isDestroyed() || !isIn.test(change))
-                    .limit(PORTION)
-                    .toList();
-            boolean isAll = wanted.size() < PORTION;
-            Set<EmailId> gone = wanted.stream()
-                    .filter(StoredChange::isDestroyed)
-                    .map(Portion::id)
-                    .collect(Collectors.toSet());
-            List<StoredEmail> held = reads
-                    .messages(account)
-                    .emails(wanted.stream().map(Portion::id).toList())
-                    .stream()
-                    .filter(email -> !email.mailboxes().isEmpty())
-                    .toList();
-            held.stream().map(StoredEmail::id).forEach(gone::remove);
-            List<StoredChange> seen = isAll ? changes : wanted;
-            return new Portion(seen.isEmpty() ? from : seen.getLast().at(), isAll && changes.size() < most, gone, held);
-        }
-
-        private static EmailId id(StoredChange change) {
-            return new EmailId(change.object());
         }
     }
 
@@ -258,10 +205,10 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
                 account,
                 from,
                 change -> !change.created().isAfter(known) || open.has(account, Portion.id(change))));
-        for (EmailId email : portion.gone) {
+        for (EmailId email : portion.gone()) {
             open.remove(account, email);
         }
-        for (StoredEmail email : portion.added) {
+        for (StoredEmail email : portion.added()) {
             if (open.has(account, email.id())) {
                 continue;
             }
@@ -276,11 +223,11 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
                 log.warn("message {} of account {} is not searched until its bytes are here", email.id(), account);
             }
         }
-        if (portion.upTo.isAfter(from)) {
-            open.reached(account, portion.upTo);
+        if (portion.upTo().isAfter(from)) {
+            open.reached(account, portion.upTo());
         }
-        if (portion.isLast) {
-            complete.put(account, portion.upTo);
+        if (portion.isLast()) {
+            complete.put(account, portion.upTo());
         }
         return portion;
     }
@@ -320,7 +267,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
     /** Reads a portion of the accounts that wait; whether there are more. */
     private boolean readSome() throws IOException {
         int read = 0;
-        while (read < PORTION) {
+        while (read < Portion.SIZE) {
             AccountId account = next();
             if (account == null) {
                 WordIndex open = index;
@@ -333,11 +280,11 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
             boolean hasMail = store.read(reads -> state(reads, account)).isAfter(Position.NONE);
             if (hasMail) {
                 Portion portion = readPortion(open(), account, isShortOfSpace);
-                if (!portion.isLast) {
+                if (!portion.isLast()) {
                     waiting.addFirst(account);
                     return true;
                 }
-                read += portion.added.size();
+                read += portion.added().size();
             }
             read++;
         }
@@ -388,7 +335,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
             return;
         }
         Iterator<List<EmailId>> portions =
-                open.emails(account).gather(Gatherers.windowFixed(PORTION)).iterator();
+                open.emails(account).gather(Gatherers.windowFixed(Portion.SIZE)).iterator();
         while (portions.hasNext()) {
             List<EmailId> indexed = portions.next();
             Set<EmailId> gone = new HashSet<>(indexed);

@@ -1,11 +1,9 @@
 package dev.agora.core.store;
 
+import dev.agora.core.runtime.Deadline;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /**
  * Holds the index of the last applied entry, and lets threads wait for an index. Advanced by the applying thread; safe
@@ -48,13 +46,6 @@ public final class AppliedIndex {
             waiting.remove(wanted, reached);
             return true;
         }
-        try {
-            return reached.get(Math.max(0, timeout.toNanos()), TimeUnit.NANOSECONDS);
-        } catch (TimeoutException | ExecutionException late) {
-            return index >= wanted;
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            return index >= wanted;
-        }
+        return Deadline.endsWithin(timeout, reached) || index >= wanted;
     }
 }

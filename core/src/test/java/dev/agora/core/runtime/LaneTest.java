@@ -293,6 +293,24 @@ class LaneTest {
         caller.join();
     }
 
+    @Test
+    void retriesAfterAFailureAndAFaultUntilItIsDone() throws InterruptedException {
+        AtomicInteger attempts = new AtomicInteger();
+        CountDownLatch later = new CountDownLatch(1);
+
+        lane.retry(Duration.ZERO, () -> switch (attempts.incrementAndGet()) {
+            case 1 -> false;
+            case 2 -> throw new IllegalStateException("planted by the test");
+            default -> {
+                var _ = lane.after(Duration.ofMillis(50), later::countDown);
+                yield true;
+            }
+        });
+
+        assertThat(later.await(60, TimeUnit.SECONDS)).isTrue();
+        assertThat(attempts).hasValue(3);
+    }
+
     private static void uninterrupted(CountDownLatch held) {
         boolean interrupted = false;
         while (held.getCount() > 0) {

@@ -19,7 +19,7 @@ import java.security.MessageDigest;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
-import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -95,12 +95,10 @@ public final class BackupWriter implements AutoCloseable {
                         + ": restore it if this cluster has lost its data, and move it away or name another directory");
             }
         } else if (!Files.exists(root.resolve(LOCK))) {
-            try (DirectoryStream<Path> others = Files.newDirectoryStream(root, "{blobs,state-*}")) {
-                Iterator<Path> found = others.iterator();
-                if (found.hasNext()) {
-                    throw new IOException(
-                            found.next() + " is of no backup, and would be removed: name a new directory");
-                }
+            List<Path> others = DurableFiles.entries(root, "{blobs,state-*}");
+            if (!others.isEmpty()) {
+                throw new IOException(
+                        others.getFirst() + " is of no backup, and would be removed: name a new directory");
             }
         }
     }
@@ -234,10 +232,8 @@ public final class BackupWriter implements AutoCloseable {
 
     private static void syncFolders(Path blobs) throws IOException {
         if (Files.exists(blobs)) {
-            try (DirectoryStream<Path> folders = Files.newDirectoryStream(blobs, BLOB_FOLDERS)) {
-                for (Path folder : folders) {
-                    DurableFiles.sync(folder);
-                }
+            for (Path folder : DurableFiles.entries(blobs, BLOB_FOLDERS)) {
+                DurableFiles.sync(folder);
             }
             DurableFiles.sync(blobs);
         }
@@ -245,12 +241,10 @@ public final class BackupWriter implements AutoCloseable {
 
     /** {@code isKept} gets each name as {@code state-N/}. */
     private void removeStatesBut(Predicate<String> isKept) throws IOException {
-        try (DirectoryStream<Path> states = Files.newDirectoryStream(root, BackupDirectory.STATE + "*")) {
-            for (Path other : states) {
-                String name = other.getFileName() + "/";
-                if (name.matches(BackupDirectory.STATE + "\\d+/") && !isKept.test(name)) {
-                    DurableFiles.deleteTree(other);
-                }
+        for (Path other : DurableFiles.entries(root, BackupDirectory.STATE + "*")) {
+            String name = other.getFileName() + "/";
+            if (name.matches(BackupDirectory.STATE + "\\d+/") && !isKept.test(name)) {
+                DurableFiles.deleteTree(other);
             }
         }
     }
@@ -281,11 +275,9 @@ public final class BackupWriter implements AutoCloseable {
     private void removeUnnamed(Set<String> folders) throws IOException {
         Path blobs = root.resolve(BackupDirectory.BLOBS);
         if (Files.exists(blobs)) {
-            try (DirectoryStream<Path> all = Files.newDirectoryStream(blobs, BLOB_FOLDERS)) {
-                for (Path folder : all) {
-                    if (!folders.contains(BackupDirectory.BLOBS + folder.getFileName())) {
-                        keepOnly(folder, Set.of());
-                    }
+            for (Path folder : DurableFiles.entries(blobs, BLOB_FOLDERS)) {
+                if (!folders.contains(BackupDirectory.BLOBS + folder.getFileName())) {
+                    keepOnly(folder, Set.of());
                 }
             }
         }

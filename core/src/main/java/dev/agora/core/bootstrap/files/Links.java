@@ -1,8 +1,8 @@
 package dev.agora.core.bootstrap.files;
 
+import dev.agora.core.runtime.DurableFiles;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -49,10 +49,8 @@ public final class Links {
     public static void requireNoneIn(Path directory, String glob) throws IOException {
         requireNoForeignOneTo(directory, System.getProperty("user.name", "root"));
         if (Files.isDirectory(directory)) {
-            try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory, glob)) {
-                for (Path entry : entries) {
-                    requireNoneBelow(entry);
-                }
+            for (Path entry : DurableFiles.entries(directory, glob)) {
+                requireNoneBelow(entry);
             }
         }
     }

@@ -3,6 +3,7 @@ package dev.agora.core.certificate.acme;
 import dev.agora.core.certificate.KeyedChain;
 import dev.agora.core.crypto.Pem;
 import dev.agora.core.model.Sha256;
+import dev.agora.core.runtime.Deadline;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.SoleTask;
 import dev.agora.core.store.Store;
@@ -18,9 +19,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 import org.shredzone.acme4j.Identifier;
@@ -89,15 +87,7 @@ public final class ChallengeAnswers implements AutoCloseable {
         }
         CompletableFuture<Boolean> caughtUp = next.get();
         round.plan();
-        try {
-            caughtUp.get(PATIENCE.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            return Optional.empty();
-        } catch (ExecutionException | TimeoutException late) {
-            return Optional.empty();
-        }
-        return look(wanted);
+        return Deadline.endsWithin(PATIENCE, caughtUp) ? look(wanted) : Optional.empty();
     }
 
     private Optional<AcmeChallengeRow> look(Predicate<AcmeChallengeRow> wanted) {

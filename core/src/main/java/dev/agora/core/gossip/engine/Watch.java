@@ -5,11 +5,10 @@ import java.util.List;
 
 /** One watched start of a peer: a ring neighbour, or one that missed a probe. Confined to the gossip lane. */
 final class Watch {
-    private static final int ROUND_TRIPS = 32;
 
     private final PeerStart target;
     private final ArrivalHistory history;
-    private final SampleWindow roundTrips = new SampleWindow(ROUND_TRIPS);
+    private final SampleWindow roundTrips = new SampleWindow(Silence.MAX_ROUND_TRIPS);
     private boolean neighbour;
     private boolean crashEvidence;
     private int missed;

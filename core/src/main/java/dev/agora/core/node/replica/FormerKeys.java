@@ -2,7 +2,6 @@ package dev.agora.core.node.replica;
 
 import dev.agora.core.node.keys.StoreSecret;
 import dev.agora.core.runtime.Lane;
-import dev.agora.core.runtime.LaneTimer;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.write.OperationWriter;
 import java.time.Duration;
@@ -35,20 +34,20 @@ public final class FormerKeys {
 
     private void look() {
         if (secret.hasFormerKeys()) {
-            lane.execute(this::give);
+            lane.retry(PAUSE, this::give);
         }
     }
 
-    /** Only a replica that has caught up knows which keys the cluster has, and would take none of them away. */
-    private void give() {
+    /** Returns whether nothing is left to do for now. Only a replica that has caught up knows which keys the cluster has, and would take none of them away. */
+    private boolean give() {
         if (!replication.raft().readiness().now().isReady()) {
-            return;
+            return true;
         }
-        LaneTimer again = lane.after(PAUSE, this::give); // Looks whether it arrived, or repeats a read that failed.
-        if (writer.catchUp()) {
-            secret.sealMissing(replication.served())
-                    .ifPresentOrElse(
-                            keys -> writer.write(new Command.PutSetting(StoreSecret.FORMER, keys)), again::cancel);
+        if (!writer.catchUp()) {
+            return false;
         }
+        var missing = secret.sealMissing(replication.served());
+        missing.ifPresent(keys -> writer.write(new Command.PutSetting(StoreSecret.FORMER, keys)));
+        return missing.isEmpty();
     }
 }

@@ -1,9 +1,10 @@
 package dev.agora.core.node.security;
 
 import dev.agora.core.membership.Membership;
+import dev.agora.core.runtime.Hosts;
 import dev.agora.core.security.AddressRange;
 import java.net.InetAddress;
-import java.net.UnknownHostException;
+import java.util.List;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,19 +21,10 @@ record MemberAddresses(Membership membership) implements Predicate<AddressRange>
     }
 
     private static boolean isIn(AddressRange range, String host) {
-        try {
-            for (InetAddress address : InetAddress.getAllByName(host)) {
-                if (range.contains(address)) {
-                    return true;
-                }
-            }
-            return false;
-        } catch (UnknownHostException unknown) {
-            log.warn(
-                    "the address of member {} is not known, so an automatic block may hit it: {}",
-                    host,
-                    unknown.getMessage());
-            return false;
+        List<InetAddress> addresses = Hosts.addresses(host);
+        if (addresses.isEmpty()) {
+            log.warn("the name of member {} does not resolve, so an automatic block may hit it", host);
         }
+        return addresses.stream().anyMatch(range::contains);
     }
 }

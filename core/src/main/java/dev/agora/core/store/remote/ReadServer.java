@@ -4,6 +4,7 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.Position;
 import dev.agora.core.rpc.NodeRpc;
+import dev.agora.core.runtime.Deadline;
 import dev.agora.core.store.Store;
 import dev.agora.core.wireformat.read.AwaitAnswer;
 import dev.agora.core.wireformat.read.AwaitRequest;
@@ -13,11 +14,8 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /**
  * Lends this replica's rows to nodes that have none. Each of their reads sees one snapshot, which is held while calls of it come; at most
@@ -96,32 +94,22 @@ public final class ReadServer implements AutoCloseable {
         CompletableFuture<Boolean> reached = new CompletableFuture<>();
         store.whenApplied(
                 new AccountId(request.getAccount()), new Position(request.getPosition()), () -> reached.complete(true));
-        try {
-            reached.get(request.getMillis(), TimeUnit.MILLISECONDS);
-            return AwaitAnswer.newBuilder()
-                    .setPlace(store.read(reads -> Place.of(reads.rows())).toRecord())
-                    .build();
-        } catch (TimeoutException late) {
+        if (!Deadline.endsWithin(Duration.ofMillis(request.getMillis()), reached)) {
             return AwaitAnswer.getDefaultInstance();
-        } catch (InterruptedException givenUp) {
-            Thread.currentThread().interrupt();
-            return AwaitAnswer.getDefaultInstance();
-        } catch (ExecutionException failed) {
-            throw new IllegalStateException("a position could not be waited for: " + failed, failed);
         }
+        return AwaitAnswer.newBuilder()
+                .setPlace(store.read(reads -> Place.of(reads.rows())).toRecord())
+                .build();
     }
 
     private ReadAnswer wait(CompletableFuture<ReadAnswer> answer) {
-        try {
-            return answer.get(patience.toNanos(), TimeUnit.NANOSECONDS);
-        } catch (TimeoutException late) {
+        if (!Deadline.endsWithin(patience, answer)) {
             return only(ReadAnswer.Kind.OVER);
-        } catch (InterruptedException givenUp) {
-            Thread.currentThread().interrupt();
-            return only(ReadAnswer.Kind.OVER);
-        } catch (ExecutionException failed) {
-            throw new IllegalStateException("rows could not be read: " + failed, failed);
         }
+        if (answer.isCompletedExceptionally()) {
+            throw new IllegalStateException("rows could not be read: " + answer.exceptionNow(), answer.exceptionNow());
+        }
+        return answer.resultNow();
     }
 
     /** Ends the reads under way. Idempotent. */

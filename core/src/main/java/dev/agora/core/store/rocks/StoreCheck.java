@@ -2,7 +2,6 @@ package dev.agora.core.store.rocks;
 
 import dev.agora.core.model.NodeId;
 import dev.agora.core.runtime.Lane;
-import dev.agora.core.runtime.LaneTimer;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -45,12 +44,12 @@ public final class StoreCheck implements AutoCloseable {
     }
 
     private void verify() {
-        LaneTimer retry = lane.after(AFTER_FAILURE, this::verify);
-        attempt(() -> {
-            store.verify();
-            retry.cancel();
-            var _ = lane.after(EACH, this::verify);
-        });
+        lane.retry(
+                AFTER_FAILURE,
+                () -> attempt(() -> {
+                    store.verify();
+                    var _ = lane.after(EACH, this::verify);
+                }));
     }
 
     /** Why {@code holder} must not leave yet: it may have the last sound copy of a message. Begins a look for it, and does not block. */
@@ -66,12 +65,14 @@ public final class StoreCheck implements AutoCloseable {
                 .whenComplete((_, _) -> lane.after(BETWEEN_LOOKS, () -> lastLooks.remove(holder)));
     }
 
-    /** Runs a check; the store itself keeps what damage it found. */
-    static void attempt(Runnable task) {
+    /** Runs a check, and returns whether it came to its end. The store itself keeps what damage it found. */
+    static boolean attempt(Runnable task) {
         try {
             task.run();
+            return true;
         } catch (StoreException failed) {
             log.warn("a check of the store ended early: {}", failed.getMessage());
+            return false;
         }
     }
 

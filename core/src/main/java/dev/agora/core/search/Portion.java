@@ -1,0 +1,58 @@
+package dev.agora.core.search;
+
+import dev.agora.core.model.AccountId;
+import dev.agora.core.model.ChangeType;
+import dev.agora.core.model.EmailId;
+import dev.agora.core.model.Position;
+import dev.agora.core.store.MailReads;
+import dev.agora.core.store.row.StoredChange;
+import dev.agora.core.store.row.StoredEmail;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * The next batch of an account's changes to index. {@link MailSearch} reads it on its lane.
+ *
+ * @param upTo position up to which this is all that changed
+ * @param isLast whether there is no more
+ * @param gone messages that no mailbox holds any more; one with {@code \\Deleted} is in its mailbox, and IMAP finds it
+ * @param added messages that the index may lack
+ */
+record Portion(Position upTo, boolean isLast, Set<EmailId> gone, List<StoredEmail> added) {
+    /** Changes that are read at once, which takes some 20 ms. */
+    static final int SIZE = 50;
+
+    /** Changes that are looked at for them: most are of flags, which the index does not have. */
+    private static final int LOOKED_AT = 1_000;
+
+    static Portion of(MailReads reads, AccountId account, Position from, Predicate<StoredChange> isIn) {
+        boolean areFlags =
+                reads.changes(account, ChangeType.EMAIL, from, 1).stream().allMatch(isIn);
+        int most = areFlags ? LOOKED_AT : SIZE;
+        List<StoredChange> changes = reads.changes(account, ChangeType.EMAIL, from, most);
+        List<StoredChange> wanted = changes.stream()
+                .filter(change -> change.isDestroyed() || !isIn.test(change))
+                .limit(SIZE)
+                .toList();
+        boolean isAll = wanted.size() < SIZE;
+        Set<EmailId> gone = wanted.stream()
+                .filter(StoredChange::isDestroyed)
+                .map(Portion::id)
+                .collect(Collectors.toSet());
+        List<StoredEmail> held = reads
+                .messages(account)
+                .emails(wanted.stream().map(Portion::id).toList())
+                .stream()
+                .filter(email -> !email.mailboxes().isEmpty())
+                .toList();
+        held.stream().map(StoredEmail::id).forEach(gone::remove);
+        List<StoredChange> seen = isAll ? changes : wanted;
+        return new Portion(seen.isEmpty() ? from : seen.getLast().at(), isAll && changes.size() < most, gone, held);
+    }
+
+    static EmailId id(StoredChange change) {
+        return new EmailId(change.object());
+    }
+}
