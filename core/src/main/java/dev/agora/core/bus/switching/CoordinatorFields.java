@@ -57,6 +57,15 @@ public final class CoordinatorFields {
                 .map(CoordinatorFields::parse);
     }
 
+    /** Whether two values are known to say different things. Their bytes do not tell, for each sealing gives others. */
+    boolean differ(CoordinatorValue one, CoordinatorValue other) {
+        return !one.equals(other)
+                && (!one.type().equals(other.type())
+                        || open(one)
+                                .flatMap(first -> open(other).filter(second -> !second.equals(first)))
+                                .isPresent());
+    }
+
     private static Map<String, String> parse(byte[] json) {
         try {
             return JSON.readValue(json, TEXTS);

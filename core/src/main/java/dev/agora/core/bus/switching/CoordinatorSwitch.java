@@ -56,6 +56,9 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
     /** Confined to the lane; null until started. */
     private @Nullable SwitchPlan plan;
 
+    /** The row that the plan saw last. */
+    private Optional<StoredCoordinator> observed = Optional.empty();
+
     private int beats;
     private int leftOut;
     /** The members at the last beat; null while a change is under way or no value is known. */
@@ -110,6 +113,7 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
         }
         lane.execute(() -> {
             plan = started;
+            observed = stored;
             beat();
         });
         var _ = lane.every(BEAT, this::beatUnlessCalm);
@@ -198,15 +202,22 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
             return;
         }
         if (!rows.isReplica() && beats++ % BEATS_BETWEEN_QUESTIONS == 0) {
-            var _ = calls.ask().thenRun(() -> lane.execute(() -> tell(observe())));
+            var _ = calls.ask().thenRun(() -> lane.execute(this::observe));
         }
         MembershipView seen = membership.view();
-        tell(observe());
+        observe();
         calm = known().filter(row -> row.phase() instanceof Phase.Stable).isPresent() ? seen : null;
     }
 
-    private SwitchEvent observe() {
-        return new SwitchEvent.Observed(known(), rows.leads(), reports(), slots.besideTrouble());
+    private void observe() {
+        Optional<StoredCoordinator> row = known();
+        if (row.isPresent()) {
+            observed.filter(before -> before.epoch() == row.get().epoch()
+                            && fields.differ(before.value(), row.get().value()))
+                    .ifPresent(_ -> tell(new SwitchEvent.Replaced()));
+            observed = row;
+        }
+        tell(new SwitchEvent.Observed(row, rows.leads(), reports(), slots.besideTrouble()));
     }
 
     private void tell(SwitchEvent event) {
@@ -253,7 +264,7 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
     private void answer(SwitchEvent event) {
         lane.execute(() -> {
             tell(event);
-            tell(observe());
+            observe();
         });
     }
 

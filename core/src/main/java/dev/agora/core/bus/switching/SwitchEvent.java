@@ -37,6 +37,9 @@ sealed interface SwitchEvent {
     /** The coordinator that was closed to make room could not be opened again, so events travel by node RPC alone. */
     record NotReopened(Trouble trouble) implements SwitchEvent {}
 
+    /** The epoch in use now has another value: this node had the former one from another cluster with the same key. */
+    record Replaced() implements SwitchEvent {}
+
     /** The value of that epoch is in use; with trouble the bus runs on node calls alone. */
     record Used(long epoch, Optional<Trouble> trouble) implements SwitchEvent {}
 }

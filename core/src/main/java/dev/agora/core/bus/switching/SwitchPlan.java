@@ -13,6 +13,7 @@ import dev.agora.core.bus.switching.SwitchEvent.BesideFailed;
 import dev.agora.core.bus.switching.SwitchEvent.BesideOpened;
 import dev.agora.core.bus.switching.SwitchEvent.NotReopened;
 import dev.agora.core.bus.switching.SwitchEvent.Observed;
+import dev.agora.core.bus.switching.SwitchEvent.Replaced;
 import dev.agora.core.bus.switching.SwitchEvent.Used;
 import dev.agora.core.membership.CoordinatorReport;
 import dev.agora.core.membership.CoordinatorReport.Stage;
@@ -114,6 +115,10 @@ final class SwitchPlan {
                 }
             }
             case NotReopened lost -> inUseEnded(lost.trouble(), nowNanos);
+            case Replaced _ -> {
+                closeOld(effects);
+                inUse = keepsOverride() ? inUse : 0;
+            }
         }
         return effects;
     }

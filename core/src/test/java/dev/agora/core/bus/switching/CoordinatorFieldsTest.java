@@ -45,4 +45,18 @@ class CoordinatorFieldsTest {
         assertThat(told.revision()).isEqualTo(7);
         assertThat(joining.sealAnew(row)).as("it cannot be opened").isEqualTo(row);
     }
+
+    @Test
+    void comparesWhatValuesSayAndNotTheirBytes() {
+        CoordinatorFields fields = with(PRESENT);
+        var value = fields.seal("Redis", Map.of("url", "a"));
+
+        assertThat(fields.differ(value, fields.seal("Redis", Map.of("url", "a"))))
+                .isFalse();
+        assertThat(fields.differ(value, fields.seal("Redis", Map.of("url", "b"))))
+                .isTrue();
+        assertThat(fields.differ(value, with(FORMER).seal("Redis", Map.of("url", "b"))))
+                .as("it cannot be opened")
+                .isFalse();
+    }
 }

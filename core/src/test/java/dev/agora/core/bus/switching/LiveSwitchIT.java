@@ -272,6 +272,19 @@ class LiveSwitchIT {
         assertThat(cluster.second.broker().connections()).isZero();
     }
 
+    @Test
+    void followsAnotherClustersValueOfTheSameEpoch() {
+        cluster.startThree("First");
+        CoordinatorStep first =
+                new CoordinatorStep.First(node(1).follower.fields().seal("Second", Map.of()));
+
+        cluster.adopt(CoordinatorSteps.after(Optional.empty(), first, Instant.EPOCH));
+
+        eventually()
+                .untilAsserted(() -> assertThat(cluster.nodes.values())
+                        .allMatch(node -> node.bus.health().words().equals("Second up")));
+    }
+
     private static CoordinatorProbe probe(SwitchNode node, CoordinatorProbe.Loans loans) {
         AtomicLong hurried = new AtomicLong();
         return new CoordinatorProbe(

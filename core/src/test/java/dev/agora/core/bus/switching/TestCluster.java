@@ -120,6 +120,11 @@ final class TestCluster implements AutoCloseable {
         return new CommitOutcome.Committed<>(new Applied(result, Position.NONE, 1));
     }
 
+    /** Puts the row of another cluster in its place. */
+    synchronized void adopt(StoredCoordinator other) {
+        row = Optional.of(other);
+    }
+
     void see(Member member) {
         members.put(member.id(), member);
         listeners.forEach(listener -> listener.accept(new MembershipEvent.Joined(member)));
