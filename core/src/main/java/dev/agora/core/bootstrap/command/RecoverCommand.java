@@ -40,8 +40,8 @@ final class RecoverCommand extends NodeCommand implements Runnable {
                     node.path("state").asText(),
                     node.path("term").asText(),
                     node.path("index").asText(),
-                    node.path("accounts").asText(),
-                    node.path("lastChange").asText(),
+                    node.path("accounts").asText("unknown"),
+                    node.path("lastChange").asText("unknown"),
                     node.path("cluster").asText("none"));
         }
         return table.text()

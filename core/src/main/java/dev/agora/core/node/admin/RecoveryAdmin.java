@@ -3,6 +3,7 @@ package dev.agora.core.node.admin;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.AdminHandler;
 import dev.agora.core.model.ClusterId;
@@ -16,14 +17,16 @@ record RecoveryAdmin(Recovery recovery) {
     JsonNode list(JsonNode arguments) {
         ArrayNode nodes = JsonNodeFactory.instance.arrayNode();
         for (Standing standing : recovery.standings()) {
-            nodes.addObject()
+            ObjectNode node = nodes.addObject()
                     .put("node", standing.founder().node().value())
                     .put("cluster", standing.cluster().map(ClusterId::toString).orElse(null))
                     .put("state", standing.stage().name().toLowerCase(Locale.ROOT))
                     .put("term", standing.last().term())
-                    .put("index", standing.last().index())
-                    .put("accounts", standing.contents().accounts())
-                    .put("lastChange", standing.contents().lastChange().toString());
+                    .put("index", standing.last().index());
+            if (standing.contents().isKnown()) {
+                node.put("accounts", standing.contents().accounts())
+                        .put("lastChange", standing.contents().lastChange().toString());
+            }
         }
         return nodes;
     }

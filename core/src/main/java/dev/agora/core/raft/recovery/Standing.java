@@ -81,7 +81,15 @@ public record Standing(
     }
 
     /** Number of accounts, and when the state changed last. */
-    public record Contents(long accounts, Instant lastChange) {}
+    public record Contents(long accounts, Instant lastChange) {
+        /** Of a replica that cannot read them. It does not pass for empty, for an empty cluster gives way to any other. */
+        public static final Contents UNKNOWN = new Contents(1, Instant.EPOCH);
+
+        /** Whether the figures are real. */
+        public boolean isKnown() {
+            return !equals(UNKNOWN);
+        }
+    }
 
     /** The epoch that {@code node} begins after {@code epoch}: higher than that, and no other node begins the same one. */
     public static long nextEpoch(long epoch, NodeId node) {
@@ -91,7 +99,9 @@ public record Standing(
     /** Whose it is and what it holds, for an operator who has to choose. */
     public String inWords() {
         return "cluster " + cluster.map(ClusterId::toString).orElse("none") + " of node " + founder.node() + " with "
-                + contents.accounts() + " accounts, last changed " + contents.lastChange();
+                + (contents.isKnown()
+                        ? contents.accounts() + " accounts, last changed " + contents.lastChange()
+                        : "a damaged store");
     }
 
     /** Whether it has no vote, neither by its settings nor by its log. */

@@ -20,6 +20,8 @@ record OpenedDatabase(RocksDatabase database, AppliedEntry applied, History hist
         RocksDatabase database = RocksDatabase.open(path, space);
         try {
             requireFormats(database, path, formats, refused);
+            // No replica starts without its epoch, so damage there must show now.
+            var _ = database.tryRead(state -> new MailReads(state).epoch());
             return database.tryRead(state ->
                             new OpenedDatabase(database, HistoryRows.lastApplied(state), HistoryRows.read(state)))
                     .orElseThrow();

@@ -288,7 +288,7 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
             if (!failed.isDamaged()) {
                 throw failed;
             }
-            return new Standing.Contents(1, Instant.EPOCH); // Not empty: an empty cluster gives way to any other.
+            return Standing.Contents.UNKNOWN;
         }
     }
 

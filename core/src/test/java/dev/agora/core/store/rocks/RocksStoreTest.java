@@ -19,6 +19,7 @@ import dev.agora.core.store.command.NewMessage;
 import dev.agora.core.store.command.Operation;
 import dev.agora.core.store.row.Table;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -266,15 +267,37 @@ class RocksStoreTest {
                 .hasMessageContainingAll("has format 1, this version reads 2", "move the data directory away");
     }
 
+    /** A node rebuilds a store that does not open. It cannot start with one that opens and has no epoch. */
+    @Test
+    void refusesToOpenWithADamagedEpoch() throws IOException {
+        try (RocksStore store = open("store")) {
+            store.prepareCheckpoint();
+            store.beginEpoch(7, Instant.EPOCH);
+            store.prepareCheckpoint();
+        }
+        for (Path file : times(directory).keySet()) {
+            if (file.toString().endsWith(".sst")
+                    && Files.readString(file, StandardCharsets.ISO_8859_1).contains("epoch")) {
+                Damage.flip(file, 10);
+            }
+        }
+
+        assertThatThrownBy(() -> open("store").close())
+                .isInstanceOfSatisfying(
+                        StoreException.class,
+                        failed -> assertThat(failed.isDamaged()).isTrue());
+    }
+
     /** The code that gives a damaged replica up asks for this first. */
     @Test
-    void claimsToHoldAccountsWhenTheirCountIsDamaged() throws Exception {
+    void admitsThatADamagedCountOfAccountsIsUnknown() throws Exception {
         try (RocksStore store = open("store")) {
             apply(store, entries(10));
             store.prepareCheckpoint();
             flipAByteOfEachTable(directory.resolve("store"));
 
-            assertThat(store.contents().accounts()).isPositive();
+            assertThat(store.contents().isKnown()).isFalse();
+            assertThat(store.contents().accounts()).as("not empty").isPositive();
             assertThat(store.damage()).isPresent();
         }
     }
