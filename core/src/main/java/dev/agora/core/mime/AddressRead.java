@@ -3,10 +3,17 @@ package dev.agora.core.mime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /** Reads address lists leniently and at most {@value #MOST} of them (RFC 5322 §3.4). */
 final class AddressRead {
     static final int MOST = 4096;
+
+    /**
+     * Some senders leave the comma of "Doe, Jane" in an encoded word, against RFC 2047 §5. It is taken as a part of the name only where a strict reader would
+     * find no address before it.
+     */
+    private static final Pattern ENCODED_COMMA = Pattern.compile("=\\?[\\w-]++\\?[qQ]\\?[\\w=.-]*+,[\\w=.-]*+\\?=");
 
     private final FieldReader reader;
     private final List<Address> addresses = new ArrayList<>();
@@ -77,7 +84,11 @@ final class AddressRead {
 
     private void word(List<String> words, char next) {
         hasQuotes |= next == '"';
-        String word = next == '"' ? reader.quoted() : atom();
+        String word = switch (next) {
+            case '"' -> reader.quoted();
+            case '=' -> words.isEmpty() ? reader.matching(ENCODED_COMMA).orElseGet(this::atom) : atom();
+            default -> atom();
+        };
         if (!word.isEmpty()) {
             words.add(word);
         }

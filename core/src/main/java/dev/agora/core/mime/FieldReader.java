@@ -1,5 +1,7 @@
 package dev.agora.core.mime;
 
+import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads the words of a structured header field, passing over comments (RFC 5322 §3.2). Confined to its parse. */
@@ -31,6 +33,16 @@ final class FieldReader {
             return true;
         }
         return false;
+    }
+
+    /** Takes what a pattern matches here; empty when it does not. */
+    Optional<String> matching(Pattern pattern) {
+        Matcher found = pattern.matcher(text).region(at, text.length());
+        if (!found.lookingAt()) {
+            return Optional.empty();
+        }
+        at = found.end();
+        return Optional.of(found.group());
     }
 
     /** What comes before one of {@code ends}, without comments. */

@@ -18,7 +18,7 @@ final class ThreadKeys {
 
     /** What Outlook and others write for "Re:" and "Fwd:" in other languages, with the tags of lists between (RFC 8621 §3). RFC 5256 has no such rule. */
     private static final Pattern LOCAL_PREFIXES = Pattern.compile(
-            "(?:(?:\\[[^\\[\\]]*+] ?)?(?:re|fwd?|aw|wg|antw|antwort|sv|vs|vb|vl|tr|rv|res|enc|r|i|rif|odp|pd|ynt"
+            "(?:(?:\\[[^\\[\\]]*+] ?){0,4}+(?:re|fwd?|aw|wg|antw|antwort|sv|vs|vb|vl|tr|rv|res|enc|r|i|rif|odp|pd|ynt"
                     + "|απ|σχετ|ответ|回复|答复|转发|回覆|轉寄|返信|転送|회신|전달)\\h?[:：]\\h*+){1,32}+");
 
     private ThreadKeys() {}

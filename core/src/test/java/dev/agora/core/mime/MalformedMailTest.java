@@ -62,6 +62,20 @@ class MalformedMailTest {
         assertThat(Address.list(field).getFirst().name()).contains(name);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            =?utf-8?Q?M=C3=BCller,_Jo?= <jo@x.org> | 1
+            =?utf-8?Q?boss@x.org,_Jo?= <jo@x.org>  | 2
+            boss@x.org =?utf-8?Q?,Jo?= <jo@x.org>  | 2
+            =?utf-8?Q?a,boss,Jo?= <jo@x.org>       | 3
+            """)
+    void keepsAnEncodedCommaUnlessItHidesAnAddress(String field, int addresses) {
+        assertThat(Address.list(field))
+                .hasSize(addresses)
+                .map(Address::addrSpec)
+                .endsWith("jo@x.org");
+    }
+
     /** RFC 5322 §3.4.1. */
     @Test
     void beginsNoGroupWithinADomainLiteral() {

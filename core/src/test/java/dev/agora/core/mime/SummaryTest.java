@@ -198,6 +198,7 @@ class SummaryTest {
     @ParameterizedTest
     @CsvSource({
         "AW: Offer, true",
+        "AW: [extern] [list] AW: Offer, true",
         "Re: AW: [list] RE: WG: Offer, true",
         "=?utf-8?B?5Zue5aSN77ya?=Offer, true",
         "New: Offer, false"
