@@ -95,8 +95,12 @@ final class PluginCoordinator implements Coordinator {
 
     @Override
     public Subscription subscribe(MessageHandler handler) {
-        Subscription given = within(
-                START_LIMIT, "to subscribe", () -> Objects.requireNonNull(made.subscribe(handler), "no subscription"));
+        return subscribe(handler, START_LIMIT);
+    }
+
+    Subscription subscribe(MessageHandler handler, Duration limit) {
+        Subscription given =
+                within(limit, "to subscribe", () -> Objects.requireNonNull(made.subscribe(handler), "no subscription"));
         return () -> close("to end a subscription", given::close);
     }
 

@@ -1,12 +1,15 @@
 package dev.agora.core.bus;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.model.BootId;
 import dev.agora.spi.Coordinator;
 import dev.agora.spi.CoordinatorHealth;
+import dev.agora.spi.MessageHandler;
 import dev.agora.spi.Reading;
+import dev.agora.spi.Subscription;
 import dev.agora.spi.tck.InMemoryProvider;
 import dev.agora.spi.tck.LogLines;
 import dev.agora.spi.tck.fault.Forwarding;
@@ -123,6 +126,24 @@ class PluginCoordinatorTest {
                     .succeedsWithin(Duration.ofSeconds(30));
         } finally {
             gate.complete(true);
+        }
+    }
+
+    @Test
+    void givesUpASubscriptionThatNeverReturns() {
+        CompletableFuture<Subscription> gate = new CompletableFuture<>();
+        Coordinator stuck = new Forwarding(node.coordinator(new InMemoryProvider())) {
+            @Override
+            public Subscription subscribe(MessageHandler handler) {
+                return gate.join();
+            }
+        };
+
+        try (PluginCoordinator guarded = new PluginCoordinator(stuck, new PluginCalls(stuck.getClass()))) {
+            assertThatThrownBy(() -> guarded.subscribe(_ -> {}, Duration.ofMillis(10)))
+                    .hasMessageContaining("did not end its start");
+        } finally {
+            gate.complete(() -> {});
         }
     }
 }

@@ -1,0 +1,40 @@
+package dev.agora.core.bootstrap;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.LoggerFactory;
+
+/** A process with the node's logging ends when a library logs a fatal failure and would go on. */
+class FatalFailureFilterIT {
+    @ParameterizedTest
+    @CsvSource({"unable to create native thread, 3", "Cannot reserve direct buffer memory, 0"})
+    void endsOnlyForAFatalFailure(String failure, int exitCode) throws IOException {
+        Process process = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-Dlogback.configurationFile=logback.xml",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Library.class.getName(),
+                        failure)
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
+
+        assertThat(process.onExit()).succeedsWithin(Duration.ofMinutes(2));
+        assertThat(process.exitValue()).isEqualTo(exitCode);
+    }
+
+    /** Logs a failure at a level that nobody sees. */
+    static final class Library {
+        private Library() {}
+
+        public static void main(String[] arguments) {
+            LoggerFactory.getLogger(Library.class).debug("call {} failed", 7, new OutOfMemoryError(arguments[0]));
+        }
+    }
+}
