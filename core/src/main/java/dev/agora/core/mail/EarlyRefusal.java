@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Refuses large content for a full account before it is copied. The log would refuse it too, but it would then lie on each voter's disk until the next sweep.
+ * Refuses large content for a full account before it is copied. The log would refuse it too, but it would then lie on each voter's disk until it is swept.
  * Called on a client's thread; may block.
  */
 public record EarlyRefusal(Store store, OperationWriter writer) {

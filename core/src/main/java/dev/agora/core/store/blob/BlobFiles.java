@@ -24,12 +24,12 @@ import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -46,6 +46,7 @@ public final class BlobFiles {
     private static final Logger log = LoggerFactory.getLogger(BlobFiles.class);
     private static final int BUFFER_BYTES = 128 * 1024;
     private static final int PREFIX = 2;
+    private static final String DIGIT = "[0-9a-f]";
     private static final int MOST_VERDICTS = 10_000;
 
     private final Path root;
@@ -69,6 +70,7 @@ public final class BlobFiles {
     private volatile BooleanSupplier isShort = () -> false;
 
     private final AtomicLong names = new AtomicLong();
+    private final AtomicLong sweptFolders = new AtomicLong();
 
     /** Whether files were damaged when they were read last. */
     private final Cache<BlobId, Verdict> verdicts = Caffeine.newBuilder()
@@ -89,10 +91,8 @@ public final class BlobFiles {
     public static BlobFiles open(Path root, Ticker ticker) throws IOException {
         BlobFiles files = new BlobFiles(root, ticker);
         Files.createDirectories(files.temporary);
-        try (DirectoryStream<Path> left = Files.newDirectoryStream(files.temporary)) {
-            for (Path file : left) {
-                Files.delete(file);
-            }
+        for (Path left : DurableFiles.entries(files.temporary)) {
+            Files.delete(left);
         }
         return files;
     }
@@ -262,38 +262,34 @@ public final class BlobFiles {
         return FileChannel.open(path(blob), StandardOpenOption.READ);
     }
 
-    /** Visits the blobs that are here, in no order. */
-    void each(Consumer<BlobId> visitor) throws IOException {
-        HexFormat hex = HexFormat.of();
-        try (DirectoryStream<Path> directories = Files.newDirectoryStream(root, "??")) {
-            for (Path directory : directories) {
-                try (DirectoryStream<Path> files = Files.newDirectoryStream(directory)) {
-                    for (Path file : files) {
-                        String name = "" + directory.getFileName() + file.getFileName();
-                        if (name.matches("[0-9a-f]{" + 2 * BlobId.BYTES + "}")) {
-                            visitor.accept(BlobId.of(hex.parseHex(name)));
-                        }
-                    }
-                }
-            }
-        }
-    }
-
-    /** Removes the blobs that are here, unnamed and not pinned within {@code retention}; returns how many. Nothing in that time after the start. */
-    int sweep(Duration retention, Predicate<BlobId> isNamed) throws IOException {
+    /**
+     * Removes blobs that are unnamed and not pinned within {@code retention}; returns how many. Nothing in that time after the start. One thread at a time.
+     *
+     * @param enough after so many files no further folder is begun; the next sweep goes on there
+     */
+    int sweep(Duration retention, int enough, Predicate<BlobId> isNamed) throws IOException {
         long oldest = ticker.nanos() - retention.toNanos();
         if (started > oldest) {
             return 0;
         }
-        int[] removed = {0};
-        each(blob -> {
-            Long pinned = pins.get(blob);
-            if ((pinned == null || pinned < oldest) && !isNamed.test(blob) && remove(blob, oldest)) {
-                removed[0]++;
+        List<Path> folders = DurableFiles.entries(root, DIGIT.repeat(PREFIX));
+        int seen = 0;
+        int removed = 0;
+        for (int left = folders.size(); left > 0 && seen < enough; left--) {
+            Path folder = folders.get(Math.floorMod(sweptFolders.getAndIncrement(), folders.size()));
+            for (Path file : DurableFiles.entries(folder, DIGIT.repeat(2 * BlobId.BYTES - PREFIX))) {
+                BlobId blob = blobAt(file);
+                seen++;
+                removed += !isPinned(blob, oldest) && !isNamed.test(blob) && remove(blob, oldest) ? 1 : 0;
             }
-        });
+        }
         pins.values().removeIf(pinned -> pinned < oldest);
-        return removed[0] + sweepTemporary(oldest);
+        return removed + sweepTemporary(oldest);
+    }
+
+    private boolean isPinned(BlobId blob, long oldest) {
+        Long pinned = pins.get(blob);
+        return pinned != null && pinned >= oldest;
     }
 
     /** Removes a blob although it may be pinned. Whoever has its file open reads on. */
@@ -303,8 +299,7 @@ public final class BlobFiles {
 
     private boolean remove(BlobId blob, long oldest) {
         synchronized (pins) {
-            Long pinned = pins.get(blob);
-            if (pinned != null && pinned >= oldest) {
+            if (isPinned(blob, oldest)) {
                 return false;
             }
             try {

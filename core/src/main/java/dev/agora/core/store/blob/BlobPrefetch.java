@@ -10,8 +10,12 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Future;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Gatherers;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +28,9 @@ final class BlobPrefetch {
     private static final int PAGE = 1000;
     private static final int ENTRY_BYTES = Long.BYTES + BlobId.BYTES;
 
+    /** Blobs that are fetched side by side. Each waits for two calls at least, and twice for the disk. */
+    static final int TOGETHER = 8;
+
     /** Each round asks a member in turn, and five vote at most unless the operator wants more. */
     static final int MOST_SHORT_ROUNDS = 6;
 
@@ -33,17 +40,19 @@ final class BlobPrefetch {
     private final BlobFetcher fetcher;
     private final NodeRpc rpc;
     private final Duration timeout;
+    private final ExecutorService threads;
 
     /** The name up to which all pages are done, and the rounds that did not get all of the next page. Guarded by this. */
     private byte[] after = new byte[0];
 
     private int shortRounds;
 
-    BlobPrefetch(BlobFiles files, BlobFetcher fetcher, NodeRpc rpc, Duration timeout) {
+    BlobPrefetch(BlobFiles files, BlobFetcher fetcher, NodeRpc rpc, Duration timeout, ExecutorService threads) {
         this.files = files;
         this.fetcher = fetcher;
         this.rpc = rpc;
         this.timeout = timeout;
+        this.threads = threads;
     }
 
     /** Lists this node's blobs to nodes that join, once it is a member. Before that its store may be empty. */
@@ -76,19 +85,13 @@ final class BlobPrefetch {
         after = new byte[0];
     }
 
-    private void fetch(NodeId member, List<LargeBlob> page) throws IOException {
-        int fetched = 0;
+    private void fetch(NodeId member, List<LargeBlob> page) throws IOException, InterruptedException {
         int lacking = 0;
-        for (LargeBlob blob : page) {
-            if (!files.pin(blob.blob(), blob.octets())) {
-                boolean isFetched = fetcher.fetchFrom(member, blob);
-                fetched += isFetched ? 1 : 0;
-                lacking += isFetched ? 0 : 1;
-            }
+        for (List<LargeBlob> some :
+                page.stream().gather(Gatherers.windowFixed(TOGETHER)).toList()) {
+            lacking += fetchTogether(member, some);
         }
-        if (fetched > 0) {
-            log.info("{} large blobs fetched from node {} before joining", fetched, member);
-        }
+        log.info("{} large blobs found here or fetched from node {} before joining", page.size() - lacking, member);
         if (lacking > 0) {
             if (++shortRounds < MOST_SHORT_ROUNDS) {
                 throw new IOException("node " + member + " did not give " + lacking + " large blobs");
@@ -98,6 +101,28 @@ final class BlobPrefetch {
                     lacking,
                     MOST_SHORT_ROUNDS);
         }
+    }
+
+    /** Returns how many of the blobs are still missing afterwards. */
+    private int fetchTogether(NodeId member, List<LargeBlob> blobs) throws IOException, InterruptedException {
+        List<Future<Boolean>> tries = threads.invokeAll(blobs.stream()
+                .<Callable<Boolean>>map(blob -> () -> obtain(member, blob))
+                .toList());
+        if (tries.stream().allMatch(done -> done.state() == Future.State.SUCCESS && done.resultNow())) {
+            return 0;
+        }
+        var _ = ask(member); // Throws when the member has fallen silent.
+        // One at a time: on a narrow link calls time out behind each other. A lasting failure of this disk is thrown
+        // here.
+        int lacking = 0;
+        for (LargeBlob blob : blobs) {
+            lacking += obtain(member, blob) ? 0 : 1;
+        }
+        return lacking;
+    }
+
+    private boolean obtain(NodeId member, LargeBlob blob) throws IOException {
+        return files.pin(blob.blob(), blob.octets()) || fetcher.fetchFrom(member, blob);
     }
 
     private List<LargeBlob> ask(NodeId member) throws IOException, InterruptedException {

@@ -22,6 +22,9 @@ import org.slf4j.LoggerFactory;
 final class BlobSweeper {
     private static final Logger log = LoggerFactory.getLogger(BlobSweeper.class);
 
+    /** Each costs a read of the store, and a replica may have millions. */
+    private static final int FILES_OF_ROUND = 50_000;
+
     private final BlobFiles files;
     private final Store store;
     private final ReplicatedLog replicated;
@@ -53,7 +56,7 @@ final class BlobSweeper {
             return;
         }
         try {
-            int removed = files.sweep(settings.retention(), this::isNamed);
+            int removed = files.sweep(settings.retention(), FILES_OF_ROUND, this::isNamed);
             if (removed > 0) {
                 log.info("{} files of blobs that nobody names were removed", removed);
             }

@@ -69,9 +69,9 @@ public final class Blobs implements BlobListener, AutoCloseable {
         this.fetcher = new BlobFetcher(files, replica, sources, settings, threads, lane);
         this.sweeper = new BlobSweeper(files, store, replica.log, replica.writer, sources.clock(), settings);
         new BlobServer(files, settings.callTimeout(), threads).serve(replica.rpc);
-        this.prefetch = new BlobPrefetch(files, fetcher, replica.rpc, settings.callTimeout());
+        this.prefetch = new BlobPrefetch(files, fetcher, replica.rpc, settings.callTimeout(), threads);
         prefetch.serve(store, () -> replica.log.status().replicas().contains(replica.self));
-        this.scrub = new BlobScrub(store, this::scrub);
+        this.scrub = new BlobScrub(store, sources.clock().instant(), this::scrub);
         this.cached = replica.frontEnd
                 .map(front -> new CachedFiles(files, front.mostBytes))
                 .orElse(null);

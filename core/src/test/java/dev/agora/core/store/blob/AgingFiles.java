@@ -35,6 +35,7 @@ public final class AgingFiles {
         try {
             files.sweep(
                     RETENTION,
+                    Integer.MAX_VALUE,
                     blob -> store.read(reads -> reads.largeBlob(blob)).isPresent());
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);

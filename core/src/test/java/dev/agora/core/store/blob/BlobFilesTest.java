@@ -81,11 +81,11 @@ class BlobFilesTest {
         Set<BlobId> names = new HashSet<>(Set.of(named));
 
         now.addAndGet(HOUR.toNanos() - 1);
-        assertThat(files.sweep(HOUR, names::contains)).isZero();
+        assertThat(files.sweep(HOUR, 100, names::contains)).isZero();
         assertThat(files.pin(found, 11)).isTrue();
         now.addAndGet(HOUR.toNanos() / 2);
 
-        assertThat(files.sweep(HOUR, names::contains)).isOne();
+        assertThat(files.sweep(HOUR, 100, names::contains)).isOne();
         assertThat(files.has(named, 5)).isTrue();
         assertThat(files.has(unnamed, 7)).isFalse();
         assertThat(files.has(found, 11)).isTrue();
@@ -98,10 +98,10 @@ class BlobFilesTest {
         files = BlobFiles.open(root, now::get);
         now.addAndGet(HOUR.toNanos() / 2);
 
-        assertThat(files.sweep(HOUR, any -> false)).isZero();
+        assertThat(files.sweep(HOUR, 100, any -> false)).isZero();
         now.addAndGet(HOUR.toNanos());
 
-        assertThat(files.sweep(HOUR, any -> false)).isOne();
+        assertThat(files.sweep(HOUR, 100, any -> false)).isOne();
         assertThat(files.has(blob, 3)).isFalse();
     }
 
@@ -121,12 +121,12 @@ class BlobFilesTest {
         Files.setLastModifiedTime(abandoned, FileTime.from(Instant.parse("2100-01-01T00:00:00Z")));
         Path growing = Files.writeString(files.newTemporary(), "a");
         now.addAndGet(2 * HOUR.toNanos());
-        assertThat(files.sweep(HOUR, _ -> false)).isZero();
+        assertThat(files.sweep(HOUR, 100, _ -> false)).isZero();
 
         Files.writeString(growing, "ab");
         now.addAndGet(2 * HOUR.toNanos());
 
-        assertThat(files.sweep(HOUR, _ -> false)).isOne();
+        assertThat(files.sweep(HOUR, 100, _ -> false)).isOne();
         assertThat(growing).exists();
     }
 
@@ -138,6 +138,18 @@ class BlobFilesTest {
                 .isInstanceOf(IOException.class);
 
         assertThat(unsyncable).doesNotExist();
+    }
+
+    @Test
+    void goesOnWhereTheLastSweepStopped() throws IOException {
+        List<BlobId> blobs = List.of(place("a"), place("b"), place("c"));
+        now.addAndGet(2 * HOUR.toNanos());
+        Set<BlobId> seen = new HashSet<>();
+
+        for (int round = 1; round <= blobs.size(); round++) {
+            assertThat(files.sweep(HOUR, 1, seen::add)).isZero();
+            assertThat(seen).hasSize(round);
+        }
     }
 
     private BlobId place(String text) throws IOException {

@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,9 +27,10 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -312,15 +314,42 @@ class BlobsTest {
     }
 
     @Test
-    void aScrubComesToEachBlobThatIsNamed() throws IOException {
-        LargeBlob blob = everywhere();
-        List<LargeBlob> seen = new CopyOnWriteArrayList<>();
+    void scrubsEachBlobOnceInARoundAcrossARestart() {
+        List<LargeBlob> named =
+                IntStream.range(1, 50).mapToObj(size -> blob(new byte[size])).toList();
+        named.forEach(nodes.get(1)::name);
+        List<LargeBlob> seen = new ArrayList<>();
+        int half = BlobScrub.SLICES / 2;
 
-        try (BlobScrub scrub = new BlobScrub(nodes.get(1).store, seen::add)) {
-            scrub.run();
-
-            await().atMost(PATIENCE).until(() -> seen.equals(List.of(blob)));
+        for (int begun : List.of(1000, 1000 + half)) {
+            Instant start = Instant.EPOCH.plus(BlobScrub.STEP.multipliedBy(begun));
+            try (BlobScrub scrub = new BlobScrub(nodes.get(1).store, start, seen::add)) {
+                IntStream.range(0, half).forEach(_ -> scrub.step());
+            }
         }
+
+        assertThat(seen).containsExactlyInAnyOrderElementsOf(named);
+    }
+
+    @Test
+    void leavesAMemberThatFallsSilentBeforeTheJoin() {
+        AtomicInteger lists = new AtomicInteger();
+        AtomicInteger reads = new AtomicInteger();
+        NodeId member = new NodeId(4);
+        wire.of(member).serve("blob-names", (_, _) -> {
+            if (lists.incrementAndGet() > 1) {
+                throw new IllegalStateException("silent");
+            }
+            ByteBuffer page = ByteBuffer.allocate(100 * (Long.BYTES + BlobId.BYTES));
+            IntStream.rangeClosed(1, 100).forEach(size -> page.putLong(size).put(Sha256.of(new byte[size])));
+            return page.array();
+        });
+        wire.of(member).serve(BlobServer.READ, (_, _) -> {
+            throw new IllegalStateException("silent at read " + reads.incrementAndGet());
+        });
+
+        assertThat(nodes.get(2).blobs.prefetch(member)).failsWithin(PATIENCE);
+        assertThat(reads).hasValue(BlobPrefetch.TOGETHER);
     }
 
     @Test
