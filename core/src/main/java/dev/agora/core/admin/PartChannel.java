@@ -8,6 +8,7 @@ import java.io.DataOutputStream;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
@@ -24,6 +25,9 @@ public final class PartChannel implements AutoCloseable {
     private final SocketChannel channel;
     private final LineReader reader;
     private final DataOutputStream out;
+
+    /** Gathers the bytes of a part into large chunks: an import writes them line by line. */
+    private final ByteBuffer gathered = ByteBuffer.allocate(BUFFER_BYTES);
     /** Bytes of the present chunk that were not read; 0 behind the last chunk. */
     private int unread;
 
@@ -64,7 +68,7 @@ public final class PartChannel implements AutoCloseable {
 
     /** Reads the remaining bytes of the part into {@code target}. */
     public void readTo(OutputStream target) throws IOException {
-        byte[] chunk = new byte[BUFFER_BYTES];
+        byte[] chunk = new byte[unread == 0 ? 0 : BUFFER_BYTES];
         for (int count = read(chunk); count >= 0; count = read(chunk)) {
             target.write(chunk, 0, count);
         }
@@ -84,19 +88,33 @@ public final class PartChannel implements AutoCloseable {
 
     /** Sends bytes of the part that was begun. */
     public synchronized void write(byte[] bytes, int offset, int count) throws IOException {
-        if (count > 0) {
-            out.writeInt(count);
-            out.write(bytes, offset, count);
+        for (int done = 0; done < count; ) {
+            int some = Math.min(count - done, gathered.remaining());
+            gathered.put(bytes, offset + done, some);
+            done += some;
+            if (!gathered.hasRemaining()) {
+                sendGathered();
+            }
+        }
+    }
+
+    private void sendGathered() throws IOException {
+        if (gathered.position() > 0) {
+            out.writeInt(gathered.position());
+            out.write(gathered.array(), 0, gathered.position());
+            gathered.clear();
         }
     }
 
     /** Ends the part that was begun; it may wait for {@link #flush}. */
     public synchronized void end() throws IOException {
+        sendGathered();
         out.writeInt(0);
     }
 
     /** Sends what waits. */
     public synchronized void flush() throws IOException {
+        sendGathered();
         out.flush();
     }
 

@@ -63,7 +63,9 @@ final class Decoder {
         int size = 0;
         while (next < body.size() && size < most) {
             byte octet = body.at(next);
-            if (isBlank(octet) && next >= endOfKeptBlanks) {
+            if (octet > ' ' && octet != '=') {
+                size += literals(out, offset + size, most - size);
+            } else if (isBlank(octet) && next >= endOfKeptBlanks) {
                 endOfKeptBlanks = endOfBlanks(body, next);
                 next = isLineEnd(body, endOfKeptBlanks) ? endOfKeptBlanks : next;
             } else if (octet == '=' && endOfSoftBreak(body, next) > next) {
@@ -78,6 +80,19 @@ final class Decoder {
             }
         }
         return size;
+    }
+
+    /** Takes a run of octets that stand for themselves, and returns its length. The run begins and ends with an octet that is no blank. */
+    private int literals(byte @Nullable [] out, int offset, int most) {
+        int count = body.runBefore((byte) '=', next, most);
+        while (isBlank(body.at(next + count - 1))) {
+            count--;
+        }
+        if (out != null) {
+            body.copy(next, out, offset, count);
+        }
+        next += count;
+        return count;
     }
 
     private static boolean isBlank(byte octet) {

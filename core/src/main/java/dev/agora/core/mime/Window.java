@@ -51,6 +51,23 @@ final class Window {
         return to;
     }
 
+    /** How many octets from an index on, at most {@code most}, come before a line's end or {@code stop}; fewer where the array ends. */
+    int runBefore(byte stop, int from, int most) {
+        hold(from);
+        int first = from - start;
+        int limit = first + Math.min(most, end - from);
+        int at = first;
+        while (at < limit && held[at] != stop && held[at] != '\r' && held[at] != '\n') {
+            at++;
+        }
+        return at - first;
+    }
+
+    /** Copies octets of the run that {@link #runBefore} has just found. */
+    void copy(int from, byte[] target, int offset, int count) {
+        System.arraycopy(held, from - start, target, offset, count);
+    }
+
     /** The sum of what a table of 256 entries gives for each octet before the first {@code stop}. */
     long sumBefore(byte stop, int[] table) {
         long sum = 0;
