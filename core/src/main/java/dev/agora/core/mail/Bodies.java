@@ -74,7 +74,9 @@ public final class Bodies {
 
     static NewMessage message(Body body, MessageBytes bytes) {
         Summary summary = Summary.of(bytes);
-        return new NewMessage(body, summary.encode(), summary.threadKeys());
+        // A file is checked or fetched as a whole before it is read, which a list of headers must not wait for.
+        byte[] encoded = body instanceof Body.Stored ? summary.encodeWithHeader(bytes) : summary.encode();
+        return new NewMessage(body, encoded, summary.threadKeys());
     }
 
     static MessageBytes mapped(Path file) throws IOException {

@@ -101,10 +101,7 @@ public interface MailService {
     /** What lists show of messages, without their bytes, in their order; empty for one that is gone. */
     ReadAhead<MessageRow, Optional<EncodedSummary>> summaries(AccountId account, List<MessageRow> messages);
 
-    /** A message's bytes; those of a large one are not loaded. Waits a while when they are fetched from another node. */
-    MessageRead bytes(MessageRow message);
-
-    /** The same of many messages, for who reads one after another. */
+    /** The bytes of messages, in their order; those of a large one are not loaded. Waits a while when they are fetched from another node. */
     ReadAhead<MessageRow, MessageRead> bytes(List<MessageRow> messages);
 
     /** An empty spool, to be filled with a message for {@link #append} and closed afterwards in any case. */

@@ -1,7 +1,12 @@
 package dev.agora.core.mail;
 
+import dev.agora.core.store.command.Body;
 import java.lang.ref.SoftReference;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 
@@ -16,14 +21,17 @@ public final class ReadAhead<M, V> {
     /** The most that one read takes, unless a single value is larger. A narrow link must carry it before the call times out. */
     static final int WINDOW_OCTETS = 128 * 1024;
 
+    private static final int USUAL_HEADER_OCTETS = 4096;
+
     private final List<M> messages;
     private final ToLongFunction<M> octets;
     private final Function<List<M>, List<V>> read;
 
     /** Forgotten when memory runs short: many slow clients may each keep one. */
-    private SoftReference<List<V>> window = new SoftReference<>(null);
+    private SoftReference<Map<Integer, V>> window = new SoftReference<>(null);
 
-    private int first;
+    /** The value that was last read alone. */
+    private SoftReference<Map.Entry<Integer, V>> large = new SoftReference<>(null);
 
     /**
      * Reads nothing yet.
@@ -37,25 +45,48 @@ public final class ReadAhead<M, V> {
         this.read = read;
     }
 
-    /** The value of the message at an index. Ascending indexes share their reads. */
-    public V get(int index) {
-        List<V> values = window.get();
-        if (values == null || index < first || index >= first + values.size()) {
-            values = read.apply(messages.subList(index, end(index)));
-            window = new SoftReference<>(values);
-            first = index;
-        }
-        return values.get(index - first);
+    /** What the header usually adds to the summary of a message of that size. */
+    public static long storedHeaderOctets(long messageOctets) {
+        return messageOctets > Body.MOST_INLINE_BYTES ? USUAL_HEADER_OCTETS : 0;
     }
 
-    private int end(int from) {
+    /** The value of the message at an index. Ascending indexes share their reads. A value that fills a read is read alone. */
+    public V get(int index) {
+        if (isLarge(index)) {
+            Map.Entry<Integer, V> last = large.get();
+            if (last == null || last.getKey() != index) {
+                last = Map.entry(index, read.apply(List.of(messages.get(index))).getFirst());
+                large = new SoftReference<>(last);
+            }
+            return last.getValue();
+        }
+        Map<Integer, V> values = window.get();
+        if (values == null || !values.containsKey(index)) {
+            values = readFrom(index);
+            window = new SoftReference<>(values);
+        }
+        return Objects.requireNonNull(values.get(index));
+    }
+
+    private boolean isLarge(int index) {
+        return octets.applyAsLong(messages.get(index)) >= WINDOW_OCTETS;
+    }
+
+    private Map<Integer, V> readFrom(int first) {
+        List<Integer> indexes = new ArrayList<>();
         long taken = 0;
-        for (int index = from; index < messages.size(); index++) {
-            taken += octets.applyAsLong(messages.get(index));
-            if (taken > WINDOW_OCTETS && index > from) {
-                return index;
+        for (int index = first; index < messages.size(); index++) {
+            if (!isLarge(index)) {
+                taken += octets.applyAsLong(messages.get(index));
+                if (taken > WINDOW_OCTETS) {
+                    break;
+                }
+                indexes.add(index);
             }
         }
-        return messages.size();
+        Map<Integer, V> values = HashMap.newHashMap(indexes.size());
+        read.apply(indexes.stream().map(messages::get).toList())
+                .forEach(value -> values.put(indexes.get(values.size()), value));
+        return values;
     }
 }

@@ -53,7 +53,7 @@ public final class ReplicatedMail implements MailService {
     /** Messages that are read together, so that no snapshot of the store is held while a client takes them. */
     private static final int PORTION = 200;
 
-    /** Summaries that are read together: mostly 20 KB, half a megabyte at worst. */
+    /** Summaries that are read together: 20 KB of small messages, some 200 KB of large ones, half a megabyte at worst. */
     private static final int SUMMARIES = 32;
 
     /** To read one message takes as long as to go past so many. */
@@ -275,13 +275,8 @@ public final class ReplicatedMail implements MailService {
         return IntStream.range(0, ids.size())
                 .mapToObj(index -> Optional.ofNullable(rows.get(index))
                         .map(row -> new EncodedSummary(
-                                row, messages.get(index).source().header().length)))
+                                row, messages.get(index).source().header())))
                 .toList();
-    }
-
-    @Override
-    public MessageRead bytes(MessageRow message) {
-        return bodies.read(message.source());
     }
 
     @Override

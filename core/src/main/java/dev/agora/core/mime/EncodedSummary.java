@@ -1,5 +1,6 @@
 package dev.agora.core.mime;
 
+import com.google.protobuf.ByteString;
 import dev.agora.core.wireformat.mime.SummaryRecord;
 import java.util.List;
 import java.util.Optional;
@@ -9,16 +10,21 @@ import java.util.Optional;
  */
 public final class EncodedSummary {
     private final SummaryRecord record;
-    private final int prefix;
+    private final byte[] prefix;
+
+    /** Opens the stored summary of a message before which no lines were put. */
+    public EncodedSummary(byte[] bytes) {
+        this(bytes, new byte[0]);
+    }
 
     /**
      * Opens a stored summary.
      *
      * @param bytes what {@link Summary#encode} gave
-     * @param prefix octets of the header lines that were put before the message since
+     * @param prefix the header lines that were put before the message since; not copied
      * @throws IllegalArgumentException when it is truncated, damaged or of another version
      */
-    public EncodedSummary(byte[] bytes, int prefix) {
+    public EncodedSummary(byte[] bytes, byte[] prefix) {
         this.record = SummaryCodec.open(bytes);
         this.prefix = prefix;
     }
@@ -53,6 +59,19 @@ public final class EncodedSummary {
         return record.getHasAttachment();
     }
 
+    /** Whether {@link #header} is there. Such a summary is whole. */
+    public boolean hasHeader() {
+        return record.hasHeader();
+    }
+
+    /** The message up to where its body begins; empty unless {@link Summary#encodeWithHeader} stored that. */
+    public Optional<MessageBytes> header() {
+        return hasHeader()
+                ? Optional.of(MessageBytes.of(
+                        ByteString.copyFrom(prefix).concat(record.getHeader()).toByteArray()))
+                : Optional.empty();
+    }
+
     /** See {@link Summary#isWhole}. */
     public boolean isWhole() {
         return record.hasStructure();
@@ -60,6 +79,6 @@ public final class EncodedSummary {
 
     /** See {@link Summary#structure}; its offsets count from the first line that was put before the message. */
     public Optional<PartStructure> structure() {
-        return isWhole() ? Optional.of(SummaryCodec.structureOf(record, prefix)) : Optional.empty();
+        return isWhole() ? Optional.of(SummaryCodec.structureOf(record, prefix.length)) : Optional.empty();
     }
 }

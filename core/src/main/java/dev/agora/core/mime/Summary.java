@@ -58,12 +58,21 @@ public record Summary(
 
     /** Reads an encoded summary. @throws IllegalArgumentException when it is truncated, damaged or of another version */
     public static Summary decode(byte[] bytes) {
-        return new EncodedSummary(bytes, 0).decode();
+        return new EncodedSummary(bytes).decode();
     }
 
     /** Its bytes, at most {@value #MOST_OCTETS}. */
     public byte[] encode() {
         return SummaryCodec.encode(this);
+    }
+
+    /** The same with the header of its message, if both fit; see {@link EncodedSummary#header}. */
+    public byte[] encodeWithHeader(MessageBytes message) {
+        return structure
+                .map(parts -> new MimePart(message, parts).header().first(MOST_OCTETS))
+                .map(header -> SummaryCodec.encode(this, header))
+                .filter(both -> both.length <= MOST_OCTETS)
+                .orElseGet(this::encode);
     }
 
     /** Whether the envelope and the structure are complete; if not, they are to be had of the message only. */

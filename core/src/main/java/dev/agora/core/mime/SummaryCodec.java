@@ -22,7 +22,17 @@ final class SummaryCodec {
     }
 
     static byte[] encode(Summary summary) {
-        byte[] body = written(summary).toByteArray();
+        return versioned(written(summary));
+    }
+
+    static byte[] encode(Summary summary, Slice header) {
+        return versioned(written(summary).toBuilder()
+                .setHeader(ByteString.copyFrom(header.toByteArray()))
+                .build());
+    }
+
+    private static byte[] versioned(SummaryRecord record) {
+        byte[] body = record.toByteArray();
         byte[] bytes = new byte[body.length + 1];
         bytes[0] = VERSION;
         System.arraycopy(body, 0, bytes, 1, body.length);

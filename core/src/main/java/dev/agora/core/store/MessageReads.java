@@ -315,8 +315,15 @@ public final class MessageReads {
         }
     }
 
-    /** Narrows {@code uids} to those whose messages may have changed after a position. Costs what changed in the account; where that is much, all of them are left. */
+    /** Narrows {@code uids} to those whose messages may have changed after a position. If the mailbox has changed, that costs what changed in the account; where that is much, all of them are left. */
     public UidSet changedAmong(MailboxId mailbox, UidSet uids, Position since) {
+        UidSet gone = uids.without(among(mailbox, Bit.PRESENT, uids));
+        if (new MailReads(state)
+                .mailbox(account, mailbox)
+                .filter(found -> found.changes().messages().isAfter(since))
+                .isEmpty()) {
+            return gone;
+        }
         UidSet.Builder changed = new UidSet.Builder();
         int[] left = {Math.min(uids.size() / 2, MOST_NARROWING)};
         Position end = new Position(Long.MAX_VALUE);
@@ -327,7 +334,7 @@ public final class MessageReads {
         // The log of changes forgets messages with \Deleted, and names no UID of those that left.
         return isAll
                 ? uids.and(changed.build().or(among(mailbox, Bit.DELETED, uids)))
-                        .or(uids.without(among(mailbox, Bit.PRESENT, uids)))
+                        .or(gone)
                 : uids;
     }
 

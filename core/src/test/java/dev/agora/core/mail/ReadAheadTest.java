@@ -18,7 +18,8 @@ class ReadAheadTest {
         List<String> values = IntStream.range(0, 7).mapToObj(ahead::get).toList();
 
         assertThat(values).containsExactly("10", "40", "50", "20", "300", "1", "2");
-        assertThat(reads).containsExactly(List.of(10, 40, 50), List.of(20), List.of(300), List.of(1, 2));
+        assertThat(ahead.get(4)).isEqualTo("300");
+        assertThat(reads).containsExactly(List.of(10, 40, 50), List.of(20, 1, 2), List.of(300));
     }
 
     @Test
@@ -26,7 +27,7 @@ class ReadAheadTest {
         assertThat(ahead.get(5)).isEqualTo("1");
         assertThat(ahead.get(2)).isEqualTo("50");
 
-        assertThat(reads).containsExactly(List.of(1, 2), List.of(50, 20));
+        assertThat(reads).containsExactly(List.of(1, 2), List.of(50, 20, 1, 2));
     }
 
     private List<String> read(List<Integer> messages) {

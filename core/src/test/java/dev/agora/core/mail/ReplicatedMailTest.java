@@ -170,7 +170,7 @@ class ReplicatedMailTest {
         assertThat(done(results.getFirst()).isRepeat()).isFalse();
         MailboxInfo sent = mail.mailbox(ann, "Sent").orElseThrow();
         MessageRow row = rows(ann, sent.id()).getFirst();
-        assertThat(new String(bytes(mail.bytes(row)), StandardCharsets.US_ASCII))
+        assertThat(new String(bytes(mail.bytes(List.of(row)).get(0)), StandardCharsets.US_ASCII))
                 .isEqualTo("Return-Path: <bob@there.net>\r\nDelivered-To: ANN+sent@example.org\r\n"
                         + new String(MESSAGE, StandardCharsets.US_ASCII));
         assertThat(delivery.resolve("nobody@example.org")).isInstanceOf(Resolution.NoSuchUser.class);
@@ -187,7 +187,7 @@ class ReplicatedMailTest {
         }
 
         assertThat(rows(ann, node.inbox(ann).id()))
-                .map(row -> new String(bytes(mail.bytes(row)), StandardCharsets.US_ASCII))
+                .map(row -> new String(bytes(mail.bytes(List.of(row)).get(0)), StandardCharsets.US_ASCII))
                 .containsExactly("Return-Path: <>\r\nDelivered-To: ann@example.org\r\nReceived: by one\r\n" + sent);
     }
 
@@ -329,7 +329,7 @@ class ReplicatedMailTest {
 
         for (AccountId account : List.of(ann, ben)) {
             MailboxInfo inbox = mail.mailbox(account, "INBOX").orElseThrow();
-            byte[] read = bytes(mail.bytes(rows(account, inbox.id()).getFirst()));
+            byte[] read = bytes(mail.bytes(rows(account, inbox.id())).get(0));
             assertThat(inbox.octets()).isEqualTo(read.length);
             assertThat(java.util.Arrays.copyOfRange(read, read.length - large.length, read.length))
                     .isEqualTo(large);
@@ -401,7 +401,7 @@ class ReplicatedMailTest {
         mail.messages(ann, inbox, UidSet.of(1), rows::add);
 
         assertThat(mail.content(ann, inbox).orElseThrow().uids()).isEqualTo(UidSet.EMPTY);
-        assertThat(bytes(mail.bytes(rows.getFirst()))).isEqualTo(MESSAGE);
+        assertThat(bytes(mail.bytes(rows).get(0))).isEqualTo(MESSAGE);
     }
 
     @Test

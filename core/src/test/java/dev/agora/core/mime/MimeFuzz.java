@@ -10,13 +10,13 @@ public final class MimeFuzz {
     public static void fuzzerTestOneInput(byte[] bytes) {
         MessageBytes message = MessageBytes.of(bytes);
         Summary summary = Summary.of(message);
-        byte[] written = summary.encode();
+        byte[] written = summary.encodeWithHeader(message);
         if (written.length > Summary.MOST_OCTETS || !Summary.decode(written).equals(summary)) {
             throw new AssertionError("written as " + written.length + " octets, " + summary + " is not read again");
         }
         walk(List.of(MimePart.of(message)), bytes.length);
         try {
-            var _ = new EncodedSummary(bytes, 0).envelope();
+            var _ = new EncodedSummary(bytes).envelope();
             var _ = Summary.decode(bytes);
         } catch (IllegalArgumentException refused) {
             // As its documentation says.

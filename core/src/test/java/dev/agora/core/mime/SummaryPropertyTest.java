@@ -53,11 +53,16 @@ class SummaryPropertyTest {
             Summary summary = Summary.of(SampleMessages.bytes(message));
 
             assertThat(Summary.decode(summary.encode())).as(message).isEqualTo(summary);
-            assertThat(new EncodedSummary(summary.encode(), 0).envelope())
+            assertThat(new EncodedSummary(summary.encode()).envelope())
                     .as(message)
                     .isEqualTo(summary.envelope());
             MessageBytes copy = SampleMessages.bytes(PREFIX + message);
-            Optional<PartStructure> shifted = new EncodedSummary(summary.encode(), PREFIX.length()).structure();
+            EncodedSummary stored = new EncodedSummary(
+                    summary.encodeWithHeader(SampleMessages.bytes(message)),
+                    PREFIX.getBytes(StandardCharsets.US_ASCII));
+            assertThat(HeaderBlock.of(stored.header().orElseThrow()).fields(_ -> true))
+                    .hasToString(HeaderBlock.of(copy).fields(_ -> true).toString());
+            Optional<PartStructure> shifted = stored.structure();
             assertThat(shifted).as(message).contains(MimePart.of(copy).structure());
 
             List<String> before = octets(MimePart.of(SampleMessages.bytes(message)));

@@ -173,7 +173,7 @@ public final class AccountView {
                 messages.summaries(emails.stream().map(EmailObject::id).toList());
         List<Optional<EncodedSummary>> summaries = new ArrayList<>();
         for (int index = 0; index < rows.size(); index++) {
-            int before = emails.get(index).source().header().length;
+            byte[] before = emails.get(index).source().header();
             summaries.add(Optional.ofNullable(rows.get(index)).map(row -> new EncodedSummary(row, before)));
         }
         return summaries;

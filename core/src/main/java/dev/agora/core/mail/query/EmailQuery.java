@@ -283,7 +283,7 @@ public final class EmailQuery {
         }
 
         private boolean visit(List<EmailObject> emails, Visitor visitor) {
-            summaries = new ReadAhead<>(emails, _ -> 0, view::summaries);
+            summaries = new ReadAhead<>(emails, email -> ReadAhead.storedHeaderOctets(email.octets()), view::summaries);
             bytes = mail.bytes(emails);
             threads.expect(emails);
             for (place = 0; place < emails.size(); place++) {
@@ -319,7 +319,7 @@ public final class EmailQuery {
                 case EmailFilter.HasAttachment _ ->
                     summary().filter(EncodedSummary::hasAttachment).isPresent();
                 case EmailFilter.HasWords _ -> isHit(filter, email);
-                case EmailFilter.HasHeader header -> isHit(filter, email) && hasHeader(header, bytes.get(place));
+                case EmailFilter.HasHeader header -> isHit(filter, email) && hasHeader(header);
             };
         }
 
@@ -332,14 +332,18 @@ public final class EmailQuery {
                     .allMatch(some -> some.test(email.id().value()));
         }
 
-        private static boolean hasHeader(EmailFilter.HasHeader wanted, MessageRead read) {
+        private boolean hasHeader(EmailFilter.HasHeader wanted) {
+            MessageRead read = summary()
+                    .flatMap(EncodedSummary::header)
+                    .<MessageRead>map(MessageRead.Found::new)
+                    .orElseGet(() -> bytes.get(place));
             if (read instanceof MessageRead.Unavailable(String reason)) {
                 throw new SearchNotReadyException(reason);
             }
-            if (!(read instanceof MessageRead.Found(var bytes))) {
+            if (!(read instanceof MessageRead.Found(var beginning))) {
                 return false;
             }
-            return HeaderBlock.of(bytes).fields().stream()
+            return HeaderBlock.of(beginning).fields().stream()
                     .filter(field -> field.name().equalsIgnoreCase(wanted.name()))
                     .map(HeaderField::value)
                     .map(DecodedText::ofHeader)

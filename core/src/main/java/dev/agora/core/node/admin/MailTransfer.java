@@ -16,6 +16,7 @@ import dev.agora.core.mail.importing.MessageImport.Incoming;
 import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.UidSet;
+import dev.agora.core.runtime.Portions;
 import dev.agora.core.security.NamedAccounts;
 import dev.agora.core.store.row.StoredAccount;
 import java.io.ByteArrayOutputStream;
@@ -36,6 +37,7 @@ import java.util.Optional;
 final class MailTransfer {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
     private static final int CHUNK_BYTES = 64 * 1024;
+    private static final int READ_TOGETHER = 64;
     /** An import looks after so many parts whether its account is still there. */
     private static final int LOOK_EVERY = 128;
 
@@ -109,7 +111,9 @@ final class MailTransfer {
                     .orElse(UidSet.EMPTY);
             parts.send(JSON.objectNode().put("present", uids.and(present).size()));
             try {
-                mail.messages(account.id(), mailbox.id(), uids.without(present), row -> give(row, parts));
+                Portions<MessageRow> rows = new Portions<>(READ_TOGETHER, some -> giveEach(some, parts));
+                mail.messages(account.id(), mailbox.id(), uids.without(present), rows::add);
+                rows.flush();
             } catch (UncheckedIOException gone) {
                 throw new IOException("the reader is gone", gone);
             }
@@ -131,26 +135,33 @@ final class MailTransfer {
         return UidSet.parse(text.toString(StandardCharsets.US_ASCII));
     }
 
-    private boolean give(MessageRow row, PartChannel parts) {
+    private boolean giveEach(List<MessageRow> rows, PartChannel parts) {
+        var bytes = mail.bytes(rows);
+        for (int index = 0; index < rows.size(); index++) {
+            giveOne(rows.get(index), bytes.get(index), parts);
+        }
+        return true;
+    }
+
+    private static void giveOne(MessageRow row, MessageRead read, PartChannel parts) {
         ObjectNode head = JSON.objectNode()
                 .put("uid", row.uid().value())
                 .put("received", row.internalDate().toEpochMilli());
         row.flags().forEach(head.putArray("flags")::add);
         try {
-            switch (mail.bytes(row)) {
+            switch (read) {
                 case MessageRead.Found(MessageBytes bytes) -> send(head, bytes, parts);
                 case MessageRead.Gone _ -> {} // It was purged since the mailbox was read.
                 case MessageRead.Unavailable(String text) -> parts.send(head.put("lacking", text));
             }
-            return true;
         } catch (IOException gone) {
             throw new UncheckedIOException(gone);
         }
     }
 
     private static void send(ObjectNode head, MessageBytes bytes, PartChannel parts) throws IOException {
-        parts.begin(head.put("octets", bytes.size()).put("regular", hasRegularLines(bytes)));
         byte[] chunk = new byte[Math.min(CHUNK_BYTES, bytes.size())];
+        parts.begin(head.put("octets", bytes.size()).put("regular", hasRegularLines(bytes, chunk)));
         for (int at = 0; at < bytes.size(); at += chunk.length) {
             int count = Math.min(chunk.length, bytes.size() - at);
             bytes.copy(at, chunk, 0, count);
@@ -160,14 +171,18 @@ final class MailTransfer {
     }
 
     /** Whether each CR stands before an LF and each LF behind a CR, so that lines may end in any way meanwhile. */
-    private static boolean hasRegularLines(MessageBytes bytes) {
+    private static boolean hasRegularLines(MessageBytes bytes, byte[] chunk) {
         boolean isBehindReturn = false;
-        for (int at = 0; at < bytes.size(); at++) {
-            byte octet = bytes.at(at);
-            if (isBehindReturn != (octet == '\n')) {
-                return false;
+        for (int at = 0; at < bytes.size(); at += chunk.length) {
+            int count = Math.min(chunk.length, bytes.size() - at);
+            bytes.copy(at, chunk, 0, count);
+            for (int index = 0; index < count; index++) {
+                byte octet = chunk[index];
+                if (isBehindReturn != (octet == '\n')) {
+                    return false;
+                }
+                isBehindReturn = octet == '\r';
             }
-            isBehindReturn = octet == '\r';
         }
         return !isBehindReturn;
     }

@@ -13,7 +13,6 @@ import dev.agora.core.mail.DeliveryService.Resolution;
 import dev.agora.core.mail.FlagChange;
 import dev.agora.core.mail.MailService.NewMail;
 import dev.agora.core.mail.MailboxInfo;
-import dev.agora.core.mail.MessageRead;
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.mail.Spool;
 import dev.agora.core.mail.WriteResult;
@@ -117,7 +116,7 @@ class MailTransferTest {
             List<String> messages = new ArrayList<>();
             var uids = node.mail.content(account, mailbox.id()).orElseThrow().uids();
             node.mail.messages(account, mailbox.id(), uids, row -> {
-                MessageBytes bytes = ((MessageRead.Found) node.mail.bytes(row)).bytes();
+                MessageBytes bytes = node.bodies.read(row.source()).found().orElseThrow();
                 byte[] all = new byte[bytes.size()];
                 bytes.copy(0, all, 0, all.length);
                 return messages.add(

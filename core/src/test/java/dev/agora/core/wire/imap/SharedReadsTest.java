@@ -2,6 +2,8 @@ package dev.agora.core.wire.imap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agora.core.runtime.DurableFiles;
+import dev.agora.core.store.command.Body;
 import dev.agora.core.store.command.Command;
 import java.io.IOException;
 import java.net.Socket;
@@ -80,6 +82,54 @@ class SharedReadsTest extends OneImapNode {
             assertThat(ask(socket, "d SEARCH RETURN (COUNT) SINCE 1-Jan-1961", "d OK"))
                     .contains("COUNT 1003");
         }
+    }
+
+    @Test
+    void readsNoFileForTheHeaderOfALargeMessage() throws IOException {
+        try (Socket socket = select()) {
+            appendLarge(socket, "List-Id: news\r\n");
+            ask(socket, "c SEARCH TEXT indexed", "c OK");
+            DurableFiles.deleteTree(folder.resolve("blobs"));
+
+            assertThat(ask(socket, "d FETCH 1001 BODY.PEEK[HEADER]", "d OK"))
+                    .contains("{17}\r\nList-Id: news\r\n\r\n)");
+            assertThat(ask(socket, "e SEARCH HEADER List-Id ews", "e OK")).contains("* SEARCH 1001\r\n");
+            assertThat(ask(socket, "f SEARCH TEXT \"id: news\"", "f OK")).contains("* SEARCH 1001\r\n");
+        }
+    }
+
+    @Test
+    void readsTheFileWhenTheHeaderOutgrowsTheSummary() throws IOException {
+        try (Socket socket = select()) {
+            appendLarge(socket, "X-Filter: " + "f".repeat(17_000) + "\r\nList-Id: news\r\n");
+
+            assertThat(ask(socket, "d FETCH 1001 BODY.PEEK[HEADER.FIELDS (List-Id)]", "d OK"))
+                    .contains("List-Id: news");
+        }
+    }
+
+    @Test
+    void readsNoMessageOfAnUnchangedMailboxForChangedSince() throws IOException {
+        try (Socket socket = select()) {
+            ask(socket, "c CREATE Archive\r\nd MOVE 1:* Archive\r\ne SELECT Archive", "e OK");
+            long since = node.mail
+                    .mailbox(account, "Archive")
+                    .orElseThrow()
+                    .highestModSeq()
+                    .value();
+            node.fill(account, MESSAGES, number -> "Subject: later " + number + "\r\n\r\n");
+            var _ = node.counted.takeRows();
+
+            String answer = ask(socket, "f UID FETCH 1:* FLAGS (CHANGEDSINCE " + since + ")", "f OK");
+
+            assertThat(answer).doesNotContain("FETCH (");
+            assertThat(node.counted.takeRows()).isLessThan(MESSAGES / 10);
+        }
+    }
+
+    private void appendLarge(Socket socket, String header) throws IOException {
+        String message = header + "\r\n" + "b".repeat(Body.MOST_INLINE_BYTES);
+        ask(socket, "c APPEND INBOX {" + message.length() + "+}\r\n" + message, "c OK");
     }
 
     private Socket select() throws IOException {

@@ -3,6 +3,8 @@ package dev.agora.core.wire.jmap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.agora.core.runtime.DurableFiles;
+import dev.agora.core.store.command.Body;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -78,6 +80,36 @@ final class SharedReadsTest extends OnJmapNode {
         assertThat(query("{'header':['Message-ID','77@X']}"))
                 .containsExactlyInAnyOrder("e77", "e177", "e277", "e377", "e477");
         assertThat(node.node.counted.takeRows()).isLessThan(MESSAGES / 10);
+    }
+
+    @Test
+    void readsNoFileForTheHeaderOfALargeMessage() throws IOException {
+        node.append("List-Id: news\r\nSubject: rain\r\n\r\n" + "b".repeat(Body.MOST_INLINE_BYTES));
+        assertThat(query("{'header':['List-Id']}")).as("the index has read it").containsExactly("e501");
+        DurableFiles.deleteTree(folder.resolve("blobs"));
+
+        assertThat(query("{'header':['List-Id','news']}")).containsExactly("e501");
+        assertThat(call("Email/get", "{'ids':['e501'],'properties':['header:List-Id']}")
+                        .at("/list/0/header:List-Id")
+                        .asText())
+                .isEqualTo(" news");
+        assertThat(call("SearchSnippet/get", "{'emailIds':['e501'],'filter':{'subject':'rain'}}")
+                        .at("/list/0/subject")
+                        .asText())
+                .isEqualTo("<mark>rain</mark>");
+    }
+
+    @Test
+    void readsTheMessagesOfOneSetTogether() throws IOException {
+        List<String> ids = IntStream.rangeClosed(2, MESSAGES - 1)
+                .mapToObj("'e%d'"::formatted)
+                .toList();
+
+        JsonNode answer = call("Email/set", "{'update':{'e1':{'keywords/x':true},'e999':{}},'destroy':" + ids + "}");
+
+        assertThat(answer.path("updated").has("e1")).isTrue();
+        assertThat(answer.at("/notUpdated/e999/type").asText()).isEqualTo("notFound");
+        assertThat(answer.path("destroyed")).hasSameSizeAs(ids);
     }
 
     private List<String> query(String filter) throws IOException {

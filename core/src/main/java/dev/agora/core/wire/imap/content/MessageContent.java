@@ -62,11 +62,25 @@ public final class MessageContent {
         return bytes;
     }
 
+    /** The fields of its header. */
+    HeaderBlock headerBlock() {
+        return HeaderBlock.of(beginning());
+    }
+
+    /** The message at least up to its body. */
+    private MessageBytes beginning() {
+        return storedHeader().orElseGet(this::message);
+    }
+
+    /** Its header, if the summary has it. */
+    Optional<MessageBytes> storedHeader() {
+        return Optional.ofNullable(summary).flatMap(EncodedSummary::header);
+    }
+
     /** Its envelope. */
     public Envelope envelope() {
         if (envelope == null) {
-            envelope =
-                    summary != null && summary.isWhole() ? summary.envelope() : Envelope.of(HeaderBlock.of(message()));
+            envelope = summary != null && summary.isWhole() ? summary.envelope() : Envelope.of(headerBlock());
         }
         return envelope;
     }
@@ -91,8 +105,9 @@ public final class MessageContent {
         if (section.part().isEmpty()) {
             return switch (section.text()) {
                 case ALL -> Optional.of(Slice.of(message()));
-                case HEADER_FIELDS, HEADER_FIELDS_NOT -> Optional.of(fields(HeaderBlock.of(message()), section));
-                case HEADER, TEXT, MIME -> ofMessage(structure(), section);
+                case HEADER_FIELDS, HEADER_FIELDS_NOT -> Optional.of(fields(headerBlock(), section));
+                case HEADER -> Optional.of(new MimePart(beginning(), structure()).header());
+                case TEXT, MIME -> ofMessage(structure(), section);
             };
         }
         Optional<PartStructure> part = part(section.part());

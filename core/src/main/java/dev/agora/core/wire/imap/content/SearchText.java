@@ -2,6 +2,7 @@ package dev.agora.core.wire.imap.content;
 
 import dev.agora.core.mime.Address;
 import dev.agora.core.mime.DecodedText;
+import dev.agora.core.mime.MimePart;
 import dev.agora.core.mime.SentDate;
 import dev.agora.core.model.LinearText;
 import dev.agora.core.search.MessageText;
@@ -47,7 +48,7 @@ final class SearchText {
     }
 
     private boolean isWritten(String field, String wanted) {
-        return content.root().headerBlock().values(field, MOST_FIELDS).stream().anyMatch(value -> holds(value, wanted));
+        return content.headerBlock().values(field, MOST_FIELDS).stream().anyMatch(value -> holds(value, wanted));
     }
 
     private static boolean holds(String value, String wanted) {
@@ -84,7 +85,16 @@ final class SearchText {
     }
 
     boolean contains(Wanted text) {
-        return LinearText.contains(line(MessageText.headers(content.root())), text.inHeader) || bodyContains(text);
+        // A name or an address is mostly in the header, which spares the file of a large message.
+        return content.storedHeader()
+                        .filter(header -> headersContain(MimePart.of(header), text))
+                        .isPresent()
+                || headersContain(content.root(), text)
+                || bodyContains(text);
+    }
+
+    private static boolean headersContain(MimePart message, Wanted text) {
+        return LinearText.contains(line(MessageText.headers(message)), text.inHeader);
     }
 
     /** The day in the Date field, in the zone it was written in (RFC 9051 §6.4.4). */

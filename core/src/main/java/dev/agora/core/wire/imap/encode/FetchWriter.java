@@ -1,6 +1,7 @@
 package dev.agora.core.wire.imap.encode;
 
 import dev.agora.core.mail.MessageRow;
+import dev.agora.core.mime.EncodedSummary;
 import dev.agora.core.mime.Slice;
 import dev.agora.core.model.Ids;
 import dev.agora.core.model.Uid;
@@ -38,8 +39,20 @@ public final class FetchWriter {
         ROW,
         /** Its summary; its bytes only when that is not whole. */
         SUMMARY,
+        /** Its summary; its bytes only when that lacks the header. */
+        HEADER,
         /** Its bytes. */
-        MESSAGE
+        MESSAGE;
+
+        /** Whether a summary spares the bytes. */
+        public boolean isMetBy(EncodedSummary summary) {
+            return switch (this) {
+                case ROW -> true;
+                case SUMMARY -> summary.isWhole();
+                case HEADER -> summary.hasHeader();
+                case MESSAGE -> false;
+            };
+        }
     }
 
     /** What all of the items need. */
@@ -57,10 +70,11 @@ public final class FetchWriter {
                 switch (simple) {
                     case UID, FLAGS, INTERNALDATE, RFC822_SIZE, MODSEQ, EMAILID, THREADID, SAVEDATE -> Need.ROW;
                     case PREVIEW, ENVELOPE, BODY, BODYSTRUCTURE -> Need.SUMMARY;
-                    case RFC822, RFC822_HEADER, RFC822_TEXT -> Need.MESSAGE;
+                    case RFC822_HEADER -> Need.HEADER;
+                    case RFC822, RFC822_TEXT -> Need.MESSAGE;
                 };
             case FetchItem.BinarySize size -> Need.SUMMARY;
-            case FetchItem.Body body -> Need.MESSAGE;
+            case FetchItem.Body body -> body.section().isInHeader() ? Need.HEADER : Need.MESSAGE;
             case FetchItem.Binary binary -> Need.MESSAGE;
         };
     }

@@ -69,8 +69,7 @@ final class MessageTelling {
             return before;
         }
         Optional<EncodedSummary> summary = message.summary().get();
-        if (need == FetchWriter.Need.SUMMARY
-                && summary.filter(EncodedSummary::isWhole).isPresent()) {
+        if (summary.filter(need::isMetBy).isPresent()) {
             return summary.map(whole -> MessageContent.of(whole, () -> {
                 throw new IllegalStateException("the summary of a message should have been enough");
             }));

@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 /** SORT and THREAD (RFC 5256). */
 final class SortCommand {
     private static final EncodedSummary NOTHING =
-            new EncodedSummary(Summary.of(MessageBytes.of(new byte[0])).encode(), 0);
+            new EncodedSummary(Summary.of(MessageBytes.of(new byte[0])).encode());
 
     private final Client client;
     private final SelectedMailbox mailbox;

@@ -1,6 +1,8 @@
 package dev.agora.core.wire.jmap.email;
 
+import dev.agora.core.mime.EncodedSummary;
 import dev.agora.core.mime.Envelope;
+import dev.agora.core.mime.HeaderBlock;
 import dev.agora.core.mime.HeaderField;
 import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.mime.MimePart;
@@ -18,6 +20,10 @@ import org.jspecify.annotations.Nullable;
 final class EmailContent {
     private final String blobId;
     private final Supplier<MessageBytes> source;
+
+    /** Gives the message at least up to its body. */
+    private final Supplier<MessageBytes> beginning;
+
     private @Nullable MessageBytes bytes;
     private @Nullable Summary summary;
     private @Nullable MimePart message;
@@ -25,9 +31,10 @@ final class EmailContent {
     private @Nullable List<HeaderField> fields;
 
     /** @param source gives the message when it is needed; may throw what the caller understands */
-    EmailContent(String blobId, Optional<Summary> summary, Supplier<MessageBytes> source) {
+    EmailContent(String blobId, Optional<EncodedSummary> summary, Supplier<MessageBytes> source) {
         this.blobId = blobId;
-        this.summary = summary.orElse(null);
+        this.summary = summary.map(EncodedSummary::decode).orElse(null);
+        this.beginning = () -> summary.flatMap(EncodedSummary::header).orElseGet(this::bytes);
         this.source = source;
     }
 
@@ -88,7 +95,7 @@ final class EmailContent {
     List<HeaderField> fields() {
         List<HeaderField> known = fields;
         if (known == null) {
-            known = message().headerBlock().fields();
+            known = HeaderBlock.of(beginning.get()).fields();
             fields = known;
         }
         return known;

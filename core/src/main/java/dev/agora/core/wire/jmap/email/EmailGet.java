@@ -7,7 +7,6 @@ import dev.agora.core.mail.MessageRead;
 import dev.agora.core.mail.objects.AccountView;
 import dev.agora.core.mail.objects.EmailObject;
 import dev.agora.core.mime.EncodedSummary;
-import dev.agora.core.mime.Summary;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.EmailId;
@@ -34,7 +33,7 @@ final class EmailGet {
     private static final int PORTION = 100;
 
     /** Messages with their summaries, to be written once the view is left. */
-    private record Answer(String state, List<EmailObject> emails, List<Optional<EncodedSummary>> summaries) {}
+    record Answer(String state, List<EmailObject> emails, List<Optional<EncodedSummary>> summaries) {}
 
     ObjectNode call(Arguments arguments, CallContext context) {
         AccountId account = arguments.account(context);
@@ -50,9 +49,7 @@ final class EmailGet {
             int place = list.size();
 
             ObjectNode json = stored(email, wanted.properties());
-            writer.write(
-                    content(email, answer.summaries.get(place).map(EncodedSummary::decode), () -> bytes.get(place)),
-                    json);
+            writer.write(content(email, answer.summaries.get(place), () -> bytes.get(place)), json);
             list.add(json);
             missing.remove(Ids.of(email.id()));
         }
@@ -60,7 +57,8 @@ final class EmailGet {
         return response;
     }
 
-    private static Answer read(AccountView view, Optional<Set<String>> ids, CallContext context) {
+    /** The messages that ids name, or all. */
+    static Answer read(AccountView view, Optional<Set<String>> ids, CallContext context) {
         List<EmailId> wanted = ids.isPresent() ? emails(ids.get()) : all(view);
         List<EmailObject> emails = view.emails(wanted);
         List<Optional<EncodedSummary>> summaries = new ArrayList<>();
@@ -108,7 +106,7 @@ final class EmailGet {
         });
     }
 
-    private static EmailContent content(EmailObject email, Optional<Summary> summary, Supplier<MessageRead> bytes) {
+    static EmailContent content(EmailObject email, Optional<EncodedSummary> summary, Supplier<MessageRead> bytes) {
         return new EmailContent(
                 BlobName.of(email),
                 summary,

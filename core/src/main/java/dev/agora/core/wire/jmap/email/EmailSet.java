@@ -15,10 +15,12 @@ import dev.agora.core.wire.jmap.call.SetMethod;
 import dev.agora.core.wire.jmap.draft.Draft;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * {@code Email/set} (RFC 8621 §4.6). All updates and destructions of a call are one entry of the log, unless they are too much work for one.
@@ -31,13 +33,14 @@ record EmailSet(BlobAccess blobs, Sources sources, long mostOctets) implements S
     @Override
     public void run(SetCall call) {
         call.createEach(email -> create(call, email));
+        Map<String, EmailObject> named = named(call);
         Map<String, EmailChange> changes = new LinkedHashMap<>();
         call.updates().forEach((given, patch) -> {
             String id = call.context().id(given);
             call.attempt(
                     "notUpdated",
                     id,
-                    () -> changes.put(given, new EmailPatch(patch, call.context()).of(find(call, id))));
+                    () -> changes.put(given, new EmailPatch(patch, call.context()).of(find(named, id))));
         });
         Map<String, EmailChange> destructions = new LinkedHashMap<>();
         for (String id : call.destroys()) {
@@ -45,14 +48,23 @@ record EmailSet(BlobAccess blobs, Sources sources, long mostOctets) implements S
                     "notDestroyed",
                     id,
                     () -> destructions.put(
-                            id, new EmailChange.Destroy(find(call, id).id())));
+                            id, new EmailChange.Destroy(find(named, id).id())));
         }
         apply(call, changes, destructions);
     }
 
-    private static EmailObject find(SetCall call, String id) {
-        return call.context()
-                .email(call.account(), id)
+    /** The messages to update and destroy, by id, in one read. */
+    private static Map<String, EmailObject> named(SetCall call) {
+        Set<String> ids = new LinkedHashSet<>(call.destroys());
+        call.updates().keySet().forEach(given -> ids.add(call.context().id(given)));
+        return ids.isEmpty()
+                ? Map.of()
+                : call.context().read(call.account(), view -> view.emails(EmailGet.emails(ids))).stream()
+                        .collect(Collectors.toMap(email -> Ids.of(email.id()), email -> email));
+    }
+
+    private static EmailObject find(Map<String, EmailObject> named, String id) {
+        return Optional.ofNullable(named.get(id))
                 .orElseThrow(() -> new MethodError("notFound", "there is no message " + id));
     }
 

@@ -3,8 +3,6 @@ package dev.agora.core.wire.jmap.email;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.mail.objects.EmailObject;
-import dev.agora.core.mime.MessageBytes;
-import dev.agora.core.mime.MimePart;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Ids;
 import dev.agora.core.search.MessageText;
@@ -29,35 +27,36 @@ final class SnippetGet {
                 .orElseThrow(() -> MethodError.invalid("emailIds is missing"));
         List<Words> words =
                 new FilterReader(context).filter(arguments.get("filter")).words();
-        List<EmailObject> emails = context.read(account, view -> view.emails(EmailGet.emails(ids)));
+        EmailGet.Answer found = context.read(account, view -> EmailGet.read(view, Optional.of(ids), context));
         ObjectNode response = Json.object().put("accountId", Ids.of(account));
         ArrayNode list = response.putArray("list");
         Set<String> missing = new LinkedHashSet<>(ids);
-        var read = context.mail().bytes(emails);
-        for (EmailObject email : emails) {
+        var read = context.mail().bytes(found.emails());
+        for (EmailObject email : found.emails()) {
 
             missing.remove(Ids.of(email.id()));
-            Optional<MimePart> message = words.isEmpty()
-                    ? Optional.empty()
-                    : BlobAccess.bytes(read.get(list.size())).map((MessageBytes bytes) -> MimePart.of(bytes));
+            int place = list.size();
+            EmailContent message = EmailGet.content(email, found.summaries().get(place), () -> read.get(place));
             ObjectNode snippet = list.addObject()
                     .put("emailId", Ids.of(email.id()))
-                    .put("subject", message.flatMap(own -> subject(own, words)).orElse(null))
-                    .put("preview", message.flatMap(own -> preview(own, words)).orElse(null));
+                    .put("subject", subject(message, words).orElse(null))
+                    .put("preview", preview(message, words).orElse(null));
             context.hold(Json.weight(snippet));
         }
         response.set("notFound", missing.isEmpty() ? null : Json.array(missing, id -> id));
         return response;
     }
 
-    private static Optional<String> subject(MimePart message, List<Words> words) {
-        String subject = HeaderForm.text(message.envelope().subject().orElse(""));
-        return Snippet.whole(subject, of(Words.Field.SUBJECT, words));
+    private static Optional<String> subject(EmailContent message, List<Words> words) {
+        List<Words> wanted = of(Words.Field.SUBJECT, words);
+        return wanted.isEmpty()
+                ? Optional.empty()
+                : Snippet.whole(HeaderForm.text(message.envelope().subject().orElse("")), wanted);
     }
 
-    private static Optional<String> preview(MimePart message, List<Words> words) {
+    private static Optional<String> preview(EmailContent message, List<Words> words) {
         List<Words> wanted = of(Words.Field.BODY, words);
-        return wanted.isEmpty() ? Optional.empty() : Snippet.around(MessageText.body(message), wanted);
+        return wanted.isEmpty() ? Optional.empty() : Snippet.around(MessageText.body(message.message()), wanted);
     }
 
     private static List<Words> of(Words.Field field, List<Words> words) {

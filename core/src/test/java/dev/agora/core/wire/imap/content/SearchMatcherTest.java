@@ -217,7 +217,7 @@ class SearchMatcherTest {
     @Test
     void looksIntoTheSummaryForWhatTheEnvelopeHas() {
         Summary summary = Summary.of(MessageBytes.of(MESSAGE.getBytes(StandardCharsets.ISO_8859_1)));
-        MessageContent content = MessageContent.of(new EncodedSummary(summary.encode(), 0), () -> {
+        MessageContent content = MessageContent.of(new EncodedSummary(summary.encode()), () -> {
             throw new IllegalStateException("the message's bytes were asked for");
         });
 

@@ -176,10 +176,8 @@ class ThreadingTest {
         return new Member(
                 number,
                 SortFields.of(
-                        new EncodedSummary(
-                                Summary.of(MessageBytes.of(text.getBytes(StandardCharsets.US_ASCII)))
-                                        .encode(),
-                                0),
+                        new EncodedSummary(Summary.of(MessageBytes.of(text.getBytes(StandardCharsets.US_ASCII)))
+                                .encode()),
                         Instant.ofEpochSecond(number)));
     }
 

@@ -26,14 +26,17 @@ class SummaryFetchTest {
     @CsvSource({
         "'(ENVELOPE BODY BODYSTRUCTURE PREVIEW)', SUMMARY",
         "'(BINARY.SIZE[] BINARY.SIZE[1] BINARY.SIZE[2.2] BINARY.SIZE[9])', SUMMARY",
+        "'(RFC822.HEADER BODY[HEADER]<30.900> BODYSTRUCTURE)', HEADER",
+        "'(BODY[HEADER.FIELDS (Return-Path Subject)] BODY[HEADER.FIELDS.NOT (To)])', HEADER",
+        "'(BODY[2.HEADER])', MESSAGE",
         "'(BODY[] BODY[HEADER] BODY[TEXT])', MESSAGE",
         "'(BODY[1] BODY[2.MIME] BODY[2.HEADER] BODY[2.1]<1.2> BODY[2.2] BODY[3])', MESSAGE",
         "'(BODY[HEADER.FIELDS (Return-Path Subject)] BINARY[1] ENVELOPE)', MESSAGE"
     })
     void givesWhatTheMessageGives(String items, FetchWriter.Need need) {
         MessageBytes copy = MessageBytes.of(Samples.bytes(PREFIX + Samples.NESTED));
-        Summary stored = Summary.decode(
-                Summary.of(MessageBytes.of(Samples.bytes(Samples.NESTED))).encode());
+        MessageBytes arrived = MessageBytes.of(Samples.bytes(Samples.NESTED));
+        byte[] stored = Summary.of(arrived).encodeWithHeader(arrived);
 
         String written = fetched(items, need, byStored(stored, copy));
 
@@ -45,7 +48,7 @@ class SummaryFetchTest {
     void takesAMessageApartWhoseSummaryIsNotWhole() {
         MessageBytes message = MessageBytes.of(
                 Samples.bytes("To: a@x.org, b@x.org\r\nContent-Description: " + "d".repeat(17_000) + "\r\n\r\nhello"));
-        Summary stored = Summary.of(message);
+        byte[] stored = Summary.of(message).encodeWithHeader(message);
         String items = "(ENVELOPE BODYSTRUCTURE)";
 
         String preview = fetched("PREVIEW", FetchWriter.Need.SUMMARY, byStored(stored, message));
@@ -57,9 +60,9 @@ class SummaryFetchTest {
         assertThat(loads).hasValue(1);
     }
 
-    private MessageContent byStored(Summary stored, MessageBytes copy) {
-        int prefix = copy.at(0) == 'R' ? PREFIX.length() : 0;
-        return MessageContent.of(new EncodedSummary(stored.encode(), prefix), () -> {
+    private MessageContent byStored(byte[] stored, MessageBytes copy) {
+        byte[] prefix = Samples.bytes(copy.at(0) == 'R' ? PREFIX : "");
+        return MessageContent.of(new EncodedSummary(stored, prefix), () -> {
             loads.incrementAndGet();
             return copy;
         });
