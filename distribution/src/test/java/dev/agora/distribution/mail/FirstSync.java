@@ -10,27 +10,30 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** What mail programs ask of a mailbox that they see for the first time, and again after each new message: of a follower, and of a front end. */
-final class FirstSync implements Row {
+record FirstSync(String name, List<String> commands, boolean hasAttachments) implements Row {
     private static final int NODES = 3;
     private static final int REPEATS = 9;
     private static final Duration WARMING = Duration.ofSeconds(3);
 
-    private static final List<String> COMMANDS = List.of(
-            "UID FETCH 1:* FLAGS",
-            "UID FETCH 1:* (ENVELOPE BODYSTRUCTURE)",
-            "UID FETCH 1:* BODY.PEEK[HEADER.FIELDS (From To Cc Subject Date Message-ID References)]",
-            "UID FETCH 1:* BODY.PEEK[]",
-            "UID SORT (DATE) UTF-8 ALL",
-            "UID SORT (SUBJECT) UTF-8 ALL",
-            "UID THREAD REFERENCES UTF-8 ALL");
+    private static final String ENVELOPES = "UID FETCH 1:* (ENVELOPE BODYSTRUCTURE)";
+    private static final String HEADERS =
+            "UID FETCH 1:* BODY.PEEK[HEADER.FIELDS (From To Cc Subject Date Message-ID References)]";
+
+    static final Row ATTACHMENTS = new FirstSync("sync-attachments", List.of(HEADERS, ENVELOPES), true);
+    static final Row PLAIN = new FirstSync(
+            "sync",
+            List.of(
+                    "UID FETCH 1:* FLAGS",
+                    ENVELOPES,
+                    HEADERS,
+                    "UID FETCH 1:* BODY.PEEK[]",
+                    "UID SORT (DATE) UTF-8 ALL",
+                    "UID SORT (SUBJECT) UTF-8 ALL",
+                    "UID THREAD REFERENCES UTF-8 ALL"),
+            false);
 
     /** Milliseconds of a command the first time, and their median afterwards. */
     private record Taken(double first, double again) {}
-
-    @Override
-    public String name() {
-        return "sync";
-    }
 
     @Override
     public List<Figure> measure(Stage stage) throws Exception {
@@ -46,12 +49,12 @@ final class FirstSync implements Row {
         return figures;
     }
 
-    private static List<Figure> figures(Stage stage, String place, List<Taken> theirs, Door node) throws IOException {
+    private List<Figure> figures(Stage stage, String place, List<Taken> theirs, Door node) throws IOException {
         List<Taken> ours = measure(stage, node);
-        String what = Figure.number(stage.scale().searched()) + " messages on " + place + ": `";
-        return IntStream.range(0, COMMANDS.size())
+        String what = Figure.number(messages(stage)) + " messages on " + place + ": `";
+        return IntStream.range(0, commands.size())
                 .mapToObj(index -> new Figure(
-                        what + COMMANDS.get(index).replaceAll("\\(From.*\\)", "…") + "`",
+                        what + commands.get(index).replaceAll("\\(From.*\\)", "…") + "`",
                         "ms",
                         theirs.get(index).again,
                         ours.get(index).again,
@@ -61,18 +64,27 @@ final class FirstSync implements Row {
                 .toList();
     }
 
-    private static void fill(Stage stage, Door server) throws Exception {
-        String account = Stage.accounts().getFirst();
-        LmtpLoad.fill(
-                server, account, stage.scale().searched(), _ -> stage.letters().next(account, Letters.USUAL_BYTES));
+    private int messages(Stage stage) {
+        return hasAttachments ? stage.scale().mixed() : stage.scale().searched();
     }
 
-    private static List<Taken> measure(Stage stage, Door server) throws IOException {
+    private void fill(Stage stage, Door server) throws Exception {
+        String account = Stage.accounts().getFirst();
+        LmtpLoad.fill(
+                server,
+                account,
+                messages(stage),
+                number -> hasAttachments
+                        ? stage.letters().mixed(account, number)
+                        : stage.letters().next(account, Letters.USUAL_BYTES));
+    }
+
+    private List<Taken> measure(Stage stage, Door server) throws IOException {
         String account = Stage.accounts().getFirst();
         List<Taken> taken = new ArrayList<>();
         try (Imap session = server.open(account);
                 LmtpSession mta = new LmtpSession(server)) {
-            for (String command : COMMANDS) {
+            for (String command : commands) {
                 Times first = new Times();
                 first.take(() -> ask(session, command));
                 long warm = Ticker.system().nanos() + WARMING.toNanos();

@@ -1,13 +1,19 @@
 package dev.agora.distribution.mail;
 
 import java.util.Random;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Makes messages, each with a Received line, a Message-ID and a text of its own. Safe for all threads. */
 final class Letters {
     /** Size of the messages whose delivery is measured. */
     static final int USUAL_BYTES = 10 * 1024;
 
+    private static final int ONE_ATTACHMENT_IN = 5;
+    private static final int ATTACHMENT_BYTES = 1 << 20;
+    private static final int FILTER_FIELDS = 80;
     private static final int STOCK_LINES = 20_000;
     private static final int WORDS = 9;
     private static final int WORD = 7;
@@ -52,6 +58,17 @@ final class Letters {
                 + "--border\r\nContent-Type: application/octet-stream\r\nContent-Transfer-Encoding: base64\r\n\r\n"
                 + text(bytes).replace(' ', 'A')
                 + "\r\n--border--\r\n";
+    }
+
+    /** A message of a mailbox as people have it: filters have made each header 4 KB long, and some messages have an attachment. */
+    String mixed(String recipient, int number) {
+        String fields = Stream.generate(() -> "X-Filter: " + UUID.randomUUID() + "\r\n")
+                .limit(FILTER_FIELDS)
+                .collect(Collectors.joining());
+        return fields
+                + (number % ONE_ATTACHMENT_IN == 0
+                        ? withAttachment(recipient, ATTACHMENT_BYTES)
+                        : next(recipient, USUAL_BYTES));
     }
 
     private String head(String recipient) {

@@ -64,4 +64,9 @@ record Scale(
                 Duration.ofMinutes(3),
                 Duration.ofSeconds(10));
     }
+
+    /** Messages of a mailbox with attachments. */
+    int mixed() {
+        return searched / 5;
+    }
 }
