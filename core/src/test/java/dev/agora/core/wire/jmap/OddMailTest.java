@@ -69,7 +69,8 @@ final class OddMailTest extends OnJmapNode {
 
     @Test
     void failsAQueryByHeaderThatCannotReadAMessage() throws IOException {
-        node.append("X-Tag: a\r\n\r\n" + " ".repeat(Spool.MOST_IN_MEMORY));
+        // The summary has no room for so long a header.
+        node.append("X-Tag: " + "a ".repeat(10_000) + "\r\n\r\n" + " ".repeat(Spool.MOST_IN_MEMORY));
         JsonNode query =
                 Json.read(utf8("[['Email/query', {'filter': {'header': ['X-Tag']}}, '0']]".replace('\'', '"')));
         assertThat(node.call(query).at("/0/1/ids")).hasSize(1);
