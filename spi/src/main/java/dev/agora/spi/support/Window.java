@@ -77,10 +77,7 @@ public final class Window {
         Place place = new Place(payload);
         boolean interrupted = Thread.interrupted();
         try {
-            synchronized (sending) {
-                enter(place);
-                send.accept(place);
-            }
+            enterAndSend(place, send);
         } catch (CoordinatorException refused) {
             place.refused(refused);
         } catch (RuntimeException | Error fault) {
@@ -92,6 +89,20 @@ public final class Window {
             }
         }
         return place.done.minimalCompletionStage();
+    }
+
+    private void enterAndSend(Place place, Consumer<Place> send) {
+        synchronized (sending) {
+            enter(place);
+            try {
+                send.accept(place);
+            } catch (RuntimeException | Error unsent) {
+                // Before a link can count it: the answer to that count would end a payload that the backend has not
+                // taken.
+                leave(place);
+                throw unsent;
+            }
+        }
     }
 
     private synchronized void enter(Place place) {
@@ -178,13 +189,15 @@ public final class Window {
         wake();
     }
 
-    private void end(Place place, @Nullable CoordinatorException refusal) {
-        synchronized (this) {
-            if (underWay.remove(place)) {
-                lastSize = underWay.size();
-                bytes -= place.payload.size();
-            }
+    private synchronized void leave(Place place) {
+        if (underWay.remove(place)) {
+            lastSize = underWay.size();
+            bytes -= place.payload.size();
         }
+    }
+
+    private void end(Place place, @Nullable CoordinatorException refusal) {
+        leave(place);
         if (refusal == null) {
             place.done.complete(null);
         } else {

@@ -111,4 +111,24 @@ class WindowTest {
 
         assertThat(answered).containsExactly(true);
     }
+
+    /** The window words a fault between the send and the refusal, so the fault plays the link that counts and answers just then. */
+    @Test
+    void acknowledgesNoPayloadWhoseSendHasFailed() {
+        Window raced = new Window(1);
+        raced.open();
+        RuntimeException fault = new IllegalStateException() {
+            @Override
+            public String getMessage() {
+                raced.answered(raced.size(), null);
+                return "not sent";
+            }
+        };
+
+        var outcome = raced.publish(Payload.copyOf(new byte[1]), _ -> {
+            throw fault;
+        });
+
+        assertThat(outcome.toCompletableFuture()).isCompletedExceptionally();
+    }
 }
