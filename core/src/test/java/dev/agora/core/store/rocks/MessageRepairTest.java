@@ -96,12 +96,19 @@ class MessageRepairTest {
     }
 
     @Test
-    void repairsAFileOfMessagesThatIsGoneAndGivesUpWithoutATable() throws IOException {
+    void repairsAFileOfMessagesThatIsGone() throws IOException {
         Files.delete(file);
         database.takeCopiesFrom(peer);
-        database.verify();
-        assertThat(database.damagedMessages()).isEqualTo(new DamagedMessages(MESSAGES, 0));
 
+        database.verify();
+
+        assertThat(database.damagedMessages()).isEqualTo(new DamagedMessages(MESSAGES, 0));
+    }
+
+    /** No repair comes first: the compaction behind it would replace the table meanwhile. */
+    @Test
+    void givesUpWithoutATable() throws IOException {
+        database.takeCopiesFrom(peer);
         Files.delete(Damage.largest(folder, ".sst"));
 
         assertThatThrownBy(database::verify).isInstanceOf(StoreException.class);
