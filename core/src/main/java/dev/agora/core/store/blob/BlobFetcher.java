@@ -4,6 +4,7 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.runtime.Deadline;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.LaneTimer;
 import dev.agora.core.runtime.Repeats;
@@ -42,7 +43,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches the blobs that this replica's rows refer to and its disk lacks. It asks any node and retries for ever, with
+ * Fetches the blobs that this replica's rows refer to and its disk lacks, or holds damaged. It asks any node and retries for ever, with
  * pauses that grow to {@value #LONGEST_PAUSE_MILLIS} ms. The table is derived from rows and files and not stored. Safe
  * for all threads.
  */
@@ -116,10 +117,10 @@ final class BlobFetcher {
         String cause = lacking.stream()
                 .flatMap(wanted -> wanted.ownFailure.stream())
                 .findAny()
-                .map(failure -> "this node cannot write their files: " + lacking.size()
+                .map(failure -> "this node cannot use their files: " + lacking.size()
                         + ". Look at its disk, free inodes and permissions (" + failure + ")")
                 .orElse(
-                        "no node in reach has their files: " + lacking.size()
+                        "no node in reach has sound files of them: " + lacking.size()
                                 + ". Start the nodes that are down, or copy the files from blobs/ of a backup; 'agora cluster verify' names them");
         return Optional.of("large messages that cannot be read, because " + cause);
     }
@@ -154,15 +155,7 @@ final class BlobFetcher {
     private void awaitWhileItComes(Missing wanted, CompletableFuture<?> end, Duration limit) {
         for (int round = 0; round < MOST_WAITS; round++) {
             long before = progress(wanted);
-            try {
-                end.get(limit.toNanos(), TimeUnit.NANOSECONDS);
-                break; // Also when no row names it any more.
-            } catch (TimeoutException | ExecutionException late) {
-                if (progress(wanted) == before) {
-                    break;
-                }
-            } catch (InterruptedException interrupted) {
-                Thread.currentThread().interrupt();
+            if (Deadline.endsWithin(limit, end) || progress(wanted) == before) {
                 return;
             }
         }
@@ -219,6 +212,8 @@ final class BlobFetcher {
                     isOver = isOver(wanted);
                     isComing = !isOver && isComing(wanted);
                     isOver = isOver || (!isComing && fetch(wanted));
+                } catch (UncheckedIOException unreadable) {
+                    failedHere(wanted, unreadable);
                 } finally {
                     wanted.end();
                     ended(wanted, isOver, isComing);
@@ -252,7 +247,7 @@ final class BlobFetcher {
         } else {
             if (wanted.isFirstFailure() && wanted.ownFailure.isEmpty()) {
                 log.warn(
-                        "blob {} is missing here and on every node that answers; tried again until one has it",
+                        "blob {} is missing or damaged here and on every node that answers; tried again until one has it",
                         wanted.blob.blob());
             }
             int pause = wanted.nextPause();
@@ -263,7 +258,7 @@ final class BlobFetcher {
     /** Whether the blob has come by itself or nobody names it any more. */
     private boolean isOver(Missing wanted) {
         BlobId blob = wanted.blob.blob();
-        return files.has(blob, wanted.blob.octets())
+        return (files.has(blob, wanted.blob.octets()) && !files.isDamaged(blob))
                 || replica.served().read(reads -> reads.largeBlob(blob)).isEmpty();
     }
 
@@ -289,17 +284,21 @@ final class BlobFetcher {
             }
             wanted.ownFailure = Optional.empty();
         } catch (IOException | RuntimeException failed) {
-            wanted.ownFailure = Optional.of(failed.toString());
-            if (ownFailures.next() > 0) {
-                log.warn("blob {} could not be fetched: {}; tried again", wanted.blob.blob(), failed.toString());
-            }
+            failedHere(wanted, failed);
         } finally {
             fetches.release();
         }
         return false;
     }
 
-    /** Puts another node's file in the place of a damaged one; false when none has a sound one. Then it stays: most of a message is better than none. Blocks. */
+    private void failedHere(Missing wanted, Exception failed) {
+        wanted.ownFailure = Optional.of(failed.toString());
+        if (ownFailures.next() > 0) {
+            log.warn("blob {} could not be fetched: {}; tried again", wanted.blob.blob(), failed.toString());
+        }
+    }
+
+    /** Puts another node's file in the place of a damaged one; false when none has a sound one. Then it counts as missing, but stays: most of a message is better than none. Blocks. */
     boolean mend(LargeBlob blob) {
         if (!files.isDamaged(blob.blob())) {
             return true;
@@ -311,7 +310,8 @@ final class BlobFetcher {
         boolean isMended = fetch(new Missing(blob));
         if (!isMended && !Thread.currentThread().isInterrupted()) {
             asked.put(blob.blob(), true);
-            log.error("no node gave a sound copy; put {} back from a backup", files.path(blob.blob()));
+            log.error("no node gave a sound copy; if none comes, put {} back from a backup", files.path(blob.blob()));
+            want(blob);
         }
         return isMended;
     }

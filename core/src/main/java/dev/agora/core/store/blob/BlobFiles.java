@@ -272,9 +272,11 @@ public final class BlobFiles {
         if (started > oldest) {
             return 0;
         }
+        // These come first, for a folder may fail in each sweep.
+        pins.values().removeIf(pinned -> pinned < oldest);
+        int removed = sweepTemporary(oldest);
         List<Path> folders = DurableFiles.entries(root, DIGIT.repeat(PREFIX));
         int seen = 0;
-        int removed = 0;
         for (int left = folders.size(); left > 0 && seen < enough; left--) {
             Path folder = folders.get(Math.floorMod(sweptFolders.getAndIncrement(), folders.size()));
             for (Path file : DurableFiles.entries(folder, DIGIT.repeat(2 * BlobId.BYTES - PREFIX))) {
@@ -283,8 +285,7 @@ public final class BlobFiles {
                 removed += !isPinned(blob, oldest) && !isNamed.test(blob) && remove(blob, oldest) ? 1 : 0;
             }
         }
-        pins.values().removeIf(pinned -> pinned < oldest);
-        return removed + sweepTemporary(oldest);
+        return removed;
     }
 
     private boolean isPinned(BlobId blob, long oldest) {

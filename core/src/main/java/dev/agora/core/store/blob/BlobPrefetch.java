@@ -111,9 +111,13 @@ final class BlobPrefetch {
         if (tries.stream().allMatch(done -> done.state() == Future.State.SUCCESS && done.resultNow())) {
             return 0;
         }
+        tries.stream()
+                .filter(done -> done.state() == Future.State.FAILED)
+                .findFirst()
+                .ifPresent(done -> log.info(
+                        "a large blob is fetched again: {}", done.exceptionNow().toString()));
         var _ = ask(member); // Throws when the member has fallen silent.
-        // One at a time: on a narrow link calls time out behind each other. A lasting failure of this disk is thrown
-        // here.
+        // One at a time: on a narrow link calls time out behind each other.
         int lacking = 0;
         for (LargeBlob blob : blobs) {
             lacking += obtain(member, blob) ? 0 : 1;

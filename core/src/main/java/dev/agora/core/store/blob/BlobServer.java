@@ -3,6 +3,7 @@ package dev.agora.core.store.blob;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.rpc.NodeRpc;
+import dev.agora.core.runtime.Deadline;
 import dev.agora.core.store.blob.BlobCodec.Chunk;
 import dev.agora.core.store.blob.BlobCodec.Wanted;
 import dev.agora.core.store.blob.BlobCodec.WriteState;
@@ -19,10 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -136,16 +134,14 @@ final class BlobServer {
     }
 
     private WriteState outcome(CompletableFuture<Boolean> check, BlobId blob) {
-        try {
-            return check.get(patience.toNanos(), TimeUnit.NANOSECONDS) ? WriteState.STORED : WriteState.DAMAGED;
-        } catch (TimeoutException slow) {
-            return WriteState.CHECKING;
-        } catch (ExecutionException failed) {
-            throw new IllegalStateException("blob " + blob + " cannot be stored: " + failed.getCause(), failed);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
+        if (!Deadline.endsWithin(patience, check)) {
             return WriteState.CHECKING;
         }
+        if (check.isCompletedExceptionally()) {
+            throw new IllegalStateException(
+                    "blob " + blob + " cannot be stored: " + check.exceptionNow(), check.exceptionNow());
+        }
+        return check.resultNow() ? WriteState.STORED : WriteState.DAMAGED;
     }
 
     private boolean store(Path whole, BlobId blob) throws IOException {

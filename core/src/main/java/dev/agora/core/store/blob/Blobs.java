@@ -6,6 +6,7 @@ import dev.agora.core.raft.log.ReplicatedLog;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.Closing;
 import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.Repeats;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.store.BlobListener;
 import dev.agora.core.store.Store;
@@ -56,6 +57,7 @@ public final class Blobs implements BlobListener, AutoCloseable {
     /** Null on a replica. */
     private final @Nullable CachedFiles cached;
 
+    private final Repeats failedReads = new Repeats(Duration.ofSeconds(10));
     private final AtomicBoolean isSweeping = new AtomicBoolean();
     /** Looks for missing files that are under way. Until they end, the fetcher does not know of all. */
     private final AtomicInteger looks = new AtomicInteger();
@@ -119,17 +121,23 @@ public final class Blobs implements BlobListener, AutoCloseable {
         }
     }
 
-    /** The bytes of a blob, mapped and not loaded; waits a while for one that is missing here, empty when it does not come. */
+    /** The bytes of a blob, mapped and not loaded; waits a while for one that is missing here. Empty when it does not come, or cannot be read. */
     public Optional<ByteBuffer> open(LargeBlob blob) {
-        if (!obtain(blob)) {
-            return Optional.empty();
-        }
-        try (FileChannel channel = files.read(blob.blob())) {
-            return Optional.of(channel.map(FileChannel.MapMode.READ_ONLY, 0, blob.octets()));
+        try {
+            return obtain(blob) ? Optional.of(map(blob)) : Optional.empty();
         } catch (NoSuchFileException evicted) {
             return Optional.empty();
-        } catch (IOException failed) {
-            throw new UncheckedIOException("blob " + blob.blob() + " cannot be read", failed);
+        } catch (IOException | UncheckedIOException failed) {
+            if (failedReads.next() > 0) {
+                log.warn("blob {} cannot be read: {}", blob.blob(), failed.toString());
+            }
+            return Optional.empty();
+        }
+    }
+
+    private ByteBuffer map(LargeBlob blob) throws IOException {
+        try (FileChannel channel = files.read(blob.blob())) {
+            return channel.map(FileChannel.MapMode.READ_ONLY, 0, blob.octets());
         }
     }
 
@@ -168,6 +176,11 @@ public final class Blobs implements BlobListener, AutoCloseable {
         }
         fetcher.want(blob);
         return mayWait && fetcher.await(blob, settings.readWait()) ? BlobCondition.FETCHED : BlobCondition.MISSING;
+    }
+
+    /** Whether {@link #open} has just given a damaged file, because no node had a better one. */
+    public boolean isDamaged(BlobId blob) {
+        return files.isDamaged(blob);
     }
 
     /** Replaces a blob's file if it is damaged, and begins to fetch it if it is gone. */

@@ -152,6 +152,19 @@ class BlobFilesTest {
         }
     }
 
+    @Test
+    void sweepsUploadsThoughABlobCannotBeRemoved() throws IOException {
+        Files.createDirectories(files.path(BlobId.of(new byte[BlobId.BYTES])).resolve("in the way"));
+        Path abandoned = Files.writeString(files.newTemporary(), "half");
+
+        for (int round = 0; round < 2; round++) {
+            now.addAndGet(2 * HOUR.toNanos());
+            assertThatThrownBy(() -> files.sweep(HOUR, 100, _ -> false)).hasMessageContaining("cannot be removed");
+        }
+
+        assertThat(abandoned).doesNotExist();
+    }
+
     private BlobId place(String text) throws IOException {
         Path file = files.newTemporary();
         Files.writeString(file, text);

@@ -244,7 +244,7 @@ class BlobsTest {
                 .until(() -> nodes.get(0).blobs.needOf(new NodeId(2)).isEmpty());
         await().atMost(PATIENCE)
                 .untilAsserted(() ->
-                        assertThat(nodes.get(0).blobs.trouble().orElse("")).contains("their files: 1."));
+                        assertThat(nodes.get(0).blobs.trouble().orElse("")).contains("files of them: 1."));
         assertThat(nodes.get(1).blobs.trouble()).isEmpty();
     }
 
@@ -257,7 +257,7 @@ class BlobsTest {
 
         await().atMost(PATIENCE)
                 .untilAsserted(() -> assertThat(node.blobs.trouble().orElse(""))
-                        .contains("this node cannot write their files: 1.", "NoSuchFile"));
+                        .contains("this node cannot use their files: 1.", "NoSuchFile"));
     }
 
     private static void awaitNeed(Blobs blobs, int holder) {
@@ -444,6 +444,36 @@ class BlobsTest {
 
         nodes.get(1).blobs.mendLink(blob, link);
         assertThat(link).hasBinaryContent(bytes);
+    }
+
+    @Test
+    void goesOnAskingForADamagedFileAndSaysSo() throws IOException {
+        LargeBlob blob = everywhere();
+        BlobNode node = nodes.getFirst();
+        damage(node, blob);
+        wire.cut.addAll(List.of(new NodeId(2), new NodeId(3)));
+
+        node.blobs.scrub(blob);
+
+        await().atMost(PATIENCE).until(() -> node.blobs.trouble().isPresent());
+        assertThat(node.blobs.needOf(new NodeId(2))).isPresent();
+        wire.cut.clear();
+        await().atMost(PATIENCE).until(() -> node.blobs.trouble().isEmpty());
+        assertThat(node.files.path(blob.blob())).hasBinaryContent(bytes);
+    }
+
+    @Test
+    void blamesItsOwnDiskForABlobThatItCannotLookAt() throws IOException {
+        BlobNode node = nodes.getFirst();
+        LargeBlob blob = blob(bytes);
+        Path loop = directory.resolve("blobs-1/" + blob.blob().toString().substring(0, 2));
+        Files.createSymbolicLink(loop, loop);
+
+        node.name(blob);
+
+        assertThat(node.blobs.open(blob)).isEmpty();
+        await().atMost(PATIENCE)
+                .untilAsserted(() -> assertThat(node.blobs.trouble().orElse("")).contains("Look at its disk"));
     }
 
     private Chunk chunk(LargeBlob blob, int offset, int count) {
