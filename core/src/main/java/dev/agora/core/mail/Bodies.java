@@ -29,6 +29,10 @@ import java.util.function.ToLongFunction;
 
 /** Stores and reads message bytes: small ones as rows, large ones as blobs. Safe for all threads; may block. */
 public final class Bodies {
+    private static final int USUAL_HEADER_OCTETS = 4096;
+    private static final MessageRead DAMAGED =
+            new Unavailable("the message is damaged on the disk, and no node gave a sound copy");
+
     private final Store store;
     private final Blobs blobs;
 
@@ -77,6 +81,11 @@ public final class Bodies {
         // A file is checked or fetched as a whole before it is read, which a list of headers must not wait for.
         byte[] encoded = body instanceof Body.Stored ? summary.encodeWithHeader(bytes) : summary.encode();
         return new NewMessage(body, encoded, summary.threadKeys());
+    }
+
+    /** What the header usually adds to the summary of a message of that size. */
+    public static long storedHeaderOctets(long messageOctets) {
+        return messageOctets > Body.MOST_INLINE_BYTES ? USUAL_HEADER_OCTETS : 0;
     }
 
     static MessageBytes mapped(Path file) throws IOException {
@@ -146,6 +155,13 @@ public final class Bodies {
         return read(List.of(source)).getFirst();
     }
 
+    /** Refuses what was read from a damaged file. A user may be shown that, but a copy must not pass for sound. */
+    public MessageRead unlessDamaged(MessageRow.Source source, MessageRead read) {
+        return read instanceof Found(MessageBytes bytes) && !bytes.isInMemory() && blobs.isDamaged(source.blob())
+                ? DAMAGED
+                : read;
+    }
+
     private List<MessageRead> read(List<MessageRow.Source> sources) {
         List<Stored> found = store.read(reads -> {
             List<Stored> stored = new ArrayList<>();
@@ -167,14 +183,12 @@ public final class Bodies {
             return new Found(MessageBytes.of(joined(source.header(), found.bytes.get())));
         }
         if (found.large.isEmpty()) {
-            return found.isDamaged
-                    ? new Unavailable("the message is damaged on the disk, and no node gave a sound copy")
-                    : new Gone();
+            return found.isDamaged ? DAMAGED : new Gone();
         }
         Optional<ByteBuffer> file = found.large.flatMap(blobs::open);
         return file.isPresent()
                 ? new Found(MessageBytes.of(source.header(), file.get()))
-                : new Unavailable("the message's bytes are not here and no other node gave them: try again");
+                : new Unavailable("the message's bytes cannot be read here and no other node gave them: try again");
     }
 
     private static byte[] joined(byte[] header, byte[] body) {

@@ -1,6 +1,5 @@
 package dev.agora.core.mail;
 
-import dev.agora.core.store.command.Body;
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -20,8 +19,6 @@ import java.util.function.ToLongFunction;
 public final class ReadAhead<M, V> {
     /** The most that one read takes, unless a single value is larger. A narrow link must carry it before the call times out. */
     static final int WINDOW_OCTETS = 128 * 1024;
-
-    private static final int USUAL_HEADER_OCTETS = 4096;
 
     private final List<M> messages;
     private final ToLongFunction<M> octets;
@@ -43,11 +40,6 @@ public final class ReadAhead<M, V> {
         this.messages = messages;
         this.octets = octets;
         this.read = read;
-    }
-
-    /** What the header usually adds to the summary of a message of that size. */
-    public static long storedHeaderOctets(long messageOctets) {
-        return messageOctets > Body.MOST_INLINE_BYTES ? USUAL_HEADER_OCTETS : 0;
     }
 
     /** The value of the message at an index. Ascending indexes share their reads. A value that fills a read is read alone. */

@@ -10,7 +10,7 @@ import java.util.List;
  *
  * @param state of the account's messages; the changes since this state bring the result up to date
  * @param emails the ids of the first of them, or all
- * @param total number of all; only known when the query was to count, or these are all
+ * @param total number of all; only known when the query was to count
  */
 public record Found(Position state, Longs emails, long total) {
     /** The ids of the messages as clients know them. */

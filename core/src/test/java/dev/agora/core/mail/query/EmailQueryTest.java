@@ -66,8 +66,9 @@ final class EmailQueryTest {
         return new EmailQuery(node.objects, new OvertakenSearch(), Duration.ofSeconds(30))
                 .run(
                         ANNA,
-                        new EmailQuery.Question(filter, List.of(), false, 10, true),
-                        new Workspace(Allowance.UNBOUNDED))
+                        new EmailQuery.Question(filter, List.of(), false),
+                        new Workspace(Allowance.UNBOUNDED),
+                        run -> run.find(Extent.ALL))
                 .orElseThrow();
     }
 

@@ -81,8 +81,8 @@ final class NarrowedQueryTest {
             boolean collapses = random.nextBoolean();
             int most = random.nextBoolean() ? random.nextInt(4) : 100;
 
-            Found narrowed = run(new EmailQuery.Question(filter, sort, collapses, most, true));
-            Found plain = run(new EmailQuery.Question(new Or(List.of(filter)), sort, collapses, most, true));
+            Found narrowed = run(new EmailQuery.Question(filter, sort, collapses), most);
+            Found plain = run(new EmailQuery.Question(new Or(List.of(filter)), sort, collapses), most);
 
             assertThat(narrowed.ids()).as("%s", filter).isEqualTo(plain.ids());
             assertThat(narrowed.total()).as("%s", filter).isEqualTo(plain.total());
@@ -105,7 +105,7 @@ final class NarrowedQueryTest {
 
     private long rowsToFind(int total, EmailFilter... conditions) {
         node.counted.takeRows();
-        assertThat(run(new EmailQuery.Question(new And(List.of(conditions)), List.of(), false, 30, true))
+        assertThat(run(new EmailQuery.Question(new And(List.of(conditions)), List.of(), false), 30)
                         .total())
                 .isEqualTo(total);
         return node.counted.takeRows();
@@ -130,9 +130,13 @@ final class NarrowedQueryTest {
         return Instant.ofEpochMilli(random.nextInt(-10, 10));
     }
 
-    private Found run(EmailQuery.Question question) {
+    private Found run(EmailQuery.Question question, int most) {
         return new EmailQuery(node.objects, node.search, Duration.ZERO)
-                .run(ANNA, question, new Workspace(Allowance.UNBOUNDED))
+                .run(
+                        ANNA,
+                        question,
+                        new Workspace(Allowance.UNBOUNDED),
+                        run -> run.find(new Extent(Set.of(), most, true)))
                 .orElseThrow();
     }
 

@@ -82,6 +82,7 @@ final class CachingClient {
                     .forEach(added ->
                             ids.add(added.get("index").asInt(), added.get("id").asText()));
             assertThat(ids).as(query).isEqualTo(texts(now.get("ids")));
+            assertThat(changes.path("total")).as(query).isEqualTo(now.path("total"));
         }
     }
 

@@ -19,12 +19,18 @@ import java.util.Set;
 public record QueryDifference(Collection<String> removed, Set<String> changed, boolean isFixed) {
     /** The response of a call, whose new result is {@code ids}. */
     public ObjectNode answer(AccountId account, Arguments arguments, String since, String state, List<String> ids) {
+        return answer(account, arguments, since, state, ids, ids.size());
+    }
+
+    /** The same, where {@code ids} may end with the last changed object. */
+    public ObjectNode answer(
+            AccountId account, Arguments arguments, String since, String state, List<String> ids, long total) {
         ObjectNode response = Json.object()
                 .put("accountId", Ids.of(account))
                 .put("oldQueryState", since)
                 .put("newQueryState", state);
         if (arguments.flag("calculateTotal")) {
-            response.put("total", ids.size());
+            response.put("total", total);
         }
         int last = isFixed
                 ? arguments

@@ -28,11 +28,10 @@ public record QueryWindow(long position, Optional<String> anchor, long offset, l
                 arguments.flag("calculateTotal"));
     }
 
-    /** How many results are needed, from the first one on, to answer. */
+    /** How many results are needed to answer: behind the anchor if there is one, else from the first on. */
     public int needed() {
-        return anchor.isPresent() || position < 0
-                ? Integer.MAX_VALUE
-                : (int) Math.min(Integer.MAX_VALUE, position + limit + 1);
+        long skipped = anchor.isPresent() ? Math.max(0, offset) : position;
+        return skipped < 0 ? Integer.MAX_VALUE : (int) Math.min(Integer.MAX_VALUE, skipped + limit + 1);
     }
 
     /** The response with that part; {@code ids} are the first results, at least {@link #needed}, or all. */

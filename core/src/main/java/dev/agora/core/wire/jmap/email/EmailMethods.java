@@ -28,7 +28,9 @@ public final class EmailMethods {
                 read("Email/get", new EmailGet()::call),
                 ChangesMethod.of("Email/changes", Capability.MAIL, ChangeType.EMAIL, Ids.EMAIL),
                 read("Email/query", new EmailQueryMethod(parts.query)::call),
-                read("Email/queryChanges", new EmailQueryChanges(parts.query)::call),
+                read(
+                        "Email/queryChanges",
+                        (arguments, context) -> new EmailQueryChanges(arguments, context).call(parts.query)),
                 set(parts),
                 JmapMethod.write(
                         "Email/import", Capability.MAIL, new EmailImport(parts.blobs, parts.sources.clock())::call),

@@ -3,9 +3,10 @@ package dev.agora.core.wire.jmap.email;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.mail.objects.AccountView;
 import dev.agora.core.mail.objects.ObjectChanges;
-import dev.agora.core.mail.query.EmailFilter;
 import dev.agora.core.mail.query.EmailQuery;
-import dev.agora.core.mail.query.EmailSort;
+import dev.agora.core.mail.query.Extent;
+import dev.agora.core.mail.query.Found;
+import dev.agora.core.mail.query.QueryRun;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.EmailId;
@@ -18,19 +19,19 @@ import dev.agora.core.wire.jmap.call.CallContext;
 import dev.agora.core.wire.jmap.call.ChangesMethod;
 import dev.agora.core.wire.jmap.call.MethodError;
 import dev.agora.core.wire.jmap.call.QueryDifference;
-import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 /**
- * {@code Email/queryChanges} (RFC 8621 §4.5). Where a message's place depends on others of its thread, all messages of a thread in which one changed count as
- * changed.
+ * One {@code Email/queryChanges} (RFC 8621 §4.5). It finds the messages that may have moved, and reads the new result only as far as they stand (ADR 99). Confined to
+ * its call.
  */
-record EmailQueryChanges(EmailQuery query) {
+final class EmailQueryChanges {
     private static final int MOST_CHANGES = 20_000;
 
     /** Messages that are read at once. */
@@ -39,95 +40,99 @@ record EmailQueryChanges(EmailQuery query) {
     /** Of a changed message in the sets here, and in the answer. */
     private static final long CHANGE_OCTETS = 512;
 
-    ObjectNode call(Arguments arguments, CallContext context) {
-        AccountId account = arguments.account(context);
-        EmailFilter filter = new FilterReader(context).filter(arguments.get("filter"));
-        List<EmailSort> sort = FilterReader.sort(arguments);
-        boolean collapses = arguments.flag("collapseThreads");
-        String since = arguments.requiredText("sinceQueryState");
-        boolean looksAtThreads =
-                collapses || filter.looksAtThreads() || sort.stream().anyMatch(EmailSort::looksAtThreads);
-        boolean isFixed =
-                !looksAtThreads && !filter.isMutable() && sort.stream().noneMatch(EmailSort::isMutable);
-        EmailQuery.Question question = new EmailQuery.Question(filter, sort, collapses, Integer.MAX_VALUE, false);
+    private final Arguments arguments;
+    private final CallContext context;
+    private final AccountId account;
+    private final EmailQuery.Question question;
+    private final String since;
+
+    EmailQueryChanges(Arguments arguments, CallContext context) {
+        this.arguments = arguments;
+        this.context = context;
+        this.account = arguments.account(context);
+        this.question = new FilterReader(context).question(arguments);
+        this.since = arguments.requiredText("sinceQueryState");
+    }
+
+    ObjectNode call(EmailQuery query) {
         try {
-            return query.run(
-                            account,
-                            question,
-                            context.workspace(),
-                            (view, found) -> difference(view, since, looksAtThreads, isFixed, context)
-                                    .answer(
-                                            account,
-                                            arguments,
-                                            since,
-                                            ChangesMethod.State.of(found.state()),
-                                            found.ids()))
+            return query.run(account, question, context.workspace(), this::answer)
                     .orElseThrow(() -> new MethodError("accountNotFound", "the account is gone"));
         } catch (NoRoomException full) {
             throw tooMany();
         }
     }
 
-    /** RFC 8620 §5.6: the client asks for the query anew. */
-    private static MethodError tooMany() {
-        return new MethodError(
-                "cannotCalculateChanges", "too many messages changed, or are in the result: ask for the query anew");
+    private ObjectNode answer(QueryRun run) {
+        Position state = ChangesMethod.State.since(since, run.view(), ChangeType.EMAIL, context);
+        ObjectChanges changes = changes(run.view(), ChangeType.EMAIL, state);
+        Set<Long> moved = moved(run, changes, state);
+        Set<Long> added = Set.copyOf(run.among(moved));
+        Set<Long> removed = new TreeSet<>(moved);
+        changes.created().forEach(removed::remove);
+        removed.addAll(changes.returned());
+        removed.addAll(changes.destroyed());
+
+        Found found = run.find(new Extent(added, 0, arguments.flag("calculateTotal")));
+        return new QueryDifference(
+                        removed.stream().map(Ids.EMAIL::of).toList(),
+                        added.stream().map(Ids.EMAIL::of).collect(Collectors.toSet()),
+                        question.isFixed())
+                .answer(account, arguments, since, ChangesMethod.State.of(found.state()), found.ids(), found.total());
     }
 
-    private static ObjectChanges changes(AccountView view, ChangeType type, Position state, CallContext context) {
+    /** The messages that still exist, and may have entered the result, left it, or changed their place. */
+    private Set<Long> moved(QueryRun run, ObjectChanges changes, Position state) {
+        Set<Long> moved = new HashSet<>(changes.created());
+        if (!question.isFixed()) {
+            moved.addAll(changes.updated());
+        }
+        if (question.looksAtThreads()) {
+            run.view().threads(threads(run.view(), changes.created(), changes, state), email -> {
+                context.takeTurn();
+                context.workspace().take(CHANGE_OCTETS);
+                moved.add(email.id().value());
+            });
+        } else if (question.collapsesThreads()) {
+            // A thread was and is shown by a changed message, or else by the first unchanged one that fits.
+            Set<ThreadId> threads = threads(run.view(), run.among(changes.created()), changes, state);
+            context.workspace().take(CHANGE_OCTETS * threads.size());
+            moved.addAll(run.amongThreads(threads, moved));
+        }
+        return moved;
+    }
+
+    /** The threads of the {@code created} messages, and those in which a message changed or went. */
+    private Set<ThreadId> threads(AccountView view, List<Long> created, ObjectChanges changes, Position state) {
+        Set<ThreadId> threads = new HashSet<>();
+        Stream.concat(created.stream(), changes.updated().stream())
+                .map(EmailId::new)
+                .gather(Gatherers.windowFixed(PORTION))
+                .forEach(ids -> view.emails(ids).forEach(email -> threads.add(email.thread())));
+        if (!changes.destroyed().isEmpty() || !changes.returned().isEmpty()) {
+            // Threads that a message left. One may count as created, since it took its position after its messages.
+            ObjectChanges left = changes(view, ChangeType.THREAD, state);
+            Stream.concat(left.created().stream(), left.updated().stream())
+                    .forEach(id -> threads.add(new ThreadId(id)));
+        }
+        return threads;
+    }
+
+    private ObjectChanges changes(AccountView view, ChangeType type, Position state) {
         ObjectChanges changes = view.changes(type, state, state, MOST_CHANGES);
         if (changes.hasMore()) {
             throw tooMany();
         }
-        context.workspace()
-                .take(CHANGE_OCTETS
-                        * (changes.created().size()
-                                + changes.updated().size()
-                                + changes.destroyed().size()));
+        int count = changes.created().size()
+                + changes.updated().size()
+                + changes.destroyed().size();
+        context.workspace().take(CHANGE_OCTETS * count);
         return changes;
     }
 
-    private static QueryDifference difference(
-            AccountView view, String since, boolean looksAtThreads, boolean isFixed, CallContext context) {
-        Position state = ChangesMethod.State.since(since, view, ChangeType.EMAIL, context);
-        ObjectChanges changes = changes(view, ChangeType.EMAIL, state, context);
-        Set<Long> created = new HashSet<>(changes.created());
-        Set<Long> updated = new TreeSet<>(isFixed ? List.of() : changes.updated());
-        if (looksAtThreads) {
-            updated.addAll(ofThreads(view, changes, state, context));
-            updated.removeAll(created);
-        }
-        updated.addAll(changes.returned());
-        Collection<String> removed = Stream.concat(updated.stream(), changes.destroyed().stream())
-                .map(Ids.EMAIL::of)
-                .toList();
-        Set<String> changed = Stream.concat(updated.stream(), created.stream())
-                .map(Ids.EMAIL::of)
-                .collect(Collectors.toSet());
-        return new QueryDifference(removed, changed, isFixed);
-    }
-
-    private static Set<Long> ofThreads(AccountView view, ObjectChanges changes, Position state, CallContext context) {
-        List<EmailId> emails = Stream.concat(changes.created().stream(), changes.updated().stream())
-                .map(EmailId::new)
-                .toList();
-        Set<ThreadId> threads = new HashSet<>();
-        for (int from = 0; from < emails.size(); from += PORTION) {
-            view.emails(emails.subList(from, Math.min(from + PORTION, emails.size())))
-                    .forEach(email -> threads.add(email.thread()));
-        }
-        if (!changes.destroyed().isEmpty() || !changes.returned().isEmpty()) {
-            // Threads that a message left. One may count as created, since it took its position after its messages.
-            ObjectChanges left = changes(view, ChangeType.THREAD, state, context);
-            Stream.concat(left.created().stream(), left.updated().stream())
-                    .forEach(id -> threads.add(new ThreadId(id)));
-        }
-        Set<Long> members = new TreeSet<>();
-        view.threads(threads, email -> {
-            context.takeTurn();
-            context.workspace().take(CHANGE_OCTETS);
-            members.add(email.id().value());
-        });
-        return members;
+    /** RFC 8620 §5.6: the client asks for the query anew. */
+    private static MethodError tooMany() {
+        return new MethodError(
+                "cannotCalculateChanges", "too many messages changed, or are in the result: ask for the query anew");
     }
 }

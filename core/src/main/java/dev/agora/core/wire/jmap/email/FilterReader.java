@@ -2,6 +2,7 @@ package dev.agora.core.wire.jmap.email;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agora.core.mail.query.EmailFilter;
+import dev.agora.core.mail.query.EmailQuery;
 import dev.agora.core.mail.query.EmailSort;
 import dev.agora.core.model.Ids;
 import dev.agora.core.model.MailboxId;
@@ -37,6 +38,12 @@ final class FilterReader {
 
     FilterReader(CallContext context) {
         this.context = context;
+    }
+
+    /** The query that the arguments of a call describe. */
+    EmailQuery.Question question(Arguments arguments) {
+        return new EmailQuery.Question(
+                filter(arguments.get("filter")), sort(arguments), arguments.flag("collapseThreads"));
     }
 
     /** The filter; of JSON null one that all messages fit. */
@@ -166,7 +173,7 @@ final class FilterReader {
     }
 
     /** The rules of order. */
-    static List<EmailSort> sort(Arguments arguments) {
+    private static List<EmailSort> sort(Arguments arguments) {
         List<EmailSort> rules = new ArrayList<>();
         for (SortRule rule : SortRule.of(arguments)) {
             EmailSort.Property property = property(rule);

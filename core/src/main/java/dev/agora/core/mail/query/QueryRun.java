@@ -1,0 +1,297 @@
+package dev.agora.core.mail.query;
+
+import dev.agora.core.mail.Bodies;
+import dev.agora.core.mail.MessageRead;
+import dev.agora.core.mail.ReadAhead;
+import dev.agora.core.mail.objects.AccountView;
+import dev.agora.core.mail.objects.EmailObject;
+import dev.agora.core.mail.objects.FlaggedEmails;
+import dev.agora.core.mail.objects.MailObjects;
+import dev.agora.core.mail.objects.MailboxObject;
+import dev.agora.core.mail.query.EmailQuery.Question;
+import dev.agora.core.mime.DecodedText;
+import dev.agora.core.mime.EncodedSummary;
+import dev.agora.core.mime.HeaderBlock;
+import dev.agora.core.mime.HeaderField;
+import dev.agora.core.model.ChangeType;
+import dev.agora.core.model.EmailId;
+import dev.agora.core.model.LinearText;
+import dev.agora.core.model.MailboxId;
+import dev.agora.core.model.Position;
+import dev.agora.core.model.ThreadId;
+import dev.agora.core.model.TimeRange;
+import dev.agora.core.runtime.Portions;
+import dev.agora.core.runtime.SortedRows;
+import dev.agora.core.runtime.Turns;
+import dev.agora.core.runtime.Workspace;
+import dev.agora.core.search.FoundEmails;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * One query over one moment of an account. The latest of a mailbox are read as they are stored, and cost what is shown. Words, dates of arrival and system flags
+ * narrow down the messages that are looked at; other conditions and orders look at each of those. Valid only within {@link EmailQuery#run}.
+ */
+public final class QueryRun {
+    /** Messages that are read at once. */
+    private static final int PORTION = 500;
+
+    /** The most messages that are read and sorted in place of a walk along the list, which takes no memory. */
+    private static final int MOST_SORTED = 5_000;
+
+    private final MailObjects mail;
+    private final AccountView view;
+    private final Position state;
+
+    /** Messages that came after {@link #state}. They are left out, and the client hears of them with the next changes. */
+    private final Set<Long> late;
+
+    private final Question question;
+    private final QueryScope scope;
+    private final Map<EmailFilter, List<FoundEmails>> found;
+
+    /** The hits of the words that the filter demands in any case. */
+    private final List<FoundEmails> demanded;
+
+    private final Workspace workspace;
+    private final ThreadFlags threads;
+    private final Turns turns = new Turns();
+
+    /** What is read on demand of the portion that is being visited. */
+    private ReadAhead<EmailObject, Optional<EncodedSummary>> summaries;
+
+    private ReadAhead<EmailObject, MessageRead> bytes;
+
+    /** The index of the message that is being visited. */
+    private int place;
+
+    QueryRun(
+            MailObjects mail,
+            AccountView view,
+            Position state,
+            Question question,
+            Map<EmailFilter, List<FoundEmails>> found,
+            Workspace workspace) {
+        this.mail = mail;
+        this.view = view;
+        this.bytes = mail.bytes(List.of());
+        this.summaries = new ReadAhead<>(List.of(), _ -> 0, view::summaries);
+        this.state = state;
+        this.late = view.state(ChangeType.EMAIL).isAfter(state)
+                ? Set.copyOf(view.changes(ChangeType.EMAIL, state).created())
+                : Set.of();
+        this.workspace = workspace;
+        this.question = question;
+        this.scope = QueryScope.of(question.filter());
+        this.found = found;
+        this.demanded = QueryScope.conditions(question.filter())
+                .flatMap(condition -> hits(condition).stream())
+                .toList();
+        this.threads = new ThreadFlags(view::threads, workspace);
+    }
+
+    /** The account as the query sees it. */
+    public AccountView view() {
+        return view;
+    }
+
+    /** The beginning of the result. */
+    public Found find(Extent extent) {
+        Results results = new Results(extent, question.collapsesThreads(), workspace);
+        Optional<MailboxObject.Counts> counts =
+                scope.mailbox().flatMap(view::mailbox).map(MailboxObject::counts);
+        if (scope.isCounted() && !scope.hasFlags()) {
+            counts.ifPresent(all -> results.knowTotal(question.collapsesThreads() ? all.threads() : all.emails()));
+        }
+        if (results.wantsMore()) {
+            gather(results, counts.map(MailboxObject.Counts::emails).orElse(Long.MAX_VALUE));
+        }
+        return results.found(state);
+    }
+
+    /** The result, if the account had only these messages. */
+    public List<Long> among(Collection<Long> emails) {
+        List<EmailId> ids = emails.stream().sorted().map(EmailId::new).toList();
+        return resultOf(visitor -> visitFound(ids, PORTION, visitor));
+    }
+
+    /** The same for the messages of some threads, without those of {@code except}. */
+    public List<Long> amongThreads(Set<ThreadId> some, Set<Long> except) {
+        return resultOf(visitor -> visitAll(
+                each -> view.threads(some, each),
+                email -> except.contains(email.id().value()) || visitor.visit(email)));
+    }
+
+    private List<Long> resultOf(Consumer<Visitor> candidates) {
+        Results results = new Results(Extent.ALL, question.collapsesThreads(), workspace);
+        sorted(results, candidates);
+        return results.found(state).emails().view(Long::valueOf);
+    }
+
+    /** Picks the way that reads the fewest of the {@code listed} messages. */
+    private void gather(Results results, long listed) {
+        Optional<List<EmailId>> withWords = demanded.stream()
+                .flatMap(some -> some.latest().stream())
+                .findFirst()
+                .filter(ids -> ids.size() <= listed);
+        if (withWords.isPresent()) {
+            ordered(results, visitor -> visitFound(withWords.get(), Math.clamp(results.needed(), 1, PORTION), visitor));
+        } else if (scope.hasFlags()) {
+            byFlags(results, listed);
+        } else if (question.isByArrival() && scope.isExact()) {
+            stored(results);
+        } else {
+            ordered(results, this::visitListed);
+        }
+    }
+
+    /** A walk along a list of {@code n}, of which {@code k} have the flags, reads about {@code n / k} messages for each that it finds. */
+    private void byFlags(Results results, long listed) {
+        FlaggedEmails flagged = view.flagged(scope.mailbox(), scope.with(), scope.without());
+        if (scope.isCounted() && !question.collapsesThreads()) {
+            results.knowTotal(flagged.count());
+        }
+        double needed = question.isByArrival() ? results.needed() : listed;
+        if (flagged.count() <= Math.min(MOST_SORTED, Math.sqrt(needed * listed))) {
+            sorted(results, visitor -> visitAll(flagged::forEach, visitor));
+        } else {
+            ordered(results, this::visitListed);
+        }
+    }
+
+    private void stored(Results results) {
+        view.list(scope.mailbox(), scope.received(), (email, thread) -> {
+            turns.next();
+            results.add(email.value(), thread.value());
+            return results.wantsMore();
+        });
+    }
+
+    /** Takes candidates that come with the latest first. */
+    private void ordered(Results results, Consumer<Visitor> candidates) {
+        if (!question.isByArrival()) {
+            sorted(results, candidates);
+            return;
+        }
+        candidates.accept(email -> {
+            if (fits(question.filter(), email)) {
+                results.add(email.id().value(), email.thread().value());
+            }
+            return results.wantsMore();
+        });
+    }
+
+    private void sorted(Results results, Consumer<Visitor> candidates) {
+        EmailOrder order = new EmailOrder(question.sort(), _ -> summary(), threads);
+        SortedRows rows = new SortedRows(workspace);
+        candidates.accept(email -> {
+            if (fits(question.filter(), email)) {
+                order.addKeys(rows, email);
+                rows.number(email.id().value(), false);
+                rows.end(email.thread().value());
+            }
+            return true;
+        });
+
+        for (int row : rows.order()) {
+            results.add(rows.fromEnd(row, 1), rows.fromEnd(row, 0));
+        }
+    }
+
+    private void visitFound(List<EmailId> ids, int size, Visitor visitor) {
+        boolean goesOn = true;
+        for (int from = 0; goesOn && from < ids.size(); from += size) {
+            goesOn = visit(view.emails(ids.subList(from, Math.min(from + size, ids.size()))), visitor);
+        }
+    }
+
+    private void visitListed(Visitor visitor) {
+        Portions<EmailId> portions = new Portions<>(PORTION, ids -> visit(view.emails(ids), visitor));
+        view.list(scope.mailbox(), scope.received(), (email, _) -> {
+            turns.next();
+            return !isInAll(demanded, email) || portions.add(email);
+        });
+        portions.flush();
+    }
+
+    private void visitAll(Consumer<Consumer<EmailObject>> source, Visitor visitor) {
+        Portions<EmailObject> portions = new Portions<>(PORTION, emails -> visit(emails, visitor));
+        source.accept(portions::add);
+        portions.flush();
+    }
+
+    private boolean visit(List<EmailObject> emails, Visitor visitor) {
+        summaries = new ReadAhead<>(emails, email -> Bodies.storedHeaderOctets(email.octets()), view::summaries);
+        bytes = mail.bytes(emails);
+        threads.expect(emails);
+        for (place = 0; place < emails.size(); place++) {
+            EmailObject email = emails.get(place);
+            turns.next();
+            if (!late.contains(email.id().value()) && !visitor.visit(email)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Of the message that is being visited; those of its portion are read with it. */
+    private Optional<EncodedSummary> summary() {
+
+        return summaries.get(place);
+    }
+
+    private boolean fits(EmailFilter filter, EmailObject email) {
+        return switch (filter) {
+            case EmailFilter.And(var filters) -> filters.stream().allMatch(inner -> fits(inner, email));
+            case EmailFilter.Or(var filters) -> filters.stream().anyMatch(inner -> fits(inner, email));
+            case EmailFilter.Not(var filters) -> filters.stream().noneMatch(inner -> fits(inner, email));
+            case EmailFilter.InMailbox(MailboxId mailbox) -> email.mailboxes().contains(mailbox);
+            case EmailFilter.InOther(Set<MailboxId> mailboxes) ->
+                email.mailboxes().stream().anyMatch(mailbox -> !mailboxes.contains(mailbox));
+            case EmailFilter.Received(TimeRange range) -> range.contains(email.received());
+            case EmailFilter.Size(long least, long below) -> email.octets() >= least && email.octets() < below;
+            case EmailFilter.HasFlag(String flag) -> email.flags().contains(flag);
+            case EmailFilter.ThreadHasFlag(String flag, boolean all) ->
+                all ? threads.allHave(email.thread(), flag) : threads.someHave(email.thread(), flag);
+            case EmailFilter.HasAttachment _ ->
+                summary().filter(EncodedSummary::hasAttachment).isPresent();
+            case EmailFilter.HasWords _ -> isInAll(hits(filter), email.id());
+            case EmailFilter.HasHeader header -> isInAll(hits(filter), email.id()) && hasHeader(header);
+        };
+    }
+
+    private List<FoundEmails> hits(EmailFilter condition) {
+        return found.getOrDefault(condition, List.of());
+    }
+
+    private static boolean isInAll(List<FoundEmails> hits, EmailId email) {
+        return hits.stream().allMatch(some -> some.test(email.value()));
+    }
+
+    private boolean hasHeader(EmailFilter.HasHeader wanted) {
+        MessageRead read = summary()
+                .flatMap(EncodedSummary::header)
+                .<MessageRead>map(MessageRead.Found::new)
+                .orElseGet(() -> bytes.get(place));
+        if (read instanceof MessageRead.Unavailable(String reason)) {
+            throw new SearchNotReadyException(reason);
+        }
+        if (!(read instanceof MessageRead.Found(var beginning))) {
+            return false;
+        }
+        return HeaderBlock.of(beginning).fields().stream()
+                .filter(field -> field.name().equalsIgnoreCase(wanted.name()))
+                .map(HeaderField::value)
+                .map(DecodedText::ofHeader)
+                .anyMatch(value -> LinearText.contains(LinearText.folded(value), wanted.folded()));
+    }
+
+    /** Takes one message; returns whether to go on. */
+    private interface Visitor {
+        boolean visit(EmailObject email);
+    }
+}
