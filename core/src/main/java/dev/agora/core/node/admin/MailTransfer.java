@@ -138,7 +138,8 @@ final class MailTransfer {
     private boolean giveEach(List<MessageRow> rows, PartChannel parts) {
         var bytes = mail.bytes(rows);
         for (int index = 0; index < rows.size(); index++) {
-            giveOne(rows.get(index), bytes.get(index), parts);
+            MessageRow row = rows.get(index);
+            giveOne(row, target.bodies().unlessDamaged(row.source(), bytes.get(index)), parts);
         }
         return true;
     }

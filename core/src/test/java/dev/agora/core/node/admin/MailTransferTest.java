@@ -6,24 +6,18 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.agora.core.admin.AdminClient;
 import dev.agora.core.admin.AdminException;
-import dev.agora.core.admin.AdminServer;
 import dev.agora.core.admin.PartChannel;
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.mail.DeliveryService.Resolution;
 import dev.agora.core.mail.FlagChange;
-import dev.agora.core.mail.MailService.NewMail;
 import dev.agora.core.mail.MailboxInfo;
-import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.mail.Spool;
-import dev.agora.core.mail.WriteResult;
-import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.mime.Summary;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.EmailId;
 import dev.agora.core.model.FlagMode;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.UidSet;
-import dev.agora.core.node.CommandLine;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.row.StoredEmail;
@@ -38,58 +32,22 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** {@code agora import} and {@code agora export} of one account, from the command line to the store and back. */
-class MailTransferTest {
+class MailTransferTest extends OnTransferNode {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
-    private static final String ANN = "ann@example.org";
-    private static final String BOB = "bob@example.org";
     private static final List<String> FLAGS =
             List.of("\\Seen", "\\Flagged", "\\Answered", "\\Draft", "\\Deleted", "$Forwarded", "work", "$MDNSent");
     private static final List<String> LINES =
             List.of("From the start", ">From here", ">>From ann@example.org Thu Jan  1 10:00:00 2026", "", ">", "text");
     private static final List<String> MAILBOXES =
             List.of("INBOX", "a.b/c & d", "Büro/Ablage", "Sent", "a", "~x", "a.mozmsgs/b", " ", "a/ ", "x\\2ey\\5c");
-
-    @TempDir
-    private Path home = Path.of("");
-
-    private final CommandLine command = new CommandLine();
-    private final CompletableFuture<String> refusal = new CompletableFuture<>();
-    private SingleNodeMail node;
-    private AdminServer server;
-
-    @BeforeEach
-    void start() throws Exception {
-        Path data = Files.createDirectories(home.resolve("data"));
-        node = new SingleNodeMail(data);
-        MailTransfer transfer = new MailTransfer(node.importTarget(), node.mail);
-        server = AdminServer.start(
-                data,
-                new AdminServer.Commands(
-                        Map.of(), Map.of(), Map.of("x:Mail/import", transfer::take, "x:Mail/export", transfer::give)),
-                (_, _, _, reason) -> reason.ifPresent(refusal::complete));
-        node.write(new Command.CreateAccount(ANN, "hash"));
-        node.write(new Command.CreateAccount(BOB, "hash"));
-    }
-
-    @AfterEach
-    void stop() {
-        server.close();
-        node.close();
-    }
 
     @Test
     void printsNoEscapeOfAFileName() throws IOException {
@@ -98,46 +56,6 @@ class MailTransferTest {
         run("import", BOB, "--maildir", "M");
 
         assertThat(command.err()).contains("1?[2J: it is empty");
-    }
-
-    private int run(String... arguments) {
-        return command.run(home, arguments);
-    }
-
-    private AccountId account(String address) {
-        return node.store.read(reads -> reads.account(address)).orElseThrow().id();
-    }
-
-    /** Mailboxes with what their messages are: date, flags, bytes. */
-    private Map<String, List<String>> content(String address) {
-        AccountId account = account(address);
-        Map<String, List<String>> content = new TreeMap<>();
-        for (MailboxInfo mailbox : node.mail.mailboxes(account)) {
-            List<String> messages = new ArrayList<>();
-            var uids = node.mail.content(account, mailbox.id()).orElseThrow().uids();
-            node.mail.messages(account, mailbox.id(), uids, row -> {
-                MessageBytes bytes = node.bodies.read(row.source()).found().orElseThrow();
-                byte[] all = new byte[bytes.size()];
-                bytes.copy(0, all, 0, all.length);
-                return messages.add(
-                        row.internalDate() + " " + row.flags() + " " + new String(all, StandardCharsets.ISO_8859_1));
-            });
-            Collections.sort(messages);
-            content.put(mailbox.name(), messages);
-        }
-        return content;
-    }
-
-    private void append(String address, String mailbox, String text, Set<String> flags, Instant date) {
-        AccountId account = account(address);
-        if (node.mail.mailbox(account, mailbox).isEmpty()) {
-            assertThat(node.mail.create(account, mailbox, Optional.empty())).isInstanceOf(WriteResult.Done.class);
-        }
-        MailboxInfo target = node.mail.mailbox(account, mailbox).orElseThrow();
-        try (Spool spool = node.spool(text.getBytes(StandardCharsets.ISO_8859_1))) {
-            assertThat(node.mail.append(account, target.id(), List.of(new NewMail(spool, flags, date))))
-                    .isInstanceOf(WriteResult.Done.class);
-        }
     }
 
     private void fill(RandomSource random) {
@@ -231,51 +149,6 @@ class MailTransferTest {
     private PartChannel transfer(String name) throws AdminException {
         return new AdminClient(home.resolve("data"), Duration.ofSeconds(60))
                 .transfer(name, JSON.objectNode().put("address", ANN));
-    }
-
-    @Test
-    void addsOnlyNewMailToAnEarlierExport() {
-        for (String form : List.of("--maildir", "--mbox")) {
-            node.write(new Command.DeleteAccount(BOB));
-            node.write(new Command.CreateAccount(BOB, "hash"));
-            append(ANN, "a/b", "Subject: old" + form + "\r\n", Set.of("work"), Instant.EPOCH);
-            assertThat(run("export", ANN, form, "out" + form)).isZero();
-            append(ANN, "a/b", "Subject: new" + form + "\r\n", Set.of("home"), Instant.EPOCH);
-
-            assertThat(run("export", ANN, form, "out" + form)).as(command.err()).isZero();
-
-            assertThat(command.out()).contains(": 1 messages written");
-            assertThat(run("import", BOB, form, "out" + form)).as(command.err()).isZero();
-            assertThat(command.out()).contains(" 0 were there already");
-            assertThat(content(BOB)).isEqualTo(content(ANN));
-        }
-    }
-
-    @Test
-    void exportsTheOtherMailboxesWhenAFileIsInTheWay() throws IOException {
-        assertThat(run("export", ANN, "--mbox", "out")).isZero();
-        Path foreign = Files.writeString(home.resolve("out/a.mbox"), "mine");
-        append(ANN, "a", "Subject: a\r\n", Set.of(), Instant.EPOCH);
-        append(ANN, "b", "Subject: b\r\n", Set.of(), Instant.EPOCH);
-
-        assertThat(run("export", ANN, "--mbox", "out")).isEqualTo(ExitCode.FAILURE);
-
-        assertThat(command.err()).contains("left out: mailbox a: ");
-        assertThat(foreign).hasContent("mine");
-        assertThat(home.resolve("out/b.mbox")).content().contains("Subject: b");
-    }
-
-    @Test
-    void exportsTheOtherMailboxesWhenANameIsTooLongForAFile() {
-        append(ANN, "A" + "я".repeat(100), "Subject: a\r\n", Set.of(), Instant.EPOCH);
-        append(ANN, "b", "Subject: b\r\n", Set.of(), Instant.EPOCH);
-
-        for (String form : List.of("--maildir", "--mbox")) {
-            assertThat(run("export", ANN, form, "out" + form)).isEqualTo(ExitCode.FAILURE);
-
-            assertThat(command.err()).contains("left out: mailbox A", "rename");
-            assertThat(command.out()).contains(": 1 messages written");
-        }
     }
 
     @Test
