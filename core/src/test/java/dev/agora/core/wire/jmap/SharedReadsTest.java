@@ -3,8 +3,11 @@ package dev.agora.core.wire.jmap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.agora.core.model.OperationId;
 import dev.agora.core.runtime.DurableFiles;
+import dev.agora.core.store.MailReads;
 import dev.agora.core.store.command.Body;
+import dev.agora.core.store.command.Command;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -110,6 +113,22 @@ final class SharedReadsTest extends OnJmapNode {
         assertThat(answer.path("updated").has("e1")).isTrue();
         assertThat(answer.at("/notUpdated/e999/type").asText()).isEqualTo("notFound");
         assertThat(answer.path("destroyed")).hasSameSizeAs(ids);
+    }
+
+    @Test
+    void givesNoSnippetOfAMessageThatIsPurgedBetweenTheReads() throws IOException {
+        node.node.counted.afterRead = result -> {
+            if (result.toString().contains("EmailObject")) {
+                node.node.write(new Command.DeleteAccount("anna@example.org"));
+                OperationId job =
+                        node.node.store.read(MailReads::jobs).getFirst().id();
+                node.node.write(new Command.Continue(node.account, job));
+            }
+        };
+
+        JsonNode answer = node.call("SearchSnippet/get", "{'emailIds':['e1'],'filter':{'body':'of'}}");
+
+        assertThat(answer.at("/list/0/preview").isNull()).as("%s", answer).isTrue();
     }
 
     private List<String> query(String filter) throws IOException {

@@ -8,14 +8,12 @@ import dev.agora.core.mail.objects.AccountView;
 import dev.agora.core.mail.objects.EmailObject;
 import dev.agora.core.mime.EncodedSummary;
 import dev.agora.core.model.AccountId;
-import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.EmailId;
 import dev.agora.core.model.Ids;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.TimeRange;
 import dev.agora.core.wire.jmap.call.Arguments;
 import dev.agora.core.wire.jmap.call.CallContext;
-import dev.agora.core.wire.jmap.call.ChangesMethod;
 import dev.agora.core.wire.jmap.call.GetMethod;
 import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.MethodError;
@@ -25,53 +23,30 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Gatherers;
 
 /** {@code Email/get} (RFC 8621 §4.2). */
 final class EmailGet {
-    /** Summaries that are read before they are counted; each may have 16 KiB. */
-    private static final int PORTION = 100;
-
-    /** Messages with their summaries, to be written once the view is left. */
-    record Answer(String state, List<EmailObject> emails, List<Optional<EncodedSummary>> summaries) {}
-
     ObjectNode call(Arguments arguments, CallContext context) {
         AccountId account = arguments.account(context);
         Optional<Set<String>> ids = GetMethod.ids(arguments, "ids", context);
         Wanted wanted = Wanted.ofGet(arguments);
-        Answer answer = context.read(account, view -> read(view, ids, context));
-        ObjectNode response = GetMethod.response(account, answer.state);
+        SummarizedEmails answer = context.read(
+                account, view -> SummarizedEmails.read(view, ids.isPresent() ? emails(ids.get()) : all(view), context));
+        ObjectNode response = GetMethod.response(account, answer.state());
         ArrayNode list = response.putArray("list");
         Set<String> missing = new LinkedHashSet<>(ids.orElse(Set.of()));
         EmailWriter writer = new EmailWriter(wanted, context);
-        var bytes = context.mail().bytes(answer.emails);
-        for (EmailObject email : answer.emails) {
+        var bytes = context.mail().bytes(answer.emails());
+        for (EmailObject email : answer.emails()) {
             int place = list.size();
 
             ObjectNode json = stored(email, wanted.properties());
-            writer.write(content(email, answer.summaries.get(place), () -> bytes.get(place)), json);
+            writer.write(content(email, answer.summaries().get(place), () -> bytes.get(place)), json);
             list.add(json);
             missing.remove(Ids.of(email.id()));
         }
         response.set("notFound", Json.array(missing, id -> id));
         return response;
-    }
-
-    /** The messages that ids name, or all. */
-    static Answer read(AccountView view, Optional<Set<String>> ids, CallContext context) {
-        List<EmailId> wanted = ids.isPresent() ? emails(ids.get()) : all(view);
-        List<EmailObject> emails = view.emails(wanted);
-        List<Optional<EncodedSummary>> summaries = new ArrayList<>();
-        for (List<EmailObject> some :
-                emails.stream().gather(Gatherers.windowFixed(PORTION)).toList()) {
-            List<Optional<EncodedSummary>> read = view.summaries(some);
-            context.hold(read.stream()
-                    .flatMap(Optional::stream)
-                    .mapToLong(EncodedSummary::octets)
-                    .sum());
-            summaries.addAll(read);
-        }
-        return new Answer(ChangesMethod.State.of(view, ChangeType.EMAIL), emails, summaries);
     }
 
     /** The messages that ids name. */
@@ -106,7 +81,8 @@ final class EmailGet {
         });
     }
 
-    static EmailContent content(EmailObject email, Optional<EncodedSummary> summary, Supplier<MessageRead> bytes) {
+    private static EmailContent content(
+            EmailObject email, Optional<EncodedSummary> summary, Supplier<MessageRead> bytes) {
         return new EmailContent(
                 BlobName.of(email),
                 summary,

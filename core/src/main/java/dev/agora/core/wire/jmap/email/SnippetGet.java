@@ -3,6 +3,9 @@ package dev.agora.core.wire.jmap.email;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.mail.objects.EmailObject;
+import dev.agora.core.mime.EncodedSummary;
+import dev.agora.core.mime.Envelope;
+import dev.agora.core.mime.MimePart;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Ids;
 import dev.agora.core.search.MessageText;
@@ -18,6 +21,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** {@code SearchSnippet/get} (RFC 8621 §5.1): where the words of a query stand in messages. */
 final class SnippetGet {
@@ -27,7 +31,8 @@ final class SnippetGet {
                 .orElseThrow(() -> MethodError.invalid("emailIds is missing"));
         List<Words> words =
                 new FilterReader(context).filter(arguments.get("filter")).words();
-        EmailGet.Answer found = context.read(account, view -> EmailGet.read(view, Optional.of(ids), context));
+        SummarizedEmails found =
+                context.read(account, view -> SummarizedEmails.read(view, EmailGet.emails(ids), context));
         ObjectNode response = Json.object().put("accountId", Ids.of(account));
         ArrayNode list = response.putArray("list");
         Set<String> missing = new LinkedHashSet<>(ids);
@@ -36,10 +41,16 @@ final class SnippetGet {
 
             missing.remove(Ids.of(email.id()));
             int place = list.size();
-            EmailContent message = EmailGet.content(email, found.summaries().get(place), () -> read.get(place));
+            Optional<EncodedSummary> summary = found.summaries().get(place);
+            // Empty when the message was purged meanwhile. Then it has no snippet.
+            Supplier<Optional<MimePart>> message = () -> BlobAccess.bytes(read.get(place))
+                    .map(bytes -> new EmailContent(BlobName.of(email), summary, () -> bytes).message());
+            Supplier<Optional<Envelope>> envelope = () -> summary.filter(EncodedSummary::isWhole)
+                    .map(EncodedSummary::envelope)
+                    .or(() -> message.get().map(MimePart::envelope));
             ObjectNode snippet = list.addObject()
                     .put("emailId", Ids.of(email.id()))
-                    .put("subject", subject(message, words).orElse(null))
+                    .put("subject", subject(envelope, words).orElse(null))
                     .put("preview", preview(message, words).orElse(null));
             context.hold(Json.weight(snippet));
         }
@@ -47,16 +58,20 @@ final class SnippetGet {
         return response;
     }
 
-    private static Optional<String> subject(EmailContent message, List<Words> words) {
+    private static Optional<String> subject(Supplier<Optional<Envelope>> envelope, List<Words> words) {
         List<Words> wanted = of(Words.Field.SUBJECT, words);
         return wanted.isEmpty()
                 ? Optional.empty()
-                : Snippet.whole(HeaderForm.text(message.envelope().subject().orElse("")), wanted);
+                : envelope.get()
+                        .flatMap(Envelope::subject)
+                        .flatMap(text -> Snippet.whole(HeaderForm.text(text), wanted));
     }
 
-    private static Optional<String> preview(EmailContent message, List<Words> words) {
+    private static Optional<String> preview(Supplier<Optional<MimePart>> message, List<Words> words) {
         List<Words> wanted = of(Words.Field.BODY, words);
-        return wanted.isEmpty() ? Optional.empty() : Snippet.around(MessageText.body(message.message()), wanted);
+        return wanted.isEmpty()
+                ? Optional.empty()
+                : message.get().flatMap(root -> Snippet.around(MessageText.body(root), wanted));
     }
 
     private static List<Words> of(Words.Field field, List<Words> words) {
