@@ -85,7 +85,8 @@ public final class AdminApi {
     }
 
     ObjectNode answer(JmapRequest request, Administrator who) {
-        return processor.process(request, who.user(), false);
+        // Each command decides itself what it needs of the other nodes: blocks work without a majority.
+        return processor.process(request, who.user(), true);
     }
 
     /** One command. What it reports on its way goes to nobody: who waits for the answer may ask beside how far it is. */

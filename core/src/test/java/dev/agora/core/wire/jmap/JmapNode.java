@@ -78,6 +78,9 @@ final class JmapNode implements AutoCloseable {
     /** Whether the password seems to be changed just after it was verified. */
     volatile boolean revokesAfterLogin;
 
+    /** Runs when a credential was checked, before the caller hears the verdict. */
+    volatile Runnable afterCredentialCheck = () -> {};
+
     private final Authenticator authenticator = new Anna();
     private final HttpServer server;
     private final Pushers pushers;
@@ -143,7 +146,9 @@ final class JmapNode implements AutoCloseable {
             if (failsNewSessions) {
                 throw new StoreUnreachableException("no replica answers");
             }
-            return !revokesAfterLogin && credential.equals("first");
+            boolean isCurrent = !revokesAfterLogin && credential.equals("first");
+            afterCredentialCheck.run();
+            return isCurrent;
         }
 
         @Override

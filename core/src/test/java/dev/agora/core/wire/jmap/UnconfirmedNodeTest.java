@@ -110,6 +110,32 @@ final class UnconfirmedNodeTest {
         assertThat(download("a1/" + known)).isEqualTo(503);
     }
 
+    @Test
+    void callsNoSourceNotFoundBeforeItKnowsThatItIsCutOff() throws IOException {
+        node.node.log.hasMajority = false;
+
+        assertThat(node.call("Blob/copy", "{'fromAccountId':'a2','blobIds':[]}")
+                        .path("type")
+                        .asText())
+                .isEqualTo("serverUnavailable");
+    }
+
+    @Test
+    void writesNothingWhenCatchingUpBringsARevocation() throws IOException {
+        var log = node.node.log;
+        log.confirmsNoReads = true;
+        int asked = log.confirmedReads.get();
+        node.afterCredentialCheck = () -> {
+            if (log.confirmedReads.get() > asked) {
+                log.confirmsNoReads = false;
+                node.revokesAfterLogin = true;
+            }
+        };
+
+        assertThat(node.call("Email/set", "{'destroy':['e1']}").path("type").asText())
+                .isEqualTo("forbidden");
+    }
+
     private int download(String blob) throws IOException {
         return node.send(node.request("/jmap/download/" + blob + "/name"), BodyHandlers.discarding())
                 .statusCode();

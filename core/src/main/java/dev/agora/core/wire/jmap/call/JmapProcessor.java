@@ -47,7 +47,7 @@ public final class JmapProcessor {
     /**
      * Carries out a request; the response lacks {@code sessionState}, which the caller adds.
      *
-     * @param isConfirmed whether the other nodes have just confirmed that this one shows the newest mail
+     * @param isConfirmed whether the other nodes have just confirmed that this one shows the newest mail, or need not; if false, a write waits for that
      */
     public ObjectNode process(JmapRequest request, User user, boolean isConfirmed) {
         Allowance held = room.of(user.account());
@@ -116,7 +116,11 @@ public final class JmapProcessor {
     private static void call(JmapMethod method, JmapRequest.Call call, CallContext context) {
         int place = context.responses().size();
         context.begin(method);
-        if (place > 0) {
+        if (method.writes()) {
+            // By old rows, a new object would be not found, and a revoked password or share would still count.
+            context.awaitConfirmed();
+        }
+        if (place > 0 || method.writes()) {
             context.requireCredential();
         }
         ObjectNode arguments = References.resolve(call.arguments(), context.responses(), context::hold);

@@ -43,7 +43,6 @@ public record SetMethod(ChangeType type, Changes changes) implements JmapMethod.
     /** Carries out a call in the manner of {@code /set}. {@code creations} names the argument with the new objects. */
     public static ObjectNode answer(
             ChangeType type, String creations, Arguments arguments, CallContext context, Changes changes) {
-        context.awaitConfirmed(); // By old mail, a new object would be not found, and a change would seem to be none.
         AccountId account = arguments.account(context);
         Optional<String> ifInState = arguments.text("ifInState");
         Position before = context.read(account, view -> view.state(type));
