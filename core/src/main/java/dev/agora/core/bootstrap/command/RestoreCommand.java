@@ -135,7 +135,8 @@ final class RestoreCommand extends NodeCommand implements Runnable {
 
     private static IOException notRestored(String damage) {
         return new IOException(
-                damage + "; nothing was restored: take that file from a copy of this backup, or restore another one");
+                damage + "; nothing was restored: take that file from a copy of this backup, or restore another one."
+                        + " Mail for unknown addresses may be deferred until a restore ends, or until 'agora restore --abandon'");
     }
 
     /** Writes to the socket. */

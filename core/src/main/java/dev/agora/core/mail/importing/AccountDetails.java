@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -172,10 +173,9 @@ final class AccountDetails {
         }
     }
 
-    /** Gives the user the rights that it had, once: its role in the administration, and the accounts that were shared. All accounts must be here. */
-    void grant(ImportMark mark) throws IOException {
-        Optional<AccountId> user =
-                target.read(reads -> reads.account(source.address())).map(StoredAccount::id);
+    /** Gives the user the rights that it had, once: its role in the administration, and the accounts that were shared. {@code restored} gives the id that an account has here. */
+    void grant(ImportMark mark, Function<StoredAccount, Optional<AccountId>> restored) throws IOException {
+        Optional<AccountId> user = restored.apply(source);
         if (user.isEmpty() || user.equals(mark.finished())) {
             return;
         }
@@ -185,8 +185,8 @@ final class AccountDetails {
         for (StoredObject object : from.read(reads -> reads.objects(source.id(), ObjectKind.SHARED_ACCOUNT))) {
             SharedAccount shared = SharedAccount.decode(object.value());
             from.read(reads -> reads.account(shared.owner()))
-                    .flatMap(account -> target.read(reads -> reads.account(account.address())))
-                    .map(owner -> new SharedAccount(owner.id(), shared.isReadOnly()).encode())
+                    .flatMap(restored)
+                    .map(owner -> new SharedAccount(owner, shared.isReadOnly()).encode())
                     .ifPresent(value -> shares.add(new ObjectChange(0, Optional.of(value))));
         }
         put(user.get(), ObjectKind.SHARED_ACCOUNT, shares);

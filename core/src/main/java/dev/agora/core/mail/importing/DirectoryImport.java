@@ -165,12 +165,22 @@ public final class DirectoryImport {
         if (isWhole) {
             for (StoredAccount account : store.read(reads -> reads.accounts())) {
                 new AccountDetails(cluster, store, account, counts)
-                        .grant(ImportMark.of(cluster, source.cluster(), account).rights());
+                        .grant(
+                                ImportMark.of(cluster, source.cluster(), account)
+                                        .rights(),
+                                other -> restored(source, other));
             }
         }
         for (BlockChange block : store.read(reads -> reads.blocks())) {
             var _ = write(new Command.ChangeBlock(block));
         }
+    }
+
+    /** The account of this cluster that got the details of one of the source, while it exists. */
+    private Optional<AccountId> restored(UnusedReplica source, StoredAccount account) {
+        return ImportMark.of(cluster, source.cluster(), account)
+                .finished()
+                .filter(id -> cluster.store().read(reads -> reads.account(id)).isPresent());
     }
 
     /** The first position that a store has given after the two histories parted. */
@@ -226,18 +236,20 @@ public final class DirectoryImport {
     private record Origin(UnusedReplica replica, RocksStore store, Appends appends, Instant staleUntil) {}
 
     private AccountId importAccount(Store store, StoredAccount account, ImportMark mark) throws IOException {
-
         create(account, mark);
-        AccountId id = cluster.store()
+        StoredAccount here = cluster.store()
                 .read(reads -> reads.account(account.address()))
-                .map(StoredAccount::id)
                 .orElseThrow(() ->
                         new IOException("account " + account.address() + " is not here yet: run the import again"));
+        AccountId id = here.id();
         Map<MailboxId, String> names = names(store, account, id, counts);
         AccountDetails details = new AccountDetails(cluster, store, account, counts);
         // A second copy would undo what was changed since the first, such as the removal of an app password.
         boolean hasDetails = mark.finished().equals(Optional.of(id));
-        if (!hasDetails && (isWhole || mark.isUnfinished())) {
+        // Whoever has got the address meanwhile, as an alias or anew, must not get the user's app passwords.
+        boolean isSameUser = here.address().equals(account.address())
+                && (mark.isUnfinished() || (isWhole && mark.finished().isEmpty()));
+        if (!hasDetails && isSameUser) {
             details.copy(id, names);
             mark.finish(id);
         } else if (!hasDetails) {

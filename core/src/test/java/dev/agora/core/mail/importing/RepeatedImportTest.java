@@ -18,6 +18,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Imports of a directory into a cluster that has its account, or had it. */
 class RepeatedImportTest {
@@ -45,6 +47,22 @@ class RepeatedImportTest {
     @AfterEach
     void stop() {
         kept.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {ANN, "eve@example.org"})
+    void givesASuccessorNoRightsOfADeletedUser(String successor) throws IOException {
+        run(unasked().again().whole());
+        kept.write(new Command.DeleteAccount(ANN));
+        kept.write(new Command.CreateAccount(successor, "another hash"));
+        if (!successor.equals(ANN)) {
+            kept.write(new Command.SetAlias(successor, ANN, true));
+        }
+
+        run(unasked().again().whole());
+
+        assertThat(account(INFO)).isEmpty();
+        assertThat(kept.objects.accounts(account(ANN).orElseThrow().id())).hasSize(1);
     }
 
     @Test
