@@ -21,12 +21,10 @@ import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.StoredEmail;
 import dev.agora.core.store.row.StoredEmail.Membership;
 import dev.agora.core.store.row.Table;
-import dev.agora.core.store.row.UidBlock;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.PrimitiveIterator;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
@@ -35,7 +33,7 @@ import java.util.function.Predicate;
  * and how far it is stands in rows, so a job outlives whoever asked for it.
  */
 final class Jobs {
-    private static final int MOST_ROWS = 1000;
+
     private static final JobProgress BEGIN = new JobProgress(0, MessagesChanged.NOTHING);
 
     private static final int MOST_ORIGINALS = 100;
@@ -108,7 +106,11 @@ final class Jobs {
             case Job.DropAccount(AccountId account) ->
                 new Applied(AccountRemoval.step(writes, account, id), Position.NONE, index);
             case Job.DropMailbox(AccountId account, MailboxId mailbox) ->
-                edit(AccountEdit.open(writes, account, place), index, moved, edit -> drop(edit, mailbox));
+                edit(
+                        AccountEdit.open(writes, account, place),
+                        index,
+                        moved,
+                        edit -> MailboxRemoval.step(edit, mailbox, id));
             case Job.Messages(Command.ChangeMessages change) ->
                 edit(
                         AccountEdit.open(writes, change.account(), place),
@@ -210,40 +212,5 @@ final class Jobs {
                 })
                 .filter(isOriginal)
                 .isPresent();
-    }
-
-    /** Removes messages of a mailbox without a name; then what else it had, and the mailbox. */
-    static OperationResult drop(AccountEdit edit, MailboxId mailbox) {
-        WriteSet writes = edit.writes();
-        MessageReads reads = new MessageReads(writes, edit.id());
-        PrimitiveIterator.OfLong present = reads.uids(mailbox, UidBlock.Bit.PRESENT, 1)
-                .first(MessageChanges.MOST_CHANGED)
-                .iterator();
-        if (present.hasNext()) {
-            while (present.hasNext() && !edit.isFull()) {
-                StoredEmail email =
-                        reads.email(mailbox, new Uid(present.nextLong())).orElseThrow();
-                MessageChanges.remove(edit, email, mailbox);
-            }
-            return new OperationResult.Running();
-        }
-        byte[] prefix = Keys.mailbox(edit.id(), mailbox);
-        if (deleteSome(writes, Table.VANISHED, prefix)
-                || deleteSome(writes, Table.UID_MAPS, prefix)
-                || deleteSome(writes, Table.METADATA, prefix)) {
-            return new OperationResult.Running();
-        }
-        writes.delete(Table.MAILBOXES, prefix);
-        return new OperationResult.Done();
-    }
-
-    private static boolean deleteSome(WriteSet writes, Table table, byte[] prefix) {
-        List<byte[]> keys = new ArrayList<>();
-        writes.scanPrefix(table, prefix, (key, value) -> {
-            keys.add(key);
-            return keys.size() < MOST_ROWS;
-        });
-        keys.forEach(key -> writes.delete(table, key));
-        return !keys.isEmpty();
     }
 }

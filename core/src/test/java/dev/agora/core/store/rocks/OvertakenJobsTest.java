@@ -21,6 +21,9 @@ import dev.agora.core.store.command.Command.Change;
 import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.command.NewMessage;
 import dev.agora.core.store.command.OperationResult;
+import dev.agora.core.store.row.Keys;
+import dev.agora.core.store.row.Table;
+import dev.agora.core.store.row.Tombstone;
 import dev.agora.core.store.row.UidBlock;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -327,6 +330,29 @@ final class OvertakenJobsTest {
         append(target, 1);
 
         assertThat(uids(target)).isEqualTo(UidSet.of(1));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {LogFormats.CLEAN_REFUSALS, LogFormats.MAILBOX_PROGRESS})
+    void leavesNoRowOfAMailboxWhoseTombstonesArePurgedMeanwhile(int format) {
+        apply(new Command.FormatVersion(format));
+        finish(begin(new Change.MoveTo(target)));
+        Tombstone last = store.read(
+                        reads -> reads.tombstones(ANN, Position.NONE, new Position(Long.MAX_VALUE - 1), MESSAGES))
+                .getLast();
+        OperationId job = random.operationId();
+        apply(job, new Command.DeleteMailbox(ANN, "Drafts"));
+        step(job);
+        assertThat(hasRows(Table.JOB_PROGRESS, Keys.operation(job))).isEqualTo(format == LogFormats.MAILBOX_PROGRESS);
+
+        apply(new Command.RemoveTombstones(ANN, List.of(last)));
+        finish(job);
+
+        assertThat(hasRows(Table.VANISHED, Keys.mailbox(ANN, source))).isFalse();
+    }
+
+    private boolean hasRows(Table table, byte[] prefix) {
+        return store.read(reads -> !reads.rows().isEmpty(table, prefix));
     }
 
     private static void assertRefused(OperationResult result, Reason reason) {
