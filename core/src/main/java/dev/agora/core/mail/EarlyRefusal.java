@@ -5,6 +5,7 @@ import dev.agora.core.model.Reason;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.command.Body;
+import dev.agora.core.store.command.Command;
 import dev.agora.core.store.write.OperationWriter;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -20,6 +21,12 @@ public record EarlyRefusal(Store store, OperationWriter writer) {
                 ? Optional.of(new WriteResult.Refused<>(
                         Reason.OVER_QUOTA, octets + " octets more would exceed the account's quota"))
                 : Optional.empty();
+    }
+
+    /** The same for content that takes the place of a message. */
+    <T> Optional<WriteResult<T>> of(AccountId account, long octets, Command.Append.Replaced replaced) {
+        return store.read(reads -> reads.messages(account).email(replaced.mailbox(), replaced.uid()))
+                .flatMap(old -> of(account, octets - old.content().octets()));
     }
 
     static boolean isOverQuota(MailReads reads, AccountId account, long octets) {

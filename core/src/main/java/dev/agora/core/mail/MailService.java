@@ -7,6 +7,7 @@ import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Metadata;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.PositionRange;
+import dev.agora.core.model.TimeRange;
 import dev.agora.core.model.Uid;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.search.FoundEmails;
@@ -77,8 +78,8 @@ public interface MailService {
     /** Those of {@code uids} whose messages changed after a position, and perhaps more. Costs what changed, not what the mailbox holds. */
     UidSet changedAmong(AccountId account, MailboxId mailbox, UidSet uids, Position since);
 
-    /** Those of {@code uids} that are still there and were received at or after a time, and perhaps more. Costs what is found. */
-    UidSet receivedAmong(AccountId account, MailboxId mailbox, UidSet uids, Instant since);
+    /** Those of {@code uids} that are still there and were received within a range. Costs what the mailbox has in that range; empty when reading them is cheaper. */
+    Optional<UidSet> receivedAmong(AccountId account, MailboxId mailbox, UidSet uids, TimeRange range);
 
     /** The UIDs from {@code first} to {@code last} whose messages have a system flag, such as {@code \Seen}. */
     UidSet withFlag(AccountId account, MailboxId mailbox, String flag, long first, long last);

@@ -10,6 +10,7 @@ import dev.agora.core.model.Metadata;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.PositionRange;
 import dev.agora.core.model.Reason;
+import dev.agora.core.model.TimeRange;
 import dev.agora.core.model.Uid;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.runtime.Turns;
@@ -233,8 +234,8 @@ public final class ReplicatedMail implements MailService {
     }
 
     @Override
-    public UidSet receivedAmong(AccountId account, MailboxId mailbox, UidSet uids, Instant since) {
-        return store.read(reads -> reads.messages(account).receivedAmong(mailbox, uids, since));
+    public Optional<UidSet> receivedAmong(AccountId account, MailboxId mailbox, UidSet uids, TimeRange range) {
+        return store.read(reads -> reads.messages(account).receivedAmong(mailbox, uids, range));
     }
 
     @Override
@@ -368,7 +369,10 @@ public final class ReplicatedMail implements MailService {
     @Override
     public WriteResult<AppendedUids> replace(
             AccountId account, MailboxId source, Uid replaced, MailboxId mailbox, NewMail message) {
-        return append(account, mailbox, List.of(message), Optional.of(new Command.Append.Replaced(source, replaced)));
+        var old = new Command.Append.Replaced(source, replaced);
+        return new EarlyRefusal(store, writer)
+                .<AppendedUids>of(account, message.message().octets(), old)
+                .orElseGet(() -> append(account, mailbox, List.of(message), Optional.of(old)));
     }
 
     private WriteResult<AppendedUids> append(

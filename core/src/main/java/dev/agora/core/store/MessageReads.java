@@ -12,13 +12,13 @@ import dev.agora.core.model.TimeRange;
 import dev.agora.core.model.Uid;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.runtime.Portions;
+import dev.agora.core.runtime.Turns;
 import dev.agora.core.store.row.EmailCodec;
 import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.StoredEmail;
 import dev.agora.core.store.row.Table;
 import dev.agora.core.store.row.UidBlock;
 import dev.agora.core.store.row.UidBlock.Bit;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -34,13 +34,14 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
+import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /** Reads one account's messages from one snapshot, valid as long as the underlying reader. */
 public final class MessageReads {
     /** Rows that are asked for together. */
     private static final int PORTION = 500;
-    /** Rows that are read in one go to narrow a set of messages down. */
-    private static final int MOST_NARROWING = 5_000;
+    /** So many messages are read to learn their UIDs; for more, the UIDs are scanned. */
+    private static final int MOST_LOOKED_UP = 5_000;
 
     /** Rows that a scan passes before it seeks the next wanted one. */
     private static final int MOST_PASSED = 32;
@@ -128,8 +129,10 @@ public final class MessageReads {
             return uids;
         }
         UidSet.Builder passed = new UidSet.Builder();
+        Turns turns = Turns.inner();
         byte[] from = Keys.uid(account, mailbox, uids.first());
         state.scan(Table.UIDS, from, Keys.after(Keys.uid(account, mailbox, uids.last())), (key, email) -> {
+            turns.next();
             if (emails.test(Keys.number(email))) {
                 passed.add(Keys.uidOf(key));
             }
@@ -325,9 +328,11 @@ public final class MessageReads {
             return gone;
         }
         UidSet.Builder changed = new UidSet.Builder();
-        int[] left = {Math.min(uids.size() / 2, MOST_NARROWING)};
+        int[] left = {uids.size() / 2};
+        Turns turns = new Turns();
         Position end = new Position(Long.MAX_VALUE);
         boolean isAll = changedBetween(since, end, email -> {
+            turns.next();
             email.in(mailbox).ifPresent(place -> changed.add(place.uid().value()));
             return left[0]-- > 0;
         });
@@ -338,16 +343,32 @@ public final class MessageReads {
                 : uids;
     }
 
-    /** Narrows {@code uids} to those whose messages may have been received at or after a time. Costs what is found; where that is much, all of them are left. */
-    public UidSet receivedAmong(MailboxId mailbox, UidSet uids, Instant since) {
-        int most = Math.min(uids.size() / 2, MOST_NARROWING);
-        List<EmailId> recent = new ArrayList<>();
-        list(Optional.of(mailbox), TimeRange.since(since), (email, _) -> recent.add(email) && recent.size() <= most);
-        if (recent.size() > most) {
-            return uids;
+    /** Those of {@code uids} whose messages were received within a range; empty when the range holds far more, so that reading them is cheaper. */
+    public Optional<UidSet> receivedAmong(MailboxId mailbox, UidSet uids, TimeRange range) {
+        Roaring64Bitmap listed = new Roaring64Bitmap();
+        Turns turns = new Turns();
+        long[] left = {2L * uids.size()};
+        list(Optional.of(mailbox), range, (email, _) -> {
+            turns.next();
+            listed.addLong(email.value());
+            return left[0]-- > 0;
+        });
+        if (left[0] < 0) {
+            return Optional.empty();
         }
+        UidSet found = listed.getLongCardinality() <= MOST_LOOKED_UP
+                ? uids(mailbox, listed.stream().mapToObj(EmailId::new).toList()).and(uids)
+                : uids(mailbox, uids, listed::contains);
         // The list leaves out messages with \Deleted.
-        return uids.and(uids(mailbox, recent.stream().sorted().toList()).or(among(mailbox, Bit.DELETED, uids)));
+        UidSet.Builder deleted = new UidSet.Builder();
+        emails(mailbox, among(mailbox, Bit.DELETED, uids), (uid, email) -> {
+            turns.next();
+            if (range.contains(email.content().received())) {
+                deleted.add(uid.value());
+            }
+            return true;
+        });
+        return Optional.of(found.or(deleted.build()));
     }
 
     private boolean changedBetween(Position since, Position end, Predicate<StoredEmail> visitor) {

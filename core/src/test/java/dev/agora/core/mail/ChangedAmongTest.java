@@ -6,6 +6,7 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.FlagMode;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
+import dev.agora.core.model.TimeRange;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.OperationResult;
@@ -14,6 +15,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +42,27 @@ class ChangedAmongTest {
 
             node.mail.store(account, inbox, UidSet.range(1, 15), seen, Optional.empty());
             assertThat(node.mail.changedAmong(account, inbox, all, since)).isEqualTo(all);
+        }
+    }
+
+    @Test
+    void narrowsALargeMailboxThoughThousandsAreToBePassed(@TempDir Path folder) {
+        try (SingleNodeMail node = new SingleNodeMail(folder)) {
+            AccountId account =
+                    ((OperationResult.AccountChanged) node.write(new Command.CreateAccount("anna", "hash"))).account();
+            MailboxId inbox = node.inbox(account).id();
+            IntStream.range(0, 6).forEach(_ -> node.fill(account, 3000, _ -> "a"));
+            Position since = node.inbox(account).highestModSeq();
+
+            node.mail.move(account, inbox, UidSet.range(12_001, 17_500), new MailboxId(2));
+
+            assertThat(node.mail
+                            .changedAmong(account, inbox, UidSet.range(1, 12_000), since)
+                            .size())
+                    .isZero();
+            assertThat(node.mail.receivedAmong(account, inbox, UidSet.range(9, 12_000), TimeRange.ALL))
+                    .as("many UIDs are found by a scan")
+                    .contains(UidSet.range(9, 12_000));
         }
     }
 }

@@ -2,6 +2,7 @@ package dev.agora.core.wire.imap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agora.core.mail.MailboxInfo;
 import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.store.command.Body;
 import dev.agora.core.store.command.Command;
@@ -78,6 +79,10 @@ class SharedReadsTest extends OneImapNode {
 
             assertThat(ask(socket, "d SEARCH SINCE 1-Jan-3000", "d OK")).contains("* SEARCH 1002 1003\r\n");
             assertThat(ask(socket, "d SEARCH ON 31-Dec-2999", "d OK")).contains("* SEARCH 1001\r\n");
+            assertThat(ask(socket, "d SEARCH BEFORE 1-Jan-1961", "d OK")).contains("* SEARCH 1004\r\n");
+            assertThat(ask(socket, "d SEARCH SINCE 1-Jan-1961 7:8", "d OK")).contains("* SEARCH 7 8\r\n");
+            assertThat(ask(socket, "d SEARCH RETURN (COUNT) OR SINCE 1-Jan-3000 UNDELETED", "d OK"))
+                    .contains("COUNT 1003");
             assertThat(node.counted.takeRows()).isLessThan(MESSAGES / 10);
             assertThat(ask(socket, "d SEARCH RETURN (COUNT) SINCE 1-Jan-1961", "d OK"))
                     .contains("COUNT 1003");
@@ -124,6 +129,23 @@ class SharedReadsTest extends OneImapNode {
 
             assertThat(answer).doesNotContain("FETCH (");
             assertThat(node.counted.takeRows()).isLessThan(MESSAGES / 10);
+        }
+    }
+
+    @Test
+    void resynchronisesASmallMailboxWithoutTheChangesOfOthers() throws IOException {
+        try (Socket socket = connect()) {
+            ask(socket, "a LOGIN anna secret\r\nb ENABLE QRESYNC\r\nc CREATE Few\r\nd APPEND Few {1+}\r\nx", "d OK");
+            MailboxInfo few = node.mail.mailbox(account, "Few").orElseThrow();
+            node.fill(account, MESSAGES, number -> "Subject: later " + number + "\r\n\r\n");
+            ask(socket, "e APPEND Few {1+}\r\ny", "e OK");
+            var _ = node.counted.takeRows();
+
+            String answer = ask(
+                    socket, "f SELECT Few (QRESYNC (" + few.uidValidity() + " " + few.highestModSeq() + "))", "f OK");
+
+            assertThat(answer).contains("* 2 FETCH").doesNotContain("* 1 FETCH");
+            assertThat(node.counted.takeRows()).isLessThan(MESSAGES / 2);
         }
     }
 

@@ -52,10 +52,7 @@ final class MessageSearch {
     }
 
     private Optional<UidSet> matching(String tag, SearchKey key, TextHints hints) {
-        SearchScope scope = SearchScope.of(key, mailbox, hints).byDate(key, mailbox);
-        if (scope.isExact()) {
-            return Optional.of(scope.uids());
-        }
+        SearchScope scope = new SearchNarrowing(mailbox, hints).of(key, mailbox.uids());
         SearchContext context = new SearchContext(
                 mailbox.uids().size(),
                 mailbox.uids().last(),
@@ -65,7 +62,7 @@ final class MessageSearch {
                 hints::of);
         SearchMatcher matcher = new SearchMatcher(key, context);
         UidSet.Builder found = new UidSet.Builder();
-        mailbox.withContents(scope.uids(), message -> {
+        mailbox.withContents(scope.open(), message -> {
             if (matches(matcher, message)) {
                 found.add(message.row().uid().value());
             }
@@ -73,7 +70,9 @@ final class MessageSearch {
         if (unavailable != null) {
             client.out.tagged(tag, "NO [UNAVAILABLE] " + unavailable);
         }
-        return unavailable == null && !client.connection.isClosing() ? Optional.of(found.build()) : Optional.empty();
+        return unavailable == null && !client.connection.isClosing()
+                ? Optional.of(found.build().or(scope.sure()))
+                : Optional.empty();
     }
 
     /** A message whose bytes are needed and not to be had matches nothing. */

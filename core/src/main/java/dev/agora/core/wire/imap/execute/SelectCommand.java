@@ -1,15 +1,12 @@
 package dev.agora.core.wire.imap.execute;
 
-import dev.agora.core.mail.ChangeCursor;
-import dev.agora.core.mail.MailboxChanges;
 import dev.agora.core.mail.MailboxContent;
 import dev.agora.core.mail.MailboxInfo;
-import dev.agora.core.mail.MessageRow;
 import dev.agora.core.model.Ids;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.Uid;
-import dev.agora.core.model.UidSet;
 import dev.agora.core.session.MailboxView;
+import dev.agora.core.wire.imap.command.FetchItem;
 import dev.agora.core.wire.imap.command.ImapCommand;
 import dev.agora.core.wire.imap.command.QuickResync;
 import dev.agora.core.wire.imap.command.SequenceSet;
@@ -93,25 +90,12 @@ final class SelectCommand {
         Position since = new Position(resync.modSeq());
         SequenceSet known = resync.known().orElseGet(SequenceSet::all);
         mailbox.updates().vanishedSince(known, since);
-        UidSet wanted = known.ofUids(mailbox.uids());
-        Position reached = since;
-        boolean isComplete = false;
-        while (!isComplete && !client.connection.isClosing()) {
-            Optional<MailboxChanges> changes = client.mail.changes(
-                    client.account(),
-                    mailbox.id(),
-                    new ChangeCursor(since, reached),
-                    List.of(),
-                    mailbox.info().uidNext());
-            for (MessageRow row : changes.map(MailboxChanges::changed).orElse(List.of())) {
-                if (wanted.contains(row.uid())) {
-                    mailbox.updates().flags(row, mailbox.updates().flagItems(true, false));
-                    client.drainWhenLarge();
-                }
+        List<FetchItem> items = mailbox.updates().flagItems(true, false);
+        mailbox.messages(mailbox.changedAmong(known.ofUids(mailbox.uids()), since.value()), row -> {
+            if (row.modSeq().isAfter(since)) {
+                mailbox.updates().flags(row, items);
             }
-            reached = changes.map(MailboxChanges::upTo).orElse(reached);
-            isComplete = changes.map(MailboxChanges::isComplete).orElse(true);
-        }
+        });
         mailbox.updates().holdBack();
     }
 }

@@ -4,6 +4,7 @@ import dev.agora.core.mail.MailboxInfo;
 import dev.agora.core.mail.MessageRow;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
+import dev.agora.core.model.TimeRange;
 import dev.agora.core.model.Uid;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.runtime.Portions;
@@ -16,8 +17,6 @@ import dev.agora.core.wire.imap.command.SequenceSet;
 import dev.agora.core.wire.imap.content.MessageContent;
 import dev.agora.core.wire.imap.index.MailboxIndexes;
 import java.lang.ref.SoftReference;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
@@ -119,10 +118,9 @@ final class SelectedMailbox {
         return modSeq <= 0 ? some : client.mail.changedAmong(client.account(), id(), some, new Position(modSeq));
     }
 
-    /** Those of {@code some} that may have been received on or after a day in UTC. */
-    UidSet receivedAmong(UidSet some, LocalDate day) {
-        return client.mail.receivedAmong(
-                client.account(), id(), some, day.atStartOfDay().toInstant(ZoneOffset.UTC));
+    /** Those of {@code some} that were received within a range; empty when reading them is cheaper. */
+    Optional<UidSet> receivedAmong(UidSet some, TimeRange range) {
+        return client.mail.receivedAmong(client.account(), id(), some, range);
     }
 
     /** Those that a search of the account found. */

@@ -16,6 +16,9 @@ import java.util.stream.LongStream;
 public final class SortIndex {
     static final SortIndex EMPTY = new SortIndex(new int[0], UidSet.EMPTY);
 
+    /** New messages are placed while they are fewer than one in so many, and fall into half of the blocks at most. That takes less memory than to sort anew. */
+    private static final int FEW_PART = 8;
+
     /** UIDs, unsigned. */
     private final int[] order;
 
@@ -44,8 +47,7 @@ public final class SortIndex {
         UidSet added = wanted.without(uids);
         int staying = wanted.size() - added.size();
         int blockSize = (int) Math.sqrt(staying);
-        // So at most half of the blocks are read, and that takes less memory than to sort anew.
-        if (2 * added.size() >= blockSize) {
+        if (added.size() >= staying / FEW_PART) {
             return of(wanted, sorter);
         }
         long before = workspace.used();
@@ -82,7 +84,7 @@ public final class SortIndex {
 
     /** A known order, cut into blocks of one size. New messages are sorted among the first message of each block, and then among all of the blocks that they fell into. */
     private record Blocks(int[] known, int size) {
-        /** The order with new messages; empty when a message could not be read. */
+        /** The order with new messages; empty when they fall into too many blocks, or a message could not be read. */
         Optional<int[]> with(UidSet added, Sorter sorter) {
             int[] gains = new int[Math.ceilDiv(known.length, size)];
             UidSet borders = added.or(set(IntStream.range(1, gains.length).map(block -> known[block * size])));
@@ -98,6 +100,9 @@ public final class SortIndex {
             UidSet neighbours = added.or(set(IntStream.range(0, gains.length)
                     .filter(block -> gains[block] > 0)
                     .flatMap(block -> Arrays.stream(known, block * size, block * size + length(block)))));
+            if (neighbours.size() > known.length / 2) {
+                return Optional.empty();
+            }
             int[] fine = sorter.sort(neighbours);
             boolean isWhole = coarse.length == borders.size() && fine.length == neighbours.size();
             return isWhole ? Optional.of(splice(gains, fine)) : Optional.empty();

@@ -8,6 +8,7 @@ import dev.agora.core.runtime.Allowance;
 import dev.agora.core.runtime.Workspace;
 import java.util.Comparator;
 import java.util.Random;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -76,8 +77,19 @@ class SortIndexTest {
         assertThat(update(index, UidSet.range(1, 102)).uids()).hasSize(102);
     }
 
+    @Test
+    void readsLittleForManyArrivalsThatSortTogether() {
+        SortIndex index = update(SortIndex.EMPTY, UidSet.range(1, 10_000));
+        UidSet ofOneKey =
+                UidSet.of(LongStream.range(100, 400).map(step -> step * 211).toArray());
+
+        update(index, UidSet.range(1, 10_000).or(ofOneKey));
+
+        assertThat(reads).isLessThan(1000);
+    }
+
     @ParameterizedTest
-    @ValueSource(ints = {1, 49, 99})
+    @ValueSource(ints = {1, 49, 99, 1200})
     void takesNoMoreMemoryThanToSortAnew(int arrivals) {
         UidSet wanted = UidSet.range(1, 10_000 + arrivals);
         Workspace workspace = new Workspace(Allowance.UNBOUNDED);

@@ -1,0 +1,106 @@
+package dev.agora.core.wire.imap.execute;
+
+import static dev.agora.core.wire.imap.execute.SearchScope.atMost;
+import static dev.agora.core.wire.imap.execute.SearchScope.exactly;
+
+import dev.agora.core.model.TimeRange;
+import dev.agora.core.model.UidSet;
+import dev.agora.core.search.TextHits;
+import dev.agora.core.search.Words;
+import dev.agora.core.wire.imap.command.SearchKey;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.Comparator;
+import java.util.List;
+
+/** Finds the {@link SearchScope} of a key: by UID, number, system flag, date of arrival, the log of changes and the search index. Confined to one search. */
+final class SearchNarrowing {
+    /** A walk along the list of dates or the log of changes may cost half of reading all messages, and a search may have thousands of keys. */
+    private static final int MOST_WALKS = 4;
+
+    private final SelectedMailbox mailbox;
+    private final TextHints hints;
+    private int walks;
+
+    SearchNarrowing(SelectedMailbox mailbox, TextHints hints) {
+        this.mailbox = mailbox;
+        this.hints = hints;
+    }
+
+    /** Narrows some messages of the selected mailbox down. */
+    SearchScope of(SearchKey key, UidSet among) {
+        return switch (key) {
+            case SearchKey.All _ -> exactly(among);
+            case SearchKey.And(var keys) -> ofAll(keys, among);
+            case SearchKey.Or(var keys) -> ofAny(keys, among);
+            case SearchKey.Not not -> of(not.key(), among).not(among);
+            case SearchKey.Flag(String name) when name.startsWith("\\") -> exactly(mailbox.withFlag(among, name));
+            case SearchKey.Recent _ -> exactly(mailbox.recent().and(among));
+            case SearchKey.Numbers numbers ->
+                exactly(numbers.set().ofNumbers(mailbox.uids()).and(among));
+            case SearchKey.Uids uids ->
+                exactly(uids.set().ofUids(mailbox.uids()).and(among));
+            case SearchKey.SavedResult _ -> exactly(mailbox.saved().and(among));
+            case SearchKey.ModSeq(long least) -> atMost(mayWalk() ? mailbox.changedAmong(among, least - 1) : among);
+            case SearchKey.Date date -> ofDate(date, among);
+            case SearchKey.Header header ->
+                atMost(ofText(Words.Field.HEADERS, header.text(), among).may());
+            case SearchKey.Body body -> ofText(Words.Field.BODY, body.text(), among);
+            case SearchKey.Text text -> ofText(Words.Field.TEXT, text.text(), among);
+            case SearchKey.Flag _,
+                    SearchKey.Larger _,
+                    SearchKey.Smaller _,
+                    SearchKey.Older _,
+                    SearchKey.Younger _,
+                    SearchKey.EmailIdentity _,
+                    SearchKey.ThreadIdentity _ -> atMost(among);
+        };
+    }
+
+    /** Walks come last: the fewer messages are left, the sooner they give up. */
+    private SearchScope ofAll(List<SearchKey> keys, UidSet among) {
+        SearchScope scope = exactly(among);
+        for (SearchKey key : keys.stream()
+                .sorted(Comparator.comparing(SearchNarrowing::needsWalk))
+                .toList()) {
+            scope = scope.and(of(key, scope.may()));
+        }
+        return scope;
+    }
+
+    private SearchScope ofAny(List<SearchKey> keys, UidSet among) {
+        SearchScope scope = exactly(UidSet.EMPTY);
+        for (SearchKey key : keys) {
+            scope = scope.or(of(key, among));
+        }
+        return scope;
+    }
+
+    private SearchScope ofDate(SearchKey.Date date, UidSet among) {
+        if (date.of() != SearchKey.Date.Of.INTERNAL || !mayWalk()) {
+            return atMost(among);
+        }
+        Instant midnight = date.day().atStartOfDay().toInstant(ZoneOffset.UTC);
+        TimeRange range = switch (date.relation()) {
+            case BEFORE -> TimeRange.until(midnight);
+            case ON -> new TimeRange(midnight, midnight.plus(Duration.ofDays(1)));
+            case SINCE -> TimeRange.since(midnight);
+        };
+        return mailbox.receivedAmong(among, range).map(SearchScope::exactly).orElse(atMost(among));
+    }
+
+    private SearchScope ofText(Words.Field field, String text, UidSet among) {
+        TextHits hits = hints.of(new Words(field, text));
+        UidSet may = mailbox.withEmails(hits.may()).and(among);
+        return hits.open().isEmpty() ? exactly(may) : atMost(may);
+    }
+
+    private static boolean needsWalk(SearchKey key) {
+        return key instanceof SearchKey.Date || key instanceof SearchKey.ModSeq;
+    }
+
+    private boolean mayWalk() {
+        return walks++ < MOST_WALKS;
+    }
+}
