@@ -22,9 +22,13 @@ final class StandingRecords {
                 .setEpoch(standing.epoch())
                 .setStage(standing.stage().ordinal())
                 .setLastTerm(standing.last().term())
-                .setLastIndex(standing.last().index())
-                .setAccounts(standing.contents().accounts())
-                .setLastChangeMillis(standing.contents().lastChange().toEpochMilli());
+                .setLastIndex(standing.last().index());
+        switch (standing.contents()) {
+            case Standing.Counted(long accounts, Instant lastChange) ->
+                record.setAccounts(accounts).setLastChangeMillis(lastChange.toEpochMilli());
+            // Older nodes do not know the mark, and must not take the replica for empty.
+            case Standing.Unreadable _ -> record.setUnreadable(true).setAccounts(1);
+        }
         standing.cluster().ifPresent(cluster -> record.setCluster(Records.write(cluster)));
         standing.voters().forEach(voter -> record.addVoters(Records.write(voter)));
         return record.build();
@@ -42,7 +46,10 @@ final class StandingRecords {
                 STAGES[record.getStage()],
                 new Standing.Last(record.getLastTerm(), record.getLastIndex()),
                 record.getVotersList().stream().map(Records::read).toList(),
-                new Standing.Contents(record.getAccounts(), Instant.ofEpochMilli(record.getLastChangeMillis())));
+                record.getUnreadable()
+                        ? new Standing.Unreadable()
+                        : new Standing.Counted(
+                                record.getAccounts(), Instant.ofEpochMilli(record.getLastChangeMillis())));
     }
 
     static HistoryRecord write(History history) {

@@ -135,7 +135,7 @@ final class ListApplier implements LogApplier {
 
     @Override
     public synchronized Standing.Contents contents() {
-        return new Standing.Contents(entries.size(), Instant.EPOCH);
+        return new Standing.Counted(entries.size(), Instant.EPOCH);
     }
 
     @Override

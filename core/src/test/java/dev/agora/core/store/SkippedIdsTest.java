@@ -7,6 +7,7 @@ import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.EmailId;
 import dev.agora.core.model.Ids;
+import dev.agora.core.raft.recovery.Standing;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.command.OperationResult;
@@ -36,7 +37,7 @@ class SkippedIdsTest {
             StoredAccount account = node.store.read(reads -> reads.account(ANN)).orElseThrow();
             assertThat(account.id().value()).isEqualTo(ahead + 2_000_001);
             assertThat(account.counters().email()).isEqualTo(ahead + 2_000_000);
-            assertThat(node.store.contents().accounts()).isOne();
+            assertThat(((Standing.Counted) node.store.contents()).accounts()).isOne();
         }
     }
 

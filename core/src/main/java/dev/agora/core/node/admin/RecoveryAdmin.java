@@ -23,9 +23,9 @@ record RecoveryAdmin(Recovery recovery) {
                     .put("state", standing.stage().name().toLowerCase(Locale.ROOT))
                     .put("term", standing.last().term())
                     .put("index", standing.last().index());
-            if (standing.contents().isKnown()) {
-                node.put("accounts", standing.contents().accounts())
-                        .put("lastChange", standing.contents().lastChange().toString());
+            if (standing.contents() instanceof Standing.Counted counted) {
+                node.put("accounts", counted.accounts())
+                        .put("lastChange", counted.lastChange().toString());
             }
         }
         return nodes;

@@ -145,10 +145,10 @@ public final class Resolver {
             return new Use();
         }
         ClusterId theirs = other.get().cluster().orElseThrow();
-        if (self.contents().accounts() > 0) {
-            return other.get().contents().accounts() > 0 ? new TwoClusters(other.get()) : new Use();
+        if (!self.contents().isEmpty()) {
+            return other.get().contents().isEmpty() ? new Use() : new TwoClusters(other.get());
         }
-        boolean givesWay = other.get().contents().accounts() > 0 || theirs.compareTo(cluster) < 0;
+        boolean givesWay = !other.get().contents().isEmpty() || theirs.compareTo(cluster) < 0;
         return givesWay && self.stage() == Stage.LEADS
                 ? new SetAside(theirs, "this cluster has no accounts and meets cluster " + theirs)
                 : new Use();

@@ -80,16 +80,19 @@ public record Standing(
         }
     }
 
-    /** Number of accounts, and when the state changed last. */
-    public record Contents(long accounts, Instant lastChange) {
-        /** Of a replica that cannot read them. It does not pass for empty, for an empty cluster gives way to any other. */
-        public static final Contents UNKNOWN = new Contents(1, Instant.EPOCH);
-
-        /** Whether the figures are real. */
-        public boolean isKnown() {
-            return !equals(UNKNOWN);
+    /** What a replica holds. */
+    public sealed interface Contents {
+        /** Whether it surely has no account. An empty cluster gives way to any other. */
+        default boolean isEmpty() {
+            return this instanceof Counted counted && counted.accounts == 0;
         }
     }
+
+    /** Number of accounts, and when the state changed last. */
+    public record Counted(long accounts, Instant lastChange) implements Contents {}
+
+    /** The store is too damaged to count. */
+    public record Unreadable() implements Contents {}
 
     /** The epoch that {@code node} begins after {@code epoch}: higher than that, and no other node begins the same one. */
     public static long nextEpoch(long epoch, NodeId node) {
@@ -99,8 +102,8 @@ public record Standing(
     /** Whose it is and what it holds, for an operator who has to choose. */
     public String inWords() {
         return "cluster " + cluster.map(ClusterId::toString).orElse("none") + " of node " + founder.node() + " with "
-                + (contents.isKnown()
-                        ? contents.accounts() + " accounts, last changed " + contents.lastChange()
+                + (contents instanceof Counted(long accounts, Instant lastChange)
+                        ? accounts + " accounts, last changed " + lastChange
                         : "a damaged store");
     }
 

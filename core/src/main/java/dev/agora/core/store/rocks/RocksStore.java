@@ -283,12 +283,12 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
     public Standing.Contents contents() {
         try {
             return readState(state ->
-                    new Standing.Contents(state.number(Table.META, Keys.LAST_ACCOUNT), new MailReads(state).time()));
+                    new Standing.Counted(state.number(Table.META, Keys.LAST_ACCOUNT), new MailReads(state).time()));
         } catch (StoreException failed) {
             if (!failed.isDamaged()) {
                 throw failed;
             }
-            return Standing.Contents.UNKNOWN;
+            return new Standing.Unreadable();
         }
     }
 

@@ -106,6 +106,6 @@ class ResolverPropertyTest {
                 stage,
                 new Standing.Last(1, node.last),
                 isEmpty ? List.of() : voters,
-                new Standing.Contents(1, Instant.EPOCH));
+                new Standing.Counted(1, Instant.EPOCH));
     }
 }

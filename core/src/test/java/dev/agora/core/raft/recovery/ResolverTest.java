@@ -43,7 +43,7 @@ class ResolverTest {
                 stage,
                 new Standing.Last(1, last),
                 voters,
-                new Standing.Contents(5, Instant.EPOCH));
+                new Standing.Counted(5, Instant.EPOCH));
     }
 
     /** A node that came back under its id with an empty disk. */
@@ -56,7 +56,7 @@ class ResolverTest {
                 Stage.EMPTY,
                 new Standing.Last(0, 0),
                 List.of(),
-                new Standing.Contents(0, Instant.EPOCH));
+                new Standing.Counted(0, Instant.EPOCH));
     }
 
     private static Resolution decide(Standing self, Standing... others) {
@@ -241,7 +241,7 @@ class ResolverTest {
                 Stage.LEADS,
                 self.last(),
                 THREE,
-                new Standing.Contents(0, Instant.EPOCH));
+                new Standing.Counted(0, Instant.EPOCH));
 
         assertThat(decide(self, other)).isEqualTo(new TwoClusters(other));
         assertThat(decide(without, other))

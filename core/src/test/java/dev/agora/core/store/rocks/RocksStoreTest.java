@@ -9,6 +9,7 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.Position;
 import dev.agora.core.raft.log.LogApplier.AppliedEntry;
+import dev.agora.core.raft.recovery.Standing;
 import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.store.command.Body;
@@ -296,8 +297,8 @@ class RocksStoreTest {
             store.prepareCheckpoint();
             flipAByteOfEachTable(directory.resolve("store"));
 
-            assertThat(store.contents().isKnown()).isFalse();
-            assertThat(store.contents().accounts()).as("not empty").isPositive();
+            assertThat(store.contents()).isInstanceOf(Standing.Unreadable.class);
+            assertThat(store.contents().isEmpty()).isFalse();
             assertThat(store.damage()).isPresent();
         }
     }
