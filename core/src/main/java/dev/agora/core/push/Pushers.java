@@ -274,22 +274,27 @@ public final class Pushers implements ChangeListener, AutoCloseable {
             end(target, "it expired, or the password that made it is no longer the account's");
             return Outcome.OVER;
         }
-        int status = status(target.account, subscription.get(), message.apply(subscription.get()));
-        if (status == NOT_FOUND || status == GONE) {
-            end(target, "the push service says " + status);
-            return Outcome.OVER;
-        }
-        return status >= 200 && status < 300 ? Outcome.TAKEN : Outcome.FAILED;
+        return deliver(target, subscription.get(), message.apply(subscription.get()));
     }
 
-    private int status(AccountId account, Subscription subscription, JsonNode message) {
+    private Outcome deliver(Target target, Subscription subscription, JsonNode message) {
+        // The rest of the URL is a secret: whoever knows it can post to the client (RFC 8030 §8.3).
+        String host = URI.create(subscription.url()).getHost();
         try {
-            return client.post(mail.read(account, AccountView::address).orElse(""), subscription, message);
+            int status =
+                    client.post(mail.read(target.account, AccountView::address).orElse(""), subscription, message);
+            if (status >= 200 && status < 300) {
+                return Outcome.TAKEN;
+            }
+            if (status == NOT_FOUND || status == GONE) {
+                end(target, "the push service says " + status);
+                return Outcome.OVER;
+            }
+            log.info("a push to {} failed: the service says {}", host, status);
         } catch (IOException | IllegalArgumentException failed) {
-            // The rest of the URL is a secret: whoever knows it can post to the client (RFC 8030 §8.3).
-            log.info("a push to {} failed: {}", URI.create(subscription.url()).getHost(), failed.toString());
-            return 0;
+            log.info("a push to {} failed: {}", host, failed.toString());
         }
+        return Outcome.FAILED;
     }
 
     private void end(Target target, String reason) {

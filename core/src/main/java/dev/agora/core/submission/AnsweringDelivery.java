@@ -17,6 +17,7 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Freshness;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
+import dev.agora.core.runtime.Repeats;
 import dev.agora.core.runtime.Sources;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -51,6 +52,7 @@ public final class AnsweringDelivery implements DeliveryService {
     private final MailObjects mail;
     private final Outgoing outgoing;
     private final Sources sources;
+    private final Repeats refusals = new Repeats(Duration.ofMinutes(1));
     private final Semaphore free = new Semaphore(MOST_AT_ONCE);
 
     /** Delivers by {@code delivery}, answers by {@code outgoing}. */
@@ -152,6 +154,8 @@ public final class AnsweringDelivery implements DeliveryService {
                             account,
                             reason);
                     forget(account, name);
+                } else if (sent instanceof Outgoing.Sent.Refused refused && refusals.next() > 0) {
+                    log.warn("an answer for account {}, who is away, was refused: {}", account, refused.text());
                 }
             }
         } catch (RuntimeException failed) {

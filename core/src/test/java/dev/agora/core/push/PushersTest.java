@@ -54,6 +54,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 /** Who is posted to, how often, and what becomes of posts that fail. */
@@ -345,13 +346,18 @@ class PushersTest {
         return new TestMembers(1, other);
     }
 
-    @Test
-    void logsOnlyTheHostOfAServiceThatFails() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void logsOnlyTheHostOfAServiceThatFails(boolean refuses) {
         Logger logger = (Logger) LoggerFactory.getLogger(Pushers.class);
         logger.setLevel(Level.INFO);
         try (LogLines log = new LogLines(Pushers.class.getName())) {
             subscribe(EnumSet.allOf(ChangeType.class), Optional.empty());
-            receiver.close();
+            if (refuses) {
+                receiver.answerWith(403);
+            } else {
+                receiver.close();
+            }
 
             change(ChangeType.EMAIL, 6);
             await().atMost(LONG).until(() -> !log.all().isEmpty());

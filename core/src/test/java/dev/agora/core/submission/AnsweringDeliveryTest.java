@@ -17,6 +17,7 @@ import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.OperationResult;
 import dev.agora.core.submission.Outgoing.Letter;
 import dev.agora.core.submission.Outgoing.Sent;
+import dev.agora.spi.tck.LogLines;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -302,6 +303,19 @@ class AnsweringDeliveryTest {
         deliver("bob@example.com", "To: anna@example.org\nX-Auto-Response-Suppress: DR, RN, NRN\n\nhello again");
 
         awaitAnswers(2);
+    }
+
+    @Test
+    void logsThatTheSmarthostRefusesAnAnswer() {
+        delivery = new AnsweringDelivery(
+                node.delivery, node.objects, _ -> new Sent.Refused(Map.of(), "554 relay denied"), Sources.system());
+        away(always("away"));
+
+        try (LogLines log = new LogLines(AnsweringDelivery.class.getName())) {
+            deliver("bob@example.com", "To: anna@example.org\n\nhello");
+
+            await().atMost(LONG).until(() -> log.has("WARN", "554 relay denied"));
+        }
     }
 
     private void rememberAsAnswered(String json) {

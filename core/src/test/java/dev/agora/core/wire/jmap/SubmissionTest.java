@@ -8,6 +8,8 @@ import dev.agora.core.mail.Spool;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
+import dev.agora.core.runtime.DurableFiles;
+import dev.agora.core.store.command.Body;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.wire.jmap.call.Json;
 import java.io.IOException;
@@ -142,8 +144,13 @@ final class SubmissionTest extends OnJmapNode {
     @Test
     void finishesASentMessageWhenTheNextOneIsDeferred() throws IOException {
         node.node.fill(node.account, 2, number -> FROM + "To: " + ANNA + "\r\n\r\n" + number);
-        String identity = "'identityId':" + node.call("Identity/get", "{}").at("/list/0/id");
         node.node.log.before(Command.SetObjects.class, () -> node.node.noSpace = Optional.of("the disk is full"));
+
+        assertFinishesOnlyTheFirst();
+    }
+
+    private void assertFinishesOnlyTheFirst() throws IOException {
+        String identity = "'identityId':" + node.call("Identity/get", "{}").at("/list/0/id");
 
         JsonNode answer = node.call(
                 "EmailSubmission/set",
@@ -163,6 +170,15 @@ final class SubmissionTest extends OnJmapNode {
         JsonNode answer = node.call("EmailSubmission/set", "{'create':{'s':{'emailId':'e1','identityId':'i1'}}}");
 
         assertThat(answer.at("/created/s/envelope/rcptTo")).hasSize(20);
+    }
+
+    @Test
+    void finishesASentMessageWhenTheNextOneCannotBeRead() throws IOException {
+        node.append(FROM + "To: " + ANNA + "\r\n\r\n");
+        node.append(FROM + "To: " + ANNA + "\r\n\r\n" + "b".repeat(Body.MOST_INLINE_BYTES));
+        DurableFiles.deleteTree(folder.resolve("blobs"));
+
+        assertFinishesOnlyTheFirst();
     }
 
     private static List<String> subAddresses(int count, String padding) {

@@ -89,8 +89,13 @@ record OutgoingMessage(Outgoing.Letter letter, ObjectNode envelope) {
         return switch (call.context().mail().bytes(email)) {
             case MessageRead.Found(var bytes) -> MimePart.of(bytes);
             case MessageRead.Gone _ -> throw MethodError.invalidProperties("the message is gone", "emailId");
-            case MessageRead.Unavailable(String text) -> throw new MethodError("serverUnavailable", text);
+            case MessageRead.Unavailable(String text) -> throw deferred(call, text);
         };
+    }
+
+    /** A message cannot be sent now. A call that has sent others must go on, or those would stay drafts. */
+    static MethodError deferred(SetCall call, String reason) {
+        return new MethodError(call.hasChanged() ? "rateLimit" : "serverUnavailable", reason);
     }
 
     /** The addresses in all From and Sender fields that go out. The envelope of a message has only the first ones. */

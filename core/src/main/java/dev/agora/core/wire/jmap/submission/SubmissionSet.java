@@ -177,9 +177,7 @@ record SubmissionSet(Outgoing outgoing, WallClock clock, JmapMethod emailSet) {
             case Sent.Refused(Map<String, String> recipients, String text) ->
                 throw new MethodError("invalidRecipients", text)
                         .with("invalidRecipients", Json.array(recipients.keySet(), address -> address));
-            // The call must go on, or the messages that it has sent would stay drafts.
-            case Sent.Unavailable(String text) when call.hasChanged() -> throw new MethodError("rateLimit", text);
-            case Sent.Unavailable(String text) -> throw new MethodError("serverUnavailable", text);
+            case Sent.Unavailable(String text) -> throw OutgoingMessage.deferred(call, text);
             case Sent.Unknown(String text) ->
                 throw new MethodError("serverPartialFail", "the message may have been sent: " + text);
         };
