@@ -57,7 +57,7 @@ final class NatsLink implements Link {
 
     /** Subscribes, and fails unless the server lets this login subscribe and publish. */
     void admit(Inboxes arriving) throws InterruptedException {
-        boolean answered;
+        boolean answered = false;
         try {
             Dispatcher dispatcher = connection.createDispatcher(message -> {
                 if (!isProbe(message)) {
@@ -69,7 +69,6 @@ final class NatsLink implements Link {
             answered = isAnswered();
         } catch (IllegalStateException ended) {
             LOG.debug("{}: the connection ended: {}", attempt.address(), ended.toString());
-            answered = false;
         }
         String refused = attempt.subscribeRefused();
         if (refused != null) {
@@ -107,10 +106,11 @@ final class NatsLink implements Link {
     public String tend() throws InterruptedException {
         underWay.await(settings.timeouts().probe());
         Thread.sleep(GATHER);
-        int count = underWay.size();
         if (attempt.publishRefused() != null) {
+            underWay.answered(underWay.size(), complaint()); // Before the refusal is forgotten.
             askToPublish();
         }
+        int count = underWay.size();
         if (attempt.subscribeRefused() != null || !isAnswered()) {
             throw NatsErrors.ended(attempt, settings);
         }

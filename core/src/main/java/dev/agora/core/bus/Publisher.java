@@ -189,6 +189,7 @@ final class Publisher {
         journal.add(batch.sequence(), frame);
         parts.counters().count(BusCounter.FRAMES_PUBLISHED);
         Payload payload = Payload.copyOf(frame);
+        long now = parts.nanos();
         for (Coordinator target : targets.get()) {
             SendWindow window = window(target);
             if (window.hasRoom()) {
@@ -197,11 +198,11 @@ final class Publisher {
                 window.skipped();
                 failed(SendWindow.MAX_FRAMES + " frames wait for it already");
             }
-            if (window.isSlow(parts.nanos()) || !(target.health() instanceof CoordinatorHealth.Up)) {
+            if (window.isSlow(now) || !(target.health() instanceof CoordinatorHealth.Up)) {
                 onFailure.run(); // It may take frames that nobody gets, such as without any peer.
             }
         }
-        planLook();
+        planLook(now);
     }
 
     private void hand(Coordinator target, SendWindow window, Payload payload) {
@@ -261,9 +262,8 @@ final class Publisher {
         }
     }
 
-    /** Looks once when the oldest frame under way would be late, or given up. */
-    private void planLook() {
-        long now = parts.nanos();
+    /** Looks once when the oldest frame under way would be late, or given up. {@code now} is when the caller last asked which are late. */
+    private void planLook(long now) {
         windows.values().stream()
                 .flatMapToLong(window -> window.nextNanos(now).stream())
                 .min()
@@ -297,7 +297,7 @@ final class Publisher {
         if (!outgoing.isEmpty()) {
             planFlush();
         }
-        planLook();
+        planLook(now);
     }
 
     /** The window of a coordinator that frames go to; those of closed ones are dropped. */

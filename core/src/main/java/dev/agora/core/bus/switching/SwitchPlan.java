@@ -60,6 +60,9 @@ final class SwitchPlan {
     /** Pause before a value in force that did not open is tried again. */
     static final Duration USE_AGAIN = Duration.ofSeconds(30);
 
+    /** The same while a try has not ended. Tries that queued up behind a hanging start would hold up each switch. */
+    private static final Duration USE_UNANSWERED = Duration.ofMinutes(10);
+
     /** Pause before a step whose outcome did not show is proposed again. */
     static final Duration PROPOSE_AGAIN = Duration.ofSeconds(3);
 
@@ -181,7 +184,7 @@ final class SwitchPlan {
             boolean mayPass = trouble != null && !trouble.forGood();
             boolean isAlone = !hasOld && beside == 0; // Another one may have the address that it needs.
             if (mayPass && isAlone && nowNanos - useAgainNanos >= 0) {
-                useAgainNanos = nowNanos + USE_AGAIN.toNanos();
+                useAgainNanos = nowNanos + USE_UNANSWERED.toNanos();
                 effects.add(keepsOverride() ? new UseOverride(inUse) : new Use(row.epoch(), row.value()));
             }
             return;

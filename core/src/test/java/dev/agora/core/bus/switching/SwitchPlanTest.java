@@ -113,6 +113,19 @@ class SwitchPlanTest {
                         new SwitchEffect.OpenBeside(2, SwitchSim.value("Default")));
     }
 
+    @Test
+    void beginsNoSecondTryWhileAStartHangs() {
+        plan.step(new SwitchEvent.NotReopened(IN_USE), 0);
+        assertThat(see(FIRST, AGAIN))
+                .hasOnlyElementsOfType(SwitchEffect.Use.class)
+                .hasSize(1);
+
+        assertThat(see(FIRST, 3 * AGAIN)).isEmpty();
+
+        plan.step(new SwitchEvent.Used(1, Optional.of(IN_USE)), 3 * AGAIN);
+        assertThat(see(FIRST, 4 * AGAIN)).hasSize(1);
+    }
+
     private List<SwitchEffect> lead(StoredCoordinator row, Map<NodeId, CoordinatorReport> live, long nowNanos) {
         SwitchEvent seen = new SwitchEvent.Observed(Optional.of(row), true, live, Optional.empty());
         return plan.step(seen, nowNanos).stream()
