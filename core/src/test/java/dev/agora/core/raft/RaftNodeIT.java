@@ -159,10 +159,7 @@ class RaftNodeIT {
             awaitVoters(cluster, 1, 2, 3);
             cluster.commit("one");
 
-            await().atMost(Duration.ofSeconds(10))
-                    .untilAsserted(() -> assertThat(cluster.running().values())
-                            .allSatisfy(
-                                    one -> assertThat(one.applier().entries()).containsExactly("one")));
+            cluster.awaitEntries("one");
         }
     }
 
@@ -180,10 +177,7 @@ class RaftNodeIT {
             cluster.awaitLeader().node().log().expectMoreWithin(Duration.ofSeconds(1));
             cluster.commit("two");
 
-            await().atMost(Duration.ofSeconds(10))
-                    .untilAsserted(() -> assertThat(cluster.running().values())
-                            .allSatisfy(
-                                    one -> assertThat(one.applier().entries()).containsExactly("one", "two")));
+            cluster.awaitEntries("one", "two");
         }
     }
 

@@ -44,8 +44,9 @@ class SuccessionTest {
     @Test
     void leavesOutOtherNodesAndLeadersThatHaveASuccessor() {
         voter(2).died(new NodeId(3));
-        voter(3).died(LEADER); // It gives node 2 time, which is elected meanwhile.
-        status.set(follower(new NodeId(2), 8));
+        // Node 3 gives node 2 time, which is elected behind its first look.
+        new Succession(new NodeId(3), () -> status.getAndSet(follower(new NodeId(2), 8)), elections::add, STAGGER)
+                .died(LEADER);
 
         await().during(DECIDED).atMost(DECIDED.multipliedBy(5)).until(elections::isEmpty);
     }

@@ -209,6 +209,7 @@ final class TestCluster implements AutoCloseable {
     void commit(String... entries) {
         for (String entry : entries) {
             await().atMost(LONG)
+                    .pollDelay(Duration.ZERO)
                     .until(() -> leader().map(leader -> leader.node()
                                             .log()
                                             .submit(entry.getBytes(StandardCharsets.UTF_8))

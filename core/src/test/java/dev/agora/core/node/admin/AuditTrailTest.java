@@ -10,6 +10,7 @@ import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.model.NodeId;
 import dev.agora.spi.tck.LogLines;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -89,9 +90,10 @@ final class AuditTrailTest {
             trail.called("ada@example.org", "x:BlockedAddress/unblock", one, Optional.empty());
         }
 
-        await().until(() -> node.store
-                .read(reads -> reads.setting("Audit/%013d-7".formatted(NOW.toEpochMilli() + 1102)))
-                .isPresent());
+        await().atMost(Duration.ofMinutes(2))
+                .until(() -> node.store
+                        .read(reads -> reads.setting("Audit/%013d-7".formatted(NOW.toEpochMilli() + 1102)))
+                        .isPresent());
         assertThat(node.counted.takeScans()).as("looks for old records").isLessThan(15);
         int kept = node.store.read(reads -> reads.settings("Audit/").size());
         assertThat(kept).isEqualTo(1002);

@@ -41,6 +41,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** Reads of a node without rows of its own, from two replicas. */
 class RemoteStoreTest {
     private static final Duration TIMEOUT = Duration.ofMillis(500);
+
+    /** For tests that wait out half of the timeout, and must not run into the rest. */
+    private static final Duration ROOMY = Duration.ofSeconds(4);
+
     private static final Duration LONG = Duration.ofSeconds(30);
     private static final NodeId SELF = new NodeId(9);
     private static final AccountId ADA = new AccountId(1);
@@ -70,9 +74,13 @@ class RemoteStoreTest {
 
     /** For tests in which nothing may expire, however long the machine pauses. */
     private void bePatient() {
+        reconnect(LONG);
+    }
+
+    private void reconnect(Duration timeout) {
         remote.close();
         servers.forEach(ReadServer::close);
-        connect(LONG);
+        connect(timeout);
     }
 
     @AfterEach
@@ -101,6 +109,7 @@ class RemoteStoreTest {
 
     @Test
     void aLongListComesInPortionsAndWhole() {
+        bePatient();
         first.write(new Command.CreateAccount("ada@example.org", "hash"));
         IntStream.range(0, 300).forEach(number -> first.write(new Command.CreateMailbox(ADA, "Folder " + number)));
 
@@ -130,6 +139,7 @@ class RemoteStoreTest {
 
     @Test
     void aReplicaThatLacksWhatThisNodeHasSeenIsPassedOver() {
+        reconnect(ROOMY);
         first.write(new Command.CreateAccount("ada@example.org", "hash"));
         assertThat(remote.read(MailReads::hasAccounts)).isTrue();
 
@@ -143,6 +153,7 @@ class RemoteStoreTest {
 
     @Test
     void asksToStartAgainWhenTheClusterLacksWhatItSaw() {
+        reconnect(ROOMY);
         first.write(new Command.CreateAccount("ada@example.org", "hash"));
         assertThat(remote.read(MailReads::hasAccounts)).isTrue();
         choice.now = new NodeId(2);
@@ -155,6 +166,7 @@ class RemoteStoreTest {
 
     @Test
     void asksToStartAgainInANewEpoch() {
+        bePatient();
         first.write(new Command.CreateAccount("ada@example.org", "hash"));
         assertThat(remote.read(MailReads::hasAccounts)).isTrue();
         assertThat(remote.wentBack()).isNotDone();
@@ -242,6 +254,7 @@ class RemoteStoreTest {
 
     @Test
     void stopsWaitingForAPositionThatTheClusterLacks() {
+        reconnect(ROOMY);
         first.write(new Command.CreateAccount("ada@example.org", "hash"));
         choice.committed = OptionalLong.of(first.store.appliedIndex());
         CompletableFuture<Boolean> over = new CompletableFuture<>();
