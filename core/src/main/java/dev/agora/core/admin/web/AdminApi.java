@@ -84,9 +84,10 @@ public final class AdminApi {
         }
     }
 
-    ObjectNode answer(JmapRequest request, Administrator who) {
+    /** Refuses the calls that begin once the token of the request {@code hasExpired}. */
+    ObjectNode answer(JmapRequest request, Administrator who, BooleanSupplier hasExpired) {
         // Each command decides itself what it needs of the other nodes: blocks work without a majority.
-        return processor.process(request, who.user(), true);
+        return processor.checkingBy((_, _) -> !hasExpired.getAsBoolean()).process(request, who.user(), true);
     }
 
     /** One command. What it reports on its way goes to nobody: who waits for the answer may ask beside how far it is. */

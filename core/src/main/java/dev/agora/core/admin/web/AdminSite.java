@@ -77,7 +77,7 @@ public final class AdminSite implements HttpService {
                                 "you come from " + exchange.peer().getHostAddress()
                                         + ", so this block would shut you out: give a smaller range, or use 'agora address block' on a node");
                     }
-                    AdminReplies.json(exchange, api.answer(calls, who));
+                    AdminReplies.json(exchange, api.answer(calls, who, () -> signIn.hasExpired(exchange)));
                 });
             }
             case "/session" -> {

@@ -85,12 +85,13 @@ public final class SignIn {
         return administrator(user);
     }
 
-    /** Checks a request that {@link #require} has accepted. @throws RequestError when its session was signed out, or this node cannot tell */
+    /** Checks a request that {@link #require} has accepted. @throws RequestError when its token has ended or was signed out, or this node cannot tell */
     void requireSession(HttpExchange exchange, User user) throws RequestError {
         try {
-            if (session(exchange)
-                    .filter(token -> ended.contains(user.account(), token))
-                    .isPresent()) {
+            if (hasExpired(exchange)
+                    || session(exchange)
+                            .filter(token -> ended.contains(user.account(), token))
+                            .isPresent()) {
                 throw RequestError.http(401, OVER);
             }
         } catch (UnavailableException unknown) {
@@ -98,16 +99,20 @@ public final class SignIn {
         }
     }
 
+    /** Whether the token of a request is too old by now, or its cluster key was removed. */
+    boolean hasExpired(HttpExchange exchange) {
+        return session(exchange)
+                .map(token -> tokens.validity(token, Use.SESSION))
+                .or(() -> login.validity(exchange, Use.ADMINISTRATION))
+                .filter(Duration::isZero)
+                .isPresent();
+    }
+
     /** Whether a request that {@link #require} has accepted may go on reading. */
     boolean mayStay(HttpExchange exchange, User user) {
         try {
             requireSession(exchange, user);
-            boolean isExpired = session(exchange)
-                    .map(token -> tokens.validity(token, Use.SESSION))
-                    .or(() -> login.validity(exchange, Use.ADMINISTRATION))
-                    .filter(Duration::isZero)
-                    .isPresent();
-            return !isExpired && role(user) != AdminRole.NONE;
+            return role(user) != AdminRole.NONE;
         } catch (RequestError over) {
             return false;
         }

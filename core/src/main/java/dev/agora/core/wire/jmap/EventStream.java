@@ -1,6 +1,7 @@
 package dev.agora.core.wire.jmap;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.security.AccessTokens.Use;
 import dev.agora.core.wire.http.HttpExchange;
 import dev.agora.core.wire.http.HttpRequest;
 import dev.agora.core.wire.jmap.call.ChangeTypes;
@@ -18,13 +19,15 @@ final class EventStream {
     private static final long LONGEST_PING = 900;
 
     private final HttpExchange exchange;
+    private final Login login;
     private final boolean endsWithState;
     private final long ping;
     private final ChangeFeed feed;
 
-    private EventStream(HttpExchange exchange, User user, ChangeFeed.Parts parts) {
+    private EventStream(HttpExchange exchange, User user, Login login, ChangeFeed.Parts parts) {
         HttpRequest request = exchange.request();
         this.exchange = exchange;
+        this.login = login;
         this.endsWithState = request.parameter("closeafter").equals("state");
         String wish = request.parameter("ping");
         this.ping = wish.matches("[0-9]{1,9}") ? Math.min(LONGEST_PING, Long.parseLong(wish)) : 0;
@@ -40,8 +43,8 @@ final class EventStream {
     }
 
     /** Answers a request with a stream. */
-    static void begin(HttpExchange exchange, User user, ChangeFeed.Parts parts) {
-        new EventStream(exchange, user, parts).begin();
+    static void begin(HttpExchange exchange, User user, Login login, ChangeFeed.Parts parts) {
+        new EventStream(exchange, user, login, parts).begin();
     }
 
     private void begin() {
@@ -60,6 +63,10 @@ final class EventStream {
     }
 
     private void tell(ObjectNode change, String mark) {
+        if (login.hasEnded(exchange, Use.LINK)) {
+            exchange.end();
+            return;
+        }
         write("event: state\nid: " + mark + "\ndata: " + new String(Json.write(change), StandardCharsets.UTF_8)
                 + "\n\n");
         if (endsWithState) {

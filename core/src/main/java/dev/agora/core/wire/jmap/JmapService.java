@@ -169,12 +169,12 @@ public final class JmapService implements HttpService {
                         exchange, () -> uploadTarget(user, path), mail, settings.mostOctets(), uploads);
             }
             case "jmap/download" -> download(exchange, user(exchange, "GET"), path);
-            case "jmap/eventsource" -> EventStream.begin(exchange, linked(exchange, Use.LINK), events);
+            case "jmap/eventsource" -> EventStream.begin(exchange, linked(exchange, Use.LINK), login, events);
             case "jmap/ws" -> {
                 User user = linked(exchange, Use.SOCKET);
                 if (WebSocket.isWanted(exchange, JmapSocket.PROTOCOL)) {
                     JmapSocket socket =
-                            new JmapSocket(exchange, user, routing, socketEvents, Room.USERS.of(user.account()));
+                            new JmapSocket(exchange, user, login, routing, socketEvents, Room.USERS.of(user.account()));
                     login.linkValidity(exchange, Use.SOCKET).ifPresent(socket::endAfter);
                 }
             }

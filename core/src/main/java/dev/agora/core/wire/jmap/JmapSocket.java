@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.runtime.Allowance;
+import dev.agora.core.security.AccessTokens.Use;
 import dev.agora.core.session.Sessions;
 import dev.agora.core.wire.http.HttpExchange;
 import dev.agora.core.wire.http.WebSocket;
@@ -25,6 +26,7 @@ final class JmapSocket implements WebSocket.Taker {
 
     private final HttpExchange exchange;
     private final User user;
+    private final Login login;
     private final Routing routing;
     private final Allowance room;
     private final ChangeFeed.Parts changes;
@@ -33,9 +35,11 @@ final class JmapSocket implements WebSocket.Taker {
     private @Nullable ChangeFeed feed;
 
     /** Accepts a request that wants to become a WebSocket. */
-    JmapSocket(HttpExchange exchange, User user, Routing routing, ChangeFeed.Parts changes, Allowance room) {
+    JmapSocket(
+            HttpExchange exchange, User user, Login login, Routing routing, ChangeFeed.Parts changes, Allowance room) {
         this.exchange = exchange;
         this.user = user;
+        this.login = login;
         this.routing = routing;
         this.room = room;
         this.changes = changes;
@@ -50,6 +54,10 @@ final class JmapSocket implements WebSocket.Taker {
 
     @Override
     public void text(byte[] text) {
+        if (login.hasEnded(exchange, Use.SOCKET)) {
+            socket.end();
+            return;
+        }
         Optional<String> id = Optional.empty();
         try {
             JsonNode message = JsonBody.parse(text, room);
@@ -87,9 +95,17 @@ final class JmapSocket implements WebSocket.Taker {
                 ChangeTypes.Wanted.of(types, names.valueStream().map(JsonNode::asText)),
                 message.path("pushState").asText(),
                 changes,
-                (change, mark) -> socket.send(Json.write(change.put("pushState", mark))));
+                this::push);
         feed = begun;
         begun.look();
+    }
+
+    private void push(ObjectNode change, String mark) {
+        if (login.hasEnded(exchange, Use.SOCKET)) {
+            socket.end();
+        } else {
+            socket.send(Json.write(change.put("pushState", mark)));
+        }
     }
 
     private void disable() {

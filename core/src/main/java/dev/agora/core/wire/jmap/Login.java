@@ -81,6 +81,11 @@ public record Login(Authenticator authenticator, AccessTokens tokens) {
                 : validity(exchange, Use.PROGRAM);
     }
 
+    /** Whether the token that {@link #linked} accepted has expired since, or its cluster key was removed. */
+    boolean hasEnded(HttpExchange exchange, Use use) {
+        return linkValidity(exchange, use).filter(Duration::isZero).isPresent();
+    }
+
     /** The answer to a user whose credential has ended since the head of the request, which may be a quarter of an hour ago. */
     static RequestError ended() {
         return RequestError.http(401, "the password or the account has ended: log in again");

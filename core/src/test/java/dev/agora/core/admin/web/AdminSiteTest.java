@@ -2,192 +2,39 @@ package dev.agora.core.admin.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import dev.agora.core.admin.AdminException;
-import dev.agora.core.admin.AdminHandler;
-import dev.agora.core.admin.AdminMethod;
-import dev.agora.core.admin.AdminServer;
-import dev.agora.core.crypto.KeyRing;
-import dev.agora.core.crypto.SecretSealer;
 import dev.agora.core.crypto.TestKeys;
-import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.mail.WriteResult;
 import dev.agora.core.model.AccountId;
-import dev.agora.core.model.HostPort;
-import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Room;
 import dev.agora.core.runtime.Sources;
-import dev.agora.core.runtime.WallClock;
 import dev.agora.core.security.AccessTokens;
 import dev.agora.core.security.AdminRole;
 import dev.agora.core.security.AppPasswords;
 import dev.agora.core.security.Authenticator.LoginOutcome;
 import dev.agora.core.security.EndedSessions;
-import dev.agora.core.security.ProtocolWatch;
 import dev.agora.core.store.StoreClosedException;
-import dev.agora.core.wire.http.HttpServer;
-import dev.agora.core.wire.net.ListenerConfig;
-import dev.agora.core.wire.net.TlsContextSource;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Base64;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The administration over real sockets, with the accounts of a real store and commands that answer with their names. */
-final class AdminSiteTest {
-    private static final String ADMIN = "ada@example.org";
-    private static final String VIEWER = "vera@example.org";
-    private static final String NOBODY = "bob@example.org";
-    private static final String PASSWORD = "a good password";
-
-    private final List<String> calls = new CopyOnWriteArrayList<>();
-    private final HttpClient client = HttpClient.newHttpClient();
-    private SingleNodeMail node;
-    private AccessTokens tokens;
-    private EndedSessions ended;
-    private SignIn signIn;
-    private HttpServer server;
-    private String site;
-    private volatile boolean isTailEndless;
-    private volatile boolean isBlocked;
-    private volatile Runnable duringVerify = () -> {};
-
-    private volatile Duration skipped = Duration.ZERO;
-
-    @BeforeEach
-    void start(@TempDir Path folder) {
-        node = new SingleNodeMail(folder);
-        Stream.of(ADMIN, VIEWER, NOBODY).forEach(address -> node.addAccount(address, PASSWORD));
-        node.accounts.edit(ADMIN).setRole(AdminRole.ADMIN);
-        node.accounts.edit(VIEWER).setRole(AdminRole.VIEWER);
-        KeyRing ring = KeyRing.of(TestKeys.named("a key of the administration's tests"));
-        tokens = new AccessTokens(
-                new SecretSealer(ring, RandomSource.secure()::bytes),
-                node.accounts,
-                () -> Instant.now().plus(skipped));
-        Map<String, AdminHandler> handlers = new HashMap<>();
-        for (AdminMethod method : AdminMethod.ALL) {
-            handlers.put(method.wireName(), _ -> JsonNodeFactory.instance.textNode(method.wireName()));
-        }
-        handlers.put("x:Account/add", _ -> {
-            throw new AdminException("the account exists already");
-        });
-        handlers.put(
-                "x:Coordinator/set",
-                _ -> JsonNodeFactory.instance
-                        .objectNode()
-                        .put("outcome", "rolled back")
-                        .set("reasons", JsonNodeFactory.instance.objectNode().put("3", "no plug-in")));
-        handlers.put("x:Cluster/verify", _ -> {
-            duringVerify.run();
-            return JsonNodeFactory.instance.objectNode();
-        });
-        ended = new EndedSessions(node.store, node.writer, WallClock.system());
-        signIn = new SignIn(node.accounts, tokens, ended, node.accounts::role, () -> "test");
-        AdminSite service = new AdminSite(
-                new HealthService(List::of),
-                signIn,
-                new AdminApi(
-                        node.objects,
-                        new AdminServer.Commands(handlers, Map.of(), Map.of()),
-                        signIn,
-                        (who, method, _, refusal) -> calls.add(who + " " + method
-                                + refusal.map(" refused: "::concat).orElse("")),
-                        () -> node.log.unapplied > 0),
-                (_, events) -> {
-                    events.send(JsonNodeFactory.instance.objectNode().put("kind", "StateChanged"));
-                    if (isTailEndless) {
-                        events.awaitClosed();
-                    }
-                    return JsonNodeFactory.instance.nullNode();
-                },
-                _ -> !isBlocked);
-        server = new HttpServer(
-                new ListenerConfig("admin", new HostPort("127.0.0.1", 0), false, "admin.port", true),
-                TlsContextSource.none(),
-                new LocalNames("own.example", service),
-                ProtocolWatch.none(),
-                Sources.system());
-        server.start();
-        site = "http://127.0.0.1:" + server.boundPort().orElseThrow();
-    }
-
-    @AfterEach
-    void stop() {
-        client.close();
-        server.close();
-        node.close();
-    }
-
-    private HttpResponse<String> send(String method, String path, String body, String... fields)
-            throws IOException, InterruptedException {
-        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(site + path))
-                .method(method, HttpRequest.BodyPublishers.ofString(body))
-                .header("Content-Type", "application/json");
-        if (fields.length > 0) {
-            request.headers(fields);
-        }
-        return client.send(request.build(), HttpResponse.BodyHandlers.ofString());
-    }
-
-    /** Sends a request as a page of this site does. */
-    private HttpResponse<String> api(String cookie, String request) throws IOException, InterruptedException {
-        return send("POST", "/api", request, "Cookie", cookie, "Origin", site);
-    }
-
-    private int sessionStatus(String field, String value) throws IOException, InterruptedException {
-        return send("GET", "/session", "", field, value).statusCode();
-    }
-
-    /** Signs in as a page of this site does; returns the cookie. */
-    private String signIn(String name) throws IOException, InterruptedException {
-        HttpResponse<String> answer = send(
-                "POST", "/session", "{\"name\":\"" + name + "\",\"password\":\"" + PASSWORD + "\"}", "Origin", site);
-        assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
-        String cookie = answer.headers().firstValue("Set-Cookie").orElseThrow();
-        assertThat(cookie)
-                .startsWith("agora-test=")
-                .contains("HttpOnly", "Secure", "SameSite=Strict")
-                .doesNotContain("Path=");
-        return cookie.substring(0, cookie.indexOf(';'));
-    }
-
-    private static String calling(String method) {
-        return "{\"using\":[\"urn:ietf:params:jmap:core\"],\"methodCalls\":[[\"" + method + "\",{},\"0\"]]}";
-    }
-
-    private static JsonNode response(HttpResponse<String> answer) throws IOException {
-        return new ObjectMapper()
-                .readTree(answer.body())
-                .path("methodResponses")
-                .path(0);
-    }
-
+/** Who may do what in the administration over HTTP, and for how long. */
+final class AdminSiteTest extends OnAdminSite {
     @Test
     void carriesOutCallsOfAnAdministrator() throws Exception {
         String cookie = signIn(ADMIN);
@@ -496,5 +343,23 @@ final class AdminSiteTest {
         var answer = api(cookie, calling("x:Account/delete"));
 
         assertThat(answer.body()).contains("forbidden");
+    }
+
+    @Test
+    void refusesTheRestOfARequestOnceItsKeyIsRemoved() throws Exception {
+        duringVerify = () -> key = TestKeys.named("the next key of the administration's tests");
+        String both = calling("x:Cluster/verify").replace("]]", "],[\"x:Account/issueToken\",{},\"1\"]]");
+
+        assertThat(api(signIn(ADMIN), both).body()).contains("forbidden").doesNotContain("issueToken");
+    }
+
+    @Test
+    void blocksAnAddressWithoutAMajority() throws Exception {
+        String cookie = signIn(ADMIN);
+        node.log.hasMajority = false;
+
+        api(cookie, calling("x:BlockedAddress/block"));
+
+        assertThat(calls).containsExactly(ADMIN + " x:BlockedAddress/block");
     }
 }

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.config.JmapConfig;
 import dev.agora.core.config.PortSetting;
 import dev.agora.core.config.PushConfig;
+import dev.agora.core.crypto.ClusterKey;
 import dev.agora.core.crypto.KeyRing;
 import dev.agora.core.crypto.SecretSealer;
 import dev.agora.core.crypto.TestKeys;
@@ -78,6 +79,9 @@ final class JmapNode implements AutoCloseable {
     /** Whether the password seems to be changed just after it was verified. */
     volatile boolean revokesAfterLogin;
 
+    /** The only key that opens tokens. */
+    volatile ClusterKey tokenKey = RING.primary();
+
     /** Runs when a credential was checked, before the caller hears the verdict. */
     volatile Runnable afterCredentialCheck = () -> {};
 
@@ -110,7 +114,9 @@ final class JmapNode implements AutoCloseable {
         pushers.open();
         node.notifier.listen(account, (types, position) -> pushers.changed(account, types, position));
         tokens = new AccessTokens(
-                new SecretSealer(RING, RandomSource.secure()::bytes), authenticator, () -> tokenClock.instant());
+                new SecretSealer(() -> List.of(tokenKey), RandomSource.secure()::bytes),
+                authenticator,
+                () -> tokenClock.instant());
         sessions = new Sessions(node.notifier);
         JmapService service = new JmapService(
                 config(servesOldReads),

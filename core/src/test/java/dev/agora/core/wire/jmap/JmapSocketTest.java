@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.agora.core.crypto.TestKeys;
 import dev.agora.core.security.AccessTokens;
 import dev.agora.core.wire.jmap.call.Json;
 import java.io.IOException;
@@ -248,5 +249,34 @@ final class JmapSocketTest extends OnJmapNode {
                 HttpResponse.BodyHandlers.ofString());
 
         assertThat(session.body()).contains("\"username\":\"anna@example.org\"");
+    }
+
+    @Test
+    void endsWithTheKeyOfItsToken() throws IOException, InterruptedException {
+        WebSocket socket = open();
+        node.tokenKey = TestKeys.named("the next key of JMAP's tests");
+
+        say(socket, request("1", create("Stolen")));
+
+        assertThat(words.next()).isEqualTo("closed 1008");
+        assertThat(node.node.mail.mailbox(node.account, "Stolen")).isEmpty();
+    }
+
+    @Test
+    void endsAnEventSourceWithTheKeyOfItsTokenToo() throws IOException, InterruptedException {
+        String url = url("/eventSourceUrl")
+                .replace("https:", "http:")
+                .replace("{types}", "*")
+                .replaceAll("\\{\\w+}", "0");
+        var stream = client.send(HttpRequest.newBuilder(URI.create(url)).build(), HttpResponse.BodyHandlers.ofLines());
+        assertThat(stream.statusCode()).isEqualTo(200);
+        node.tokenKey = TestKeys.named("the next key of JMAP's tests");
+
+        node.append("Subject: secret\r\n\r\n");
+
+        assertThat(CompletableFuture.supplyAsync(stream.body()::toList))
+                .succeedsWithin(Duration.ofSeconds(30))
+                .asString()
+                .doesNotContain("state");
     }
 }

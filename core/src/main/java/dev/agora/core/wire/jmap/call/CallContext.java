@@ -84,7 +84,8 @@ public final class CallContext {
     /** A request can last for hours. @throws MethodError when the credential that it came with was revoked meanwhile */
     public void requireCredential() {
         if (!isCurrent(user.credential())) {
-            throw new MethodError("forbidden", "the password of this request was revoked, or its account disabled");
+            throw new MethodError(
+                    "forbidden", "the password or token of this request was revoked, or its account disabled");
         }
     }
 

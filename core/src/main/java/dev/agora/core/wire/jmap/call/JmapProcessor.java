@@ -34,6 +34,11 @@ public final class JmapProcessor {
         all.forEach(method -> methods.put(method.name(), method));
     }
 
+    /** The same with another check of credentials. */
+    public JmapProcessor checkingBy(BiPredicate<AccountId, String> other) {
+        return new JmapProcessor(mail, methods.values(), room, other);
+    }
+
     /** Whether a request changes anything, so that the leader answers it best. */
     public boolean writes(JmapRequest request) {
         return request.calls().stream().anyMatch(this::writes);
