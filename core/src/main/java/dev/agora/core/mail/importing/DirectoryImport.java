@@ -145,11 +145,13 @@ public final class DirectoryImport {
                 own.map(history -> parting(cluster.store(), history, common)).orElse(Position.NONE);
         // All accounts come before any mail, which may take hours: meanwhile their new mail would bounce.
         Map<StoredAccount, AccountId> taken = new LinkedHashMap<>();
+        AddressOwners owners = new AddressOwners(cluster.store(), counts);
         for (StoredAccount account : store.read(reads -> reads.accounts())) {
             ImportMark mark = ImportMark.of(cluster, source.cluster(), account);
-            if (!isAsked && wasDeleted(account, mark)) {
+            if (!isAsked && owners.wasDeleted(account, mark)) {
                 log.info("account {} is passed over: it was deleted since an earlier import", account.address());
-            } else if (belongsHere(account, isOlder(account, store, since), sinceHere)) {
+            } else if (owners.belongsHere(account, AddressOwners.isOlder(account, store, since), sinceHere)
+                    && (!isWhole || owners.mayRestore(account, mark))) {
                 taken.put(account, importAccount(store, account, mark));
             }
         }
@@ -188,50 +190,6 @@ public final class DirectoryImport {
         return common == 0 ? Position.NONE : store.read(reads -> reads.firstPositionAfter(history, common));
     }
 
-    /**
-     * Whether an account is imported. It is not when the cluster has deleted it since the two parted, nor when one side has given its address to somebody else.
-     *
-     * @param wasCommon whether both sides had the account
-     */
-    private boolean belongsHere(StoredAccount account, boolean wasCommon, Position sinceHere) {
-        Optional<StoredAccount> present = cluster.store().read(reads -> reads.account(account.address()));
-        if (present.isEmpty()) {
-            return !wasCommon;
-        }
-        StoredAccount here = present.get();
-        // A restore gives an account another id. It keeps the hash, which has a random salt.
-        if (here.id().equals(account.id()) || here.passwordHash().equals(account.passwordHash())) {
-            return true;
-        }
-        if (wasCommon) {
-            return false;
-        }
-        boolean isOfFormerOwner = here.address().equals(account.address()) && isOlder(here, cluster.store(), sinceHere);
-        if (isOfFormerOwner) {
-            counts.leftOut(
-                    "account " + account.address(),
-                    "it was deleted and added again there, and this cluster still has the former one; to get its mail,"
-                            + " delete that one and import the directory again");
-        }
-        return !isOfFormerOwner;
-    }
-
-    /** Whether an earlier import made the account, perhaps from another node's directory, and the cluster has deleted it since. */
-    private boolean wasDeleted(StoredAccount account, ImportMark mark) {
-        Optional<AccountId> made = mark.finished();
-        return made.isPresent()
-                && !made.equals(cluster.store()
-                        .read(reads -> reads.account(account.address()))
-                        .map(StoredAccount::id));
-    }
-
-    /** An account is as old as its INBOX. */
-    private static boolean isOlder(StoredAccount account, Store store, Position than) {
-        return store.read(reads -> reads.mailbox(account.id(), MailboxName.INBOX))
-                .filter(inbox -> than.isAfter(inbox.changes().created()))
-                .isPresent();
-    }
-
     /** The store that messages are read from, the queue that appends them, and the time of {@link ImportMark#beginMail}. */
     private record Origin(UnusedReplica replica, RocksStore store, Appends appends, Instant staleUntil) {}
 
@@ -246,10 +204,8 @@ public final class DirectoryImport {
         AccountDetails details = new AccountDetails(cluster, store, account, counts);
         // A second copy would undo what was changed since the first, such as the removal of an app password.
         boolean hasDetails = mark.finished().equals(Optional.of(id));
-        // Whoever has got the address meanwhile, as an alias or anew, must not get the user's app passwords.
-        boolean isSameUser = here.address().equals(account.address())
-                && (mark.isUnfinished() || (isWhole && mark.finished().isEmpty()));
-        if (!hasDetails && isSameUser) {
+        boolean isAlias = !here.address().equals(account.address());
+        if (!hasDetails && !isAlias && (isWhole || mark.isUnfinished())) {
             details.copy(id, names);
             mark.finish(id);
         } else if (!hasDetails) {

@@ -51,7 +51,7 @@ class RepeatedImportTest {
 
     @ParameterizedTest
     @ValueSource(strings = {ANN, "eve@example.org"})
-    void givesASuccessorNoRightsOfADeletedUser(String successor) throws IOException {
+    void givesASuccessorNothingOfADeletedUser(String successor) throws IOException {
         run(unasked().again().whole());
         kept.write(new Command.DeleteAccount(ANN));
         kept.write(new Command.CreateAccount(successor, "another hash"));
@@ -59,7 +59,7 @@ class RepeatedImportTest {
             kept.write(new Command.SetAlias(successor, ANN, true));
         }
 
-        run(unasked().again().whole());
+        assertThat(run(unasked().again().whole())).contains(" 0 messages stored", "1 left out");
 
         assertThat(account(INFO)).isEmpty();
         assertThat(kept.objects.accounts(account(ANN).orElseThrow().id())).hasSize(1);

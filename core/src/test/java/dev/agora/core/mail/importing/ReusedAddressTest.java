@@ -59,6 +59,20 @@ class ReusedAddressTest {
         }
     }
 
+    @Test
+    void givesTheHolderOfAnAliasNoMailOfANewAccount() throws IOException {
+        try (SingleNodeMail old = open("old")) {
+            old.write(new Command.CreateAccount("eve@example.org", "another hash"));
+            old.deliver("eve@example.org", "for Eve");
+        }
+        try (SingleNodeMail kept = open("kept")) {
+            kept.store.beginEpoch(7, Instant.EPOCH);
+            kept.write(new Command.SetAlias(ANN, "eve@example.org", true));
+
+            assertThat(run(kept)).contains(" 0 messages stored", "1 left out");
+        }
+    }
+
     private SingleNodeMail open(String name) {
         return new SingleNodeMail(home.resolve(name));
     }

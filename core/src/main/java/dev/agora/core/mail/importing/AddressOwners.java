@@ -1,0 +1,67 @@
+package dev.agora.core.mail.importing;
+
+import dev.agora.core.model.AccountId;
+import dev.agora.core.model.Position;
+import dev.agora.core.store.Store;
+import dev.agora.core.store.row.MailboxName;
+import dev.agora.core.store.row.StoredAccount;
+import java.util.Optional;
+
+/** Tells whether an account of an imported directory and the cluster's holder of its address are the same user. Names those that are left out. Blocks. */
+record AddressOwners(Store cluster, Progress progress) {
+    /**
+     * Whether an account is imported. It is not when the cluster has deleted it since the two parted, nor when one side has given its address to somebody else.
+     *
+     * @param wasCommon whether both sides had the account
+     */
+    boolean belongsHere(StoredAccount account, boolean wasCommon, Position sinceHere) {
+        Optional<StoredAccount> present = cluster.read(reads -> reads.account(account.address()));
+        if (present.isEmpty()) {
+            return !wasCommon;
+        }
+        StoredAccount here = present.get();
+        // A restore gives an account another id. It keeps the hash, which has a random salt.
+        if (here.id().equals(account.id()) || here.passwordHash().equals(account.passwordHash())) {
+            return true;
+        }
+        if (wasCommon) {
+            return false;
+        }
+        boolean isOfFormerOwner = isOlder(here, cluster, sinceHere);
+        if (isOfFormerOwner) {
+            progress.leftOut(
+                    "account " + account.address(),
+                    "it is new there, and here its address belongs to an older account; to get its mail,"
+                            + " delete that account or its alias, and import the directory again");
+        }
+        return !isOfFormerOwner;
+    }
+
+    /** Whether an earlier import made the account, perhaps from another node's directory, and the cluster has deleted it since. */
+    boolean wasDeleted(StoredAccount account, ImportMark mark) {
+        Optional<AccountId> made = mark.finished();
+        return made.isPresent()
+                && !made.equals(
+                        cluster.read(reads -> reads.account(account.address())).map(StoredAccount::id));
+    }
+
+    /** An account is as old as its INBOX. */
+    static boolean isOlder(StoredAccount account, Store store, Position than) {
+        return store.read(reads -> reads.mailbox(account.id(), MailboxName.INBOX))
+                .filter(inbox -> than.isAfter(inbox.changes().created()))
+                .isPresent();
+    }
+
+    /** Whether a restore may go on with an account: not when its address has gone to another one meanwhile. */
+    boolean mayRestore(StoredAccount account, ImportMark mark) {
+        boolean hasSuccessor = cluster.read(reads -> reads.account(account.address()))
+                .filter(here -> !here.address().equals(account.address()) || wasDeleted(account, mark))
+                .isPresent();
+        if (hasSuccessor) {
+            progress.leftOut(
+                    "account " + account.address(),
+                    "another account has got its address meanwhile; to give that one its mail, restore again with --merge");
+        }
+        return !hasSuccessor;
+    }
+}
