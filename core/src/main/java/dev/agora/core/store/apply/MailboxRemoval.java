@@ -53,7 +53,7 @@ final class MailboxRemoval {
     private static boolean deleteSomeVanished(WriteSet writes, byte[] prefix, byte[] job) {
         byte[] reached = writes.get(Table.JOB_PROGRESS, job);
         List<byte[]> keys = deleteSome(writes, Table.VANISHED, prefix, reached == null ? prefix : reached);
-        if (!keys.isEmpty() && new MailReads(writes).logFormat() >= LogFormats.MAILBOX_PROGRESS) {
+        if (!keys.isEmpty() && new MailReads(writes).logFormat() >= LogFormats.NOTED_PROGRESS) {
             writes.put(Table.JOB_PROGRESS, job, keys.getLast());
         }
         return !keys.isEmpty();

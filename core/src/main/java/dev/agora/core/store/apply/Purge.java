@@ -30,7 +30,7 @@ import java.util.Set;
  * would cost the square of a thread's length, or of a body's recipients.
  */
 final class Purge {
-    private static final int MOST_ROWS = 500;
+
     /** Keys of threads that one step forgets. A thread gains up to 16 with each message, and loses all with its last one. */
     private static final int MOST_KEYS = 4000;
 
@@ -66,13 +66,13 @@ final class Purge {
         this.keysLeft = new MailReads(writes).logFormat() >= LogFormats.BOUNDED_WORK ? MOST_KEYS : Integer.MAX_VALUE;
     }
 
-    /** Forgets what {@link MailReads#scanDue} finds, at most {@value #MOST_ROWS}; the result is Running when there may be more. */
+    /** Forgets what {@link MailReads#scanDue} finds, at most {@value DueRows#MOST}; the result is Running when there may be more. */
     static OperationResult apply(WriteSet writes, long grace, long now) {
         Purge step = new Purge(writes);
         boolean hasMoreRows = step.gather(now - grace, now);
         step.threads.forEach(step::leave);
         step.blobs.forEach(blob -> BlobUses.dropIfUnused(writes, blob));
-        boolean hasMoreUploads = Uploads.forget(writes, now - grace, now, MOST_ROWS);
+        boolean hasMoreUploads = Uploads.forget(writes, now - grace, now);
         return hasMoreRows || hasMoreUploads || step.keysLeft == 0
                 ? new OperationResult.Running()
                 : new OperationResult.Done();
@@ -80,19 +80,7 @@ final class Purge {
 
     /** Sorts the messages that are due by thread; of those that stay, only the old UID goes. Returns whether more may be due. */
     private boolean gather(long before, long now) {
-        List<Due> rows = new ArrayList<>();
-        byte[] mark = writes.get(Table.META, Keys.PURGED_FROM);
-        byte[] from = mark != null && Keys.number(mark) < before ? mark : new byte[0];
-        MailReads reads = new MailReads(writes);
-        reads.scanDue(Table.DUE, from, before, now, (key, email) -> {
-            rows.add(Due.of(key, email));
-            return rows.size() < MOST_ROWS;
-        });
-        if (rows.size() == MOST_ROWS && reads.logFormat() >= LogFormats.RUN_DIGESTS) {
-            writes.put(Table.META, Keys.PURGED_FROM, rows.getFirst().key());
-        } else if (mark != null) {
-            writes.delete(Table.META, Keys.PURGED_FROM);
-        }
+        List<Due> rows = DueRows.MESSAGES.next(writes, before, now, Due::of);
         for (Due due : rows) {
             Optional<StoredEmail> gone = new MessageReads(writes, due.account)
                     .email(due.email)
@@ -105,7 +93,7 @@ final class Purge {
                             .add(new Removed(due, email)),
                     () -> forgetUid(due));
         }
-        return rows.size() == MOST_ROWS;
+        return rows.size() == DueRows.MOST;
     }
 
     /** Takes messages out of their thread, and forgets them. While keys of the thread are left over they stay due, so that the next step goes on here. */
@@ -116,10 +104,26 @@ final class Purge {
         AccountId account = left.account;
         messages.forEach(
                 gone -> writes.delete(Table.THREAD_PARTS, Keys.threadEmail(account, left.thread, gone.email.id())));
-        forgetIfEmpty(account, left.thread);
+        if (!hasLaterMessage(left, messages.getLast().email.id())) {
+            forgetIfEmpty(account, left.thread);
+        }
         if (keysLeft > 0) {
             messages.forEach(gone -> forget(account, gone));
         }
+    }
+
+    /** The oldest messages mostly go first, so this look goes past few deleted rows. */
+    private boolean hasLaterMessage(AccountThread left, EmailId email) {
+        boolean[] isFound = {false};
+        writes.scan(
+                Table.THREAD_PARTS,
+                Keys.threadEmail(left.account, left.thread, email),
+                Keys.after(Keys.thread(left.account, left.thread)),
+                (part, _) -> {
+                    isFound[0] = Keys.threadKeyIn(part).isEmpty();
+                    return false;
+                });
+        return isFound[0];
     }
 
     private void forgetIfEmpty(AccountId account, ThreadId thread) {

@@ -103,16 +103,14 @@ final class Uploads {
         return true;
     }
 
-    /** Forgets uploads that came before {@code millis} or after {@code now}, at most {@code most}; whether there may be more. */
-    static boolean forget(WriteSet writes, long millis, long now, int most) {
-        List<Upload> due = new ArrayList<>();
-        new MailReads(writes).scanDue(Table.UPLOADS, millis, now, (key, _) -> {
+    /** Forgets some uploads that came before {@code millis} or after {@code now}; whether there may be more. */
+    static boolean forget(WriteSet writes, long millis, long now) {
+        List<Upload> due = DueRows.UPLOADS.next(writes, millis, now, (key, _) -> {
             ByteBuffer parts = ByteBuffer.wrap(key);
-            due.add(Upload.of(parts.getLong(), new AccountId(parts.getLong()), key));
-            return due.size() < most;
+            return Upload.of(parts.getLong(), new AccountId(parts.getLong()), key);
         });
         delete(writes, due);
-        return due.size() == most;
+        return due.size() == DueRows.MOST;
     }
 
     /** Notes that a blob became a message. If it was uploaded, the account's quota counts it from now on, in place of the uploads. */

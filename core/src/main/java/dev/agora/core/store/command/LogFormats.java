@@ -69,12 +69,12 @@ public record LogFormats(int highest, Map<Class<? extends Command>, Integer> sin
      */
     public static final int CLEAN_REFUSALS = 17;
 
-    /** From this format on, the removal of a mailbox notes how far it is (ADR 99). */
-    public static final int MAILBOX_PROGRESS = 18;
+    /** From this format on, the removal of a mailbox and a long purge of uploads note how far they are (ADR 99). */
+    public static final int NOTED_PROGRESS = 18;
 
     /** The formats of this version. */
     public static final LogFormats CURRENT = new LogFormats(
-            MAILBOX_PROGRESS,
+            NOTED_PROGRESS,
             Map.ofEntries(
                     Map.entry(Command.ChangeEmails.class, 3),
                     Map.entry(Command.ChangeMailbox.class, 3),

@@ -51,7 +51,7 @@ import java.util.Optional;
  * UPLOADS          millis 8, account 8, sha-256 32                 octets 8, or empty when it is not counted; until they are purged
  * OBJECTS          account 8, kind 1, id 8 (0 = their number)      ObjectRow | number 8
  * JOBS             operation id 16                                 JobRow
- * JOB_PROGRESS     operation id 16                                 JobProgressRow | of a deleted account: place of the table 1, last key removed
+ * JOB_PROGRESS     operation id 16                                 JobProgressRow | of a deleted account: place of the table 1, last key removed | of a mailbox: that key
  * DUE              millis 8, account 8, mailbox 8, uid 4           email 8; of messages that left a mailbox, until they are purged
  * SETTINGS         key                                             the bytes as they are | Coordinator: CoordinatorRow
  * BLOCKS           range in CIDR form                              BlockRecord
@@ -84,6 +84,9 @@ public final class Keys {
 
     /** Where the last step of a long purge began. The next one begins there, and so does not go past all that was deleted before. */
     public static final byte[] PURGED_FROM = text("purged-from");
+
+    /** The same for {@link Table#UPLOADS}. */
+    public static final byte[] UPLOADS_PURGED_FROM = text("purged-uploads-from");
 
     /** New ids of accounts, mailboxes and messages are higher than this number; absent until a restore or a new epoch has set it. */
     public static final byte[] SKIPPED_IDS = text("skipped-ids");

@@ -108,13 +108,20 @@ class ManyThingsTest {
         node.writeMany(
                 1200,
                 number -> new Command.ChangeEmails(ANN, List.of(new EmailChange.Destroy(new EmailId(number + 1)))));
+        node.writeMany(
+                1200,
+                _ -> new Command.Upload(
+                        ANN, new Body.Inline(BlobId.of(RandomSource.secure().bytes(32)), new byte[1])));
 
         var _ = node.store.read(reads -> {
             WriteSet writes = new WriteSet(reads.rows());
             while (Purge.apply(writes, 0, reads.time().toEpochMilli() + 1) instanceof OperationResult.Running) {
                 assertThat(writes.get(Table.META, Keys.PURGED_FROM)).isNotNull();
+                assertThat(writes.get(Table.META, Keys.UPLOADS_PURGED_FROM)).isNotNull();
             }
             assertThat(writes.get(Table.META, Keys.PURGED_FROM)).isNull();
+            assertThat(writes.isEmpty(Table.UPLOADS, new byte[0])).isTrue();
+            assertThat(writes.isEmpty(Table.THREADS, Keys.account(ANN))).isTrue();
             assertThat(writes.isEmpty(Table.EMAILS, Keys.account(ANN))).isTrue();
             return writes;
         });

@@ -333,7 +333,7 @@ final class OvertakenJobsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {LogFormats.CLEAN_REFUSALS, LogFormats.MAILBOX_PROGRESS})
+    @ValueSource(ints = {LogFormats.CLEAN_REFUSALS, LogFormats.NOTED_PROGRESS})
     void leavesNoRowOfAMailboxWhoseTombstonesArePurgedMeanwhile(int format) {
         apply(new Command.FormatVersion(format));
         finish(begin(new Change.MoveTo(target)));
@@ -343,7 +343,7 @@ final class OvertakenJobsTest {
         OperationId job = random.operationId();
         apply(job, new Command.DeleteMailbox(ANN, "Drafts"));
         step(job);
-        assertThat(hasRows(Table.JOB_PROGRESS, Keys.operation(job))).isEqualTo(format == LogFormats.MAILBOX_PROGRESS);
+        assertThat(hasRows(Table.JOB_PROGRESS, Keys.operation(job))).isEqualTo(format == LogFormats.NOTED_PROGRESS);
 
         apply(new Command.RemoveTombstones(ANN, List.of(last)));
         finish(job);
