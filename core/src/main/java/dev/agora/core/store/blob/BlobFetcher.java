@@ -53,6 +53,9 @@ final class BlobFetcher {
     /** An upload that is under way to this node usually comes first. */
     private static final int FIRST_PAUSE_MILLIS = 500;
 
+    /** Where other nodes send damaged copies, the pause grows further, to 17 minutes. */
+    private static final int MOST_DOUBLINGS = 11;
+
     /** Fetches that nobody waits for. As many again are kept for readers. */
     private static final int MOST_UNASKED = 2;
 
@@ -349,6 +352,7 @@ final class BlobFetcher {
             if (!BlobFiles.digest(file).equals(wanted.blob())) {
                 log.warn("blob {} of node {} is damaged; another node is asked", wanted.blob(), holder);
                 missing.lackedBy.add(holder);
+                missing.cameDamaged = true;
                 return false;
             }
             files.place(file, wanted.blob());
@@ -432,6 +436,9 @@ final class BlobFetcher {
         /** Whether its try waits for a place; published to its readers. */
         private volatile boolean isQueued;
 
+        /** Whether a try has carried the whole blob in vain; published to all threads. */
+        private volatile boolean cameDamaged;
+
         private boolean isRunning;
         private int failures;
         private long coming;
@@ -478,7 +485,8 @@ final class BlobFetcher {
 
         private synchronized int nextPause() {
             failures++;
-            return Math.min(LONGEST_PAUSE_MILLIS, FIRST_PAUSE_MILLIS << Math.min(failures, 6));
+            int pause = FIRST_PAUSE_MILLIS << Math.min(failures, MOST_DOUBLINGS);
+            return cameDamaged ? pause : Math.min(LONGEST_PAUSE_MILLIS, pause);
         }
     }
 }
