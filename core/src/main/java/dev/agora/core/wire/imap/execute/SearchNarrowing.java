@@ -11,8 +11,8 @@ import dev.agora.core.wire.imap.command.SearchKey;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
-import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 
 /** Finds the {@link SearchScope} of a key: by UID, number, system flag, date of arrival, the log of changes and the search index. Confined to one search. */
 final class SearchNarrowing {
@@ -43,12 +43,13 @@ final class SearchNarrowing {
                 exactly(uids.set().ofUids(mailbox.uids()).and(among));
             case SearchKey.SavedResult _ -> exactly(mailbox.saved().and(among));
             case SearchKey.ModSeq(long least) -> atMost(mayWalk() ? mailbox.changedAmong(among, least - 1) : among);
-            case SearchKey.Date date -> ofDate(date, among);
+            case SearchKey.Date date when date.of() == SearchKey.Date.Of.INTERNAL -> ofReceived(range(date), among);
             case SearchKey.Header header ->
                 atMost(ofText(Words.Field.HEADERS, header.text(), among).may());
             case SearchKey.Body body -> ofText(Words.Field.BODY, body.text(), among);
             case SearchKey.Text text -> ofText(Words.Field.TEXT, text.text(), among);
             case SearchKey.Flag _,
+                    SearchKey.Date _,
                     SearchKey.Larger _,
                     SearchKey.Smaller _,
                     SearchKey.Older _,
@@ -58,15 +59,18 @@ final class SearchNarrowing {
         };
     }
 
-    /** Walks come last: the fewer messages are left, the sooner they give up. */
+    /** Dates of arrival come last and together: a narrow range is short, and a wide one is given up when few messages are left. */
     private SearchScope ofAll(List<SearchKey> keys, UidSet among) {
         SearchScope scope = exactly(among);
-        for (SearchKey key : keys.stream()
-                .sorted(Comparator.comparing(SearchNarrowing::needsWalk))
-                .toList()) {
-            scope = scope.and(of(key, scope.may()));
+        TimeRange received = TimeRange.ALL;
+        for (SearchKey key : keys) {
+            if (key instanceof SearchKey.Date date && date.of() == SearchKey.Date.Of.INTERNAL) {
+                received = received.and(range(date));
+            } else {
+                scope = scope.and(of(key, scope.may()));
+            }
         }
-        return scope;
+        return received.equals(TimeRange.ALL) ? scope : scope.and(ofReceived(received, scope.may()));
     }
 
     private SearchScope ofAny(List<SearchKey> keys, UidSet among) {
@@ -77,27 +81,24 @@ final class SearchNarrowing {
         return scope;
     }
 
-    private SearchScope ofDate(SearchKey.Date date, UidSet among) {
-        if (date.of() != SearchKey.Date.Of.INTERNAL || !mayWalk()) {
-            return atMost(among);
-        }
+    private SearchScope ofReceived(TimeRange range, UidSet among) {
+        Optional<UidSet> received = mayWalk() ? mailbox.receivedAmong(among, range) : Optional.empty();
+        return received.map(SearchScope::exactly).orElse(atMost(among));
+    }
+
+    private static TimeRange range(SearchKey.Date date) {
         Instant midnight = date.day().atStartOfDay().toInstant(ZoneOffset.UTC);
-        TimeRange range = switch (date.relation()) {
+        return switch (date.relation()) {
             case BEFORE -> TimeRange.until(midnight);
             case ON -> new TimeRange(midnight, midnight.plus(Duration.ofDays(1)));
             case SINCE -> TimeRange.since(midnight);
         };
-        return mailbox.receivedAmong(among, range).map(SearchScope::exactly).orElse(atMost(among));
     }
 
     private SearchScope ofText(Words.Field field, String text, UidSet among) {
         TextHits hits = hints.of(new Words(field, text));
         UidSet may = mailbox.withEmails(hits.may()).and(among);
         return hits.open().isEmpty() ? exactly(may) : atMost(may);
-    }
-
-    private static boolean needsWalk(SearchKey key) {
-        return key instanceof SearchKey.Date || key instanceof SearchKey.ModSeq;
     }
 
     private boolean mayWalk() {
