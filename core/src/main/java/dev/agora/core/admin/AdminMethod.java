@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * A method that an administrator may call on a node.
@@ -266,12 +267,15 @@ public record AdminMethod(
         String chosen = CHOICE.matcher(deed)
                 .replaceAll(
                         choice -> choice.group(arguments.path(choice.group(1)).asBoolean() ? 2 : 3));
+        String except =
+                arguments.path("except").valueStream().map(JsonNode::asText).collect(Collectors.joining(", "));
         return deed.isEmpty()
                 ? Optional.empty()
                 : Optional.of(ARGUMENT.matcher(chosen).replaceAll(name -> {
-                    String given = arguments.path(name.group(1)).asText("");
-                    return Matcher.quoteReplacement(given.isEmpty() ? name.group(2) : given);
-                }));
+                            String given = arguments.path(name.group(1)).asText("");
+                            return Matcher.quoteReplacement(given.isEmpty() ? name.group(2) : given);
+                        })
+                        + (except.isEmpty() ? "" : ", except " + except));
     }
 
     /** The method with that name; empty when there is none. */

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.agora.core.admin.AdminMethod;
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.model.NodeId;
 import dev.agora.spi.tck.LogLines;
@@ -101,5 +102,14 @@ final class AuditTrailTest {
                 .hasSize(1000)
                 .first()
                 .satisfies(row -> assertThat(row.path("deed").asText()).contains("192.0.2.1102"));
+    }
+
+    @Test
+    void namesTheNodesThatAKeyChangeShutOut() {
+        ObjectNode arguments = NOTHING.deepCopy().put("fingerprint", "3f9a11c2");
+        arguments.putArray("except").add("412").add("7");
+
+        assertThat(AdminMethod.of("x:ClusterKey/use").flatMap(method -> method.deed(arguments)))
+                .contains("had all nodes use the cluster key 3f9a11c2, except 412, 7");
     }
 }
