@@ -298,7 +298,8 @@ public final class ClientCertificates implements BusListener, AutoCloseable {
             say(problem);
         }
         arrange(); // One of the stored ones may have expired.
-        if (hasReadFailed) {
+        // A front end has no log to tell it that the former keys have come.
+        if (hasReadFailed || !unreadable.isEmpty()) {
             lookAtStored();
         }
     }
@@ -329,11 +330,12 @@ public final class ClientCertificates implements BusListener, AutoCloseable {
             hasReadFailed = false;
             known = CertificateRank.best(
                     all.stream().flatMap(one -> one.chain().stream()).toList());
+            List<String> before = unreadable;
             unreadable = all.stream()
                     .filter(one -> one.chain().isEmpty())
                     .map(StoredCertificate::problem)
                     .toList();
-            unreadable.forEach(this::say);
+            unreadable.stream().filter(problem -> !before.contains(problem)).forEach(this::say);
         }
         arrange();
     }

@@ -337,6 +337,19 @@ class ClientCertificatesIT {
     }
 
     @Test
+    void looksAgainByItselfWhileACertificateDoesNotOpen() throws IOException {
+        stored("another secret").put(UPLOADED);
+        try (ClientCertificates frontEnd = start(FileUse.SELF_SIGNED, "secret")) {
+            frontEnd.logged();
+            Awaitility.await().atMost(LIMIT).until(() -> !frontEnd.warnings().isEmpty());
+
+            stored("secret").put(UPLOADED);
+
+            awaitShown(frontEnd, UPLOADED);
+        }
+    }
+
+    @Test
     void looksAgainWhenTheLogBringsTheFormerKeys() throws IOException {
         try (ClientCertificates joined = start(FileUse.SELF_SIGNED, "secret")) {
             stored("secret").put(UPLOADED);
