@@ -15,6 +15,9 @@ public final class CountingStore implements Store {
     /** Is given the result of each read, before its reader is. */
     public volatile Consumer<Object> afterRead = _ -> {};
 
+    /** While set, each read runs twice, as on a front end whose replica has died. */
+    public volatile boolean repeatsReads;
+
     private final Store store;
     private final AtomicLong rows = new AtomicLong();
     private final AtomicLong scans = new AtomicLong();
@@ -42,6 +45,9 @@ public final class CountingStore implements Store {
 
     @Override
     public <T> T read(Function<MailReads, T> read) {
+        if (repeatsReads) {
+            var _ = store.read(read);
+        }
         T result = store.read(reads -> read.apply(new MailReads(new Counter(reads.rows()))));
         afterRead.accept(result);
         return result;

@@ -62,6 +62,23 @@ final class EmailQueryTest {
         assertThat(run(new EmailFilter.Not(List.of(HARBOUR))).ids()).isEmpty();
     }
 
+    @Test
+    void takesItsMemoryOnceThoughItRunsAgain() {
+        long once = memoryOfAQuery();
+
+        node.counted.repeatsReads = true;
+
+        assertThat(memoryOfAQuery()).isPositive().isEqualTo(once);
+    }
+
+    private long memoryOfAQuery() {
+        Workspace workspace = new Workspace(Allowance.UNBOUNDED);
+        var question = new EmailQuery.Question(new EmailFilter.And(List.of()), List.of(), false);
+        var _ = new EmailQuery(node.objects, node.search, Duration.ZERO)
+                .run(ANNA, question, workspace, run -> run.find(Extent.ALL));
+        return workspace.used();
+    }
+
     private Found run(EmailFilter filter) {
         return new EmailQuery(node.objects, new OvertakenSearch(), Duration.ofSeconds(30))
                 .run(

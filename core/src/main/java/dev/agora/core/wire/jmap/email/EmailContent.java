@@ -21,11 +21,12 @@ final class EmailContent {
     private final String blobId;
     private final Supplier<MessageBytes> source;
 
-    /** Gives the message at least up to its body. */
-    private final Supplier<MessageBytes> beginning;
+    /** Null for a message that is not stored. A list decodes only what it shows. */
+    private final @Nullable EncodedSummary stored;
 
     private @Nullable MessageBytes bytes;
     private @Nullable Summary summary;
+    private @Nullable Envelope envelope;
     private @Nullable MimePart message;
     private @Nullable MessageParts parts;
     private @Nullable List<HeaderField> fields;
@@ -33,8 +34,7 @@ final class EmailContent {
     /** @param source gives the message when it is needed; may throw what the caller understands */
     EmailContent(String blobId, Optional<EncodedSummary> summary, Supplier<MessageBytes> source) {
         this.blobId = blobId;
-        this.summary = summary.map(EncodedSummary::decode).orElse(null);
-        this.beginning = () -> summary.flatMap(EncodedSummary::header).orElseGet(this::bytes);
+        this.stored = summary.orElse(null);
         this.source = source;
     }
 
@@ -46,7 +46,7 @@ final class EmailContent {
     private Summary summary() {
         Summary known = summary;
         if (known == null) {
-            known = Summary.of(bytes());
+            known = stored != null ? stored.decode() : Summary.of(bytes());
             summary = known;
         }
         return known;
@@ -56,7 +56,9 @@ final class EmailContent {
     MimePart message() {
         MimePart known = message;
         if (known == null) {
-            Optional<PartStructure> structure = summary == null ? Optional.empty() : summary.structure();
+            Optional<PartStructure> structure = stored == null && summary == null
+                    ? Optional.empty()
+                    : summary().structure();
             MessageBytes all = bytes();
             known = structure.map(parts -> new MimePart(all, parts)).orElseGet(() -> MimePart.of(all));
             message = known;
@@ -65,7 +67,14 @@ final class EmailContent {
     }
 
     Envelope envelope() {
-        return summary().isWhole() ? summary().envelope() : message().envelope();
+        Envelope known = envelope;
+        if (known == null) {
+            known = stored != null && stored.isWhole()
+                    ? stored.envelope()
+                    : message().envelope();
+            envelope = known;
+        }
+        return known;
     }
 
     /** The ids of the References field; empty when the summary may lack some. */
@@ -74,11 +83,11 @@ final class EmailContent {
     }
 
     String preview() {
-        return summary().preview();
+        return stored != null ? stored.preview() : summary().preview();
     }
 
     boolean hasAttachment() {
-        return summary().hasAttachment();
+        return stored != null ? stored.hasAttachment() : summary().hasAttachment();
     }
 
     MessageParts parts() {
@@ -95,7 +104,10 @@ final class EmailContent {
     List<HeaderField> fields() {
         List<HeaderField> known = fields;
         if (known == null) {
-            known = HeaderBlock.of(beginning.get()).fields();
+            known = HeaderBlock.of(Optional.ofNullable(stored)
+                            .flatMap(EncodedSummary::header)
+                            .orElseGet(this::bytes))
+                    .fields();
             fields = known;
         }
         return known;
