@@ -14,9 +14,14 @@ import dev.agora.core.runtime.Ticker;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.ServerRpcProto;
 import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -59,18 +64,30 @@ final class Reconnection {
     }
 
     private void renewAll(RaftServer.Division division) {
+        Set<RaftPeerId> connected = new LinkedHashSet<>();
+        members(division).forEach(peer -> connected.add(peer.getId()));
+        // A node that joins gets the log before it is a member.
+        RatisGroup.followers(division)
+                .forEach(follower ->
+                        connected.add(RaftPeerId.valueOf(follower.getId().getId())));
         try {
-            for (RaftPeer peer : division.getRaftConf().getAllPeers()) {
-                Optional<NodeId> node = PeerNames.node(peer.getId());
-                if (node.isPresent() && !peer.getId().equals(division.getId())) {
-                    renew(node.get(), peer.getId(), "the cluster key was changed")
-                            .join();
-                    awaitAnswer(division, peer.getId());
+            for (RaftPeerId peer : connected) {
+                Optional<NodeId> node = PeerNames.node(peer);
+                if (node.isPresent() && !peer.equals(division.getId())) {
+                    renew(node.get(), peer, "the cluster key was changed").join();
+                    awaitAnswer(division, peer);
                 }
             }
         } catch (InterruptedException ended) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** Voters and listeners. Unless it is asked for listeners, Ratis names the voters only. */
+    private static List<RaftPeer> members(RaftServer.Division division) {
+        return Stream.of(RaftPeerRole.FOLLOWER, RaftPeerRole.LISTENER)
+                .flatMap(role -> division.getRaftConf().getAllPeers(role).stream())
+                .toList();
     }
 
     /** Waits until a follower has answered on its new connection, or was silent for too long. */
@@ -126,7 +143,7 @@ final class Reconnection {
         if (division == null) {
             return;
         }
-        for (RaftPeer peer : division.getRaftConf().getAllPeers()) {
+        for (RaftPeer peer : members(division)) {
             boolean isMember =
                     PeerNames.node(peer.getId()).filter(member.id()::equals).isPresent();
             if (isMember

@@ -9,6 +9,7 @@ import dev.agora.core.crypto.KeyRing;
 import dev.agora.core.crypto.TestKeys;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.rpc.GrpcNodeRpc;
 import dev.agora.core.rpc.RpcDispatcher;
 import dev.agora.core.runtime.RandomSource;
@@ -17,9 +18,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -83,6 +86,32 @@ class AuthorityChangeIT {
                 cluster.commit("alone");
                 cluster.awaitEntries("before", "added", "changed", "alone");
             }
+        }
+    }
+
+    @Test
+    void sendsNoMoreEntriesToAListenerWithoutTheNewKey() throws IOException {
+        try (TestCluster cluster = new TestCluster(home, 1000, 1)) {
+            List<HostPort> seeds = List.of(new HostPort("127.0.0.1", 0));
+            cluster.start(1, "n1", List.of());
+            RaftNode leader = cluster.awaitLeader().node();
+            cluster.start(2, "n2", seeds);
+            TestCluster.Running listener =
+                    Objects.requireNonNull(cluster.running().get(new NodeId(2)));
+            await().atMost(LONG).until(() -> listener.node().status().role() == LogStatus.Role.LISTENER);
+            cluster.commit("before");
+            cluster.awaitEntries("before");
+
+            for (KeyRing ring : List.of(ADDED, CHANGED, CHANGED.remove(OLD.fingerprint()))) {
+                leader.renew(issue(ring, new NodeId(1)));
+            }
+
+            AtomicInteger had = new AtomicInteger();
+            await().atMost(LONG).during(Duration.ofSeconds(3)).until(() -> {
+                cluster.commit("secret");
+                int has = listener.applier().entries().size();
+                return had.getAndSet(has) == has;
+            });
         }
     }
 
