@@ -152,7 +152,10 @@ public final class JmapService implements HttpService {
                 }
                 Optional<String> key = exchange.request().field("Idempotency-Key");
                 Allowance held = Room.USERS.of(user.account());
-                return body(exchange, held, request -> answer(exchange, Errand.of(user, key, request), held));
+                return body(exchange, held, request -> {
+                    login.requireStillValid(exchange);
+                    answer(exchange, Errand.of(user, key, request), held);
+                });
             }
             case "jmap/continue" -> {
                 if (!exchange.request().method().equals("POST")) {
@@ -166,7 +169,7 @@ public final class JmapService implements HttpService {
             case "jmap/upload" -> {
                 User user = user(exchange, "POST");
                 return new UploadRequest(
-                        exchange, () -> uploadTarget(user, path), mail, settings.mostOctets(), uploads);
+                        exchange, () -> uploadTarget(exchange, user, path), mail, settings.mostOctets(), uploads);
             }
             case "jmap/download" -> download(exchange, user(exchange, "GET"), path);
             case "jmap/eventsource" -> EventStream.begin(exchange, linked(exchange, Use.LINK), login, events);
@@ -233,7 +236,8 @@ public final class JmapService implements HttpService {
         return login.linked(exchange, use);
     }
 
-    private AccountId uploadTarget(User user, String[] path) throws RequestError {
+    private AccountId uploadTarget(HttpExchange exchange, User user, String[] path) throws RequestError {
+        login.requireStillValid(exchange);
         if (!login.authenticator().isCurrent(user.account(), user.credential())) {
             throw Login.ended();
         }

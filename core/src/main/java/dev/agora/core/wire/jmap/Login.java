@@ -86,9 +86,16 @@ public record Login(Authenticator authenticator, AccessTokens tokens) {
         return linkValidity(exchange, use).filter(Duration::isZero).isPresent();
     }
 
+    /** A sender may hold the body back. @throws RequestError when the token of the head has ended meanwhile */
+    void requireStillValid(HttpExchange exchange) throws RequestError {
+        if (validity(exchange, Use.PROGRAM).filter(Duration::isZero).isPresent()) {
+            throw ended();
+        }
+    }
+
     /** The answer to a user whose credential has ended since the head of the request, which may be a quarter of an hour ago. */
     static RequestError ended() {
-        return RequestError.http(401, "the password or the account has ended: log in again");
+        return RequestError.http(401, "the password, the token or the account has ended: log in again");
     }
 
     private static User known(HttpExchange exchange, LoginOutcome outcome, String denial) throws RequestError {

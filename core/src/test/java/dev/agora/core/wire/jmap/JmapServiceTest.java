@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agora.core.runtime.Room;
+import dev.agora.core.security.AccessTokens;
 import dev.agora.core.wire.jmap.call.Json;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -19,13 +20,16 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** JMAP's resources over HTTP (RFC 8620 §2, §3.6.1, §6, §7.3). */
 final class JmapServiceTest extends OnJmapNode {
@@ -342,5 +346,19 @@ final class JmapServiceTest extends OnJmapNode {
 
         assertThat(answer.at("/notCreated/many/description").asText()).contains("all header fields");
         assertThat(answer.at("/created/one/id").asText()).isEqualTo("e1");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/jmap/api", "/jmap/upload/a1/"})
+    void refusesABodyThatComesAfterItsTokenHasEnded(String path) throws IOException {
+        String token = node.tokens.issue(node.account, "first", AccessTokens.Use.PROGRAM, Duration.ofDays(1));
+        AtomicInteger looks = new AtomicInteger();
+        node.tokenClock = () -> looks.getAndIncrement() == 0 ? Instant.EPOCH : Instant.MAX;
+        HttpRequest.Builder request = node.request(path)
+                .setHeader("Authorization", "Bearer " + token)
+                .setHeader("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString("{\"using\":[],\"methodCalls\":[]}"));
+
+        assertThat(node.send(request, BodyHandlers.ofString()).body()).contains("has ended: log in again");
     }
 }
