@@ -319,10 +319,11 @@ final class BlobFetcher {
         return isMended;
     }
 
-    /** Has {@link #mend} read the file and ask the other nodes again. */
+    /** Has {@link #mend} read the file and ask the other nodes again, and ends the pause of its retries. */
     void forget(BlobId blob) {
         files.forgetVerdict(blob);
         asked.invalidate(blob);
+        Optional.ofNullable(missing.get(blob)).ifPresent(wanted -> later(wanted, FIRST_PAUSE_MILLIS));
     }
 
     /** Fetches a blob from one node, whether this replica names it or not. Blocks; returns whether it is here now. */
