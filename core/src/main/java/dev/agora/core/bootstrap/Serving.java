@@ -8,6 +8,7 @@ import dev.agora.core.config.AgoraConfig;
 import dev.agora.core.config.LogConfig;
 import dev.agora.core.node.RunningNode;
 import dev.agora.core.node.coordinator.CoordinatorCheck;
+import dev.agora.core.runtime.Deadline;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -100,14 +101,10 @@ final class Serving {
 
     private void stop(RunningNode node) {
         Thread closing = Thread.ofPlatform().daemon().name("closing").start(node::close);
-        try {
-            if (!closing.join(STOP_LIMIT)) {
-                environment
-                        .err()
-                        .println("agora: the node did not stop within " + STOP_LIMIT.toSeconds() + " s and is ended");
-            }
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
+        if (!Deadline.endsWithin(STOP_LIMIT, closing) && !Thread.currentThread().isInterrupted()) {
+            environment
+                    .err()
+                    .println("agora: the node did not stop within " + STOP_LIMIT.toSeconds() + " s and is ended");
         }
     }
 

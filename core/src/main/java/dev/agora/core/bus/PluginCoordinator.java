@@ -1,5 +1,6 @@
 package dev.agora.core.bus;
 
+import dev.agora.core.runtime.Deadline;
 import dev.agora.spi.Coordinator;
 import dev.agora.spi.CoordinatorCapabilities;
 import dev.agora.spi.CoordinatorException;
@@ -63,13 +64,9 @@ final class PluginCoordinator implements Coordinator {
     /** Runs a step of the start on a thread of its own, which is interrupted after {@code limit}. */
     private <T> T within(Duration limit, String occasion, Supplier<T> step) {
         FutureTask<T> start = new FutureTask<>(() -> calls.call(occasion, step));
-        boolean isStuck = false;
         Thread starting = Thread.ofPlatform().daemon().name("coordinator-start").start(start);
-        try {
-            isStuck = !starting.join(limit);
-        } catch (InterruptedException stopping) {
-            Thread.currentThread().interrupt();
-        }
+        boolean isStuck =
+                !Deadline.endsWithin(limit, starting) && !Thread.currentThread().isInterrupted();
         if (start.cancel(true)) {
             throw CoordinatorException.passing(
                     "START_UNFINISHED",

@@ -1,8 +1,6 @@
 package dev.agora.core.crypto;
 
 import java.util.Collection;
-import java.util.LinkedHashSet;
-import java.util.Set;
 import java.util.regex.Pattern;
 import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
@@ -16,11 +14,8 @@ final class CertificateNames {
 
     /** Addresses become IP names, the rest DNS names, each once. @throws IllegalArgumentException for what is neither */
     static GeneralNames of(Collection<String> hosts) {
-        Set<GeneralName> names = new LinkedHashSet<>();
-        for (String host : hosts) {
-            names.add(name(host));
-        }
-        return new GeneralNames(names.toArray(GeneralName[]::new));
+        return new GeneralNames(
+                hosts.stream().map(CertificateNames::name).distinct().toArray(GeneralName[]::new));
     }
 
     private static GeneralName name(String host) {

@@ -2,6 +2,7 @@ package dev.agora.core.security;
 
 import dev.agora.core.model.LinearText;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * An account's rights in the administration of the cluster. The store keeps the ordinal as one byte, so a new role goes last.
@@ -21,12 +22,7 @@ public enum AdminRole {
 
     /** The role with that word; empty when there is none. */
     public static Optional<AdminRole> of(String word) {
-        for (AdminRole role : values()) {
-            if (role.word().equals(word)) {
-                return Optional.of(role);
-            }
-        }
-        return Optional.empty();
+        return Stream.of(values()).filter(role -> role.word().equals(word)).findFirst();
     }
 
     byte[] encode() {

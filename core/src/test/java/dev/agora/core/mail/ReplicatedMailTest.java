@@ -17,6 +17,7 @@ import dev.agora.core.model.Reason;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.search.FoundEmails;
+import dev.agora.core.search.SearchHits;
 import dev.agora.core.security.Authenticator.LoginOutcome;
 import dev.agora.core.security.ReplicatedAccounts;
 import dev.agora.core.store.MailReads;
@@ -412,8 +413,8 @@ class ReplicatedMailTest {
         }
         List<EmailId> emails = rows(ann, inbox).stream().map(MessageRow::email).toList();
 
-        FoundEmails one = FoundEmails.of(List.of(emails.get(1)));
-        FoundEmails many = FoundEmails.of(emails.subList(2, 20).reversed());
+        FoundEmails one = SearchHits.of(List.of(emails.get(1)));
+        FoundEmails many = SearchHits.of(emails.subList(2, 20).reversed());
 
         assertThat(mail.withEmails(ann, inbox, UidSet.range(1, 20), one)).isEqualTo(UidSet.of(2));
         assertThat(mail.withEmails(ann, inbox, UidSet.range(3, 20), one)).isEqualTo(UidSet.EMPTY);

@@ -2,6 +2,7 @@ package dev.agora.core.node.verify;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.model.OperationId;
+import dev.agora.core.runtime.Deadline;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.StateDigest;
@@ -73,12 +74,8 @@ final class DigestRun {
     /** Ends the run and waits a while until its snapshot is released. */
     void stop() {
         thread.interrupt();
-        try {
-            if (!thread.join(CLOSE_LIMIT)) {
-                log.warn("verification {} did not end within {}; look at the disk", marker, CLOSE_LIMIT);
-            }
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
+        if (!Deadline.endsWithin(CLOSE_LIMIT, thread) && !Thread.currentThread().isInterrupted()) {
+            log.warn("verification {} did not end within {}; look at the disk", marker, CLOSE_LIMIT);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.agora.core.raft.log;
 
+import dev.agora.core.runtime.Deadline;
 import java.time.Duration;
 import java.util.stream.Stream;
 import org.apache.ratis.protocol.RaftGroupId;
@@ -37,15 +38,8 @@ public final class RatisThreads {
 
     private static void end(Thread eviction) {
         eviction.interrupt();
-        try {
-            if (!eviction.join(LIMIT)) {
-                log.warn(
-                        "{} has not ended within {} s, so the log may not close",
-                        eviction.getName(),
-                        LIMIT.toSeconds());
-            }
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
+        if (!Deadline.endsWithin(LIMIT, eviction) && !Thread.currentThread().isInterrupted()) {
+            log.warn("{} has not ended within {} s, so the log may not close", eviction.getName(), LIMIT.toSeconds());
         }
     }
 }

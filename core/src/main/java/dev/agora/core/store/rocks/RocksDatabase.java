@@ -52,7 +52,8 @@ final class RocksDatabase {
     private final DBOptions options;
     private final RocksDB db;
     private final Map<Table, ColumnFamilyHandle> handles = new EnumMap<>(Table.class);
-    private final List<AutoCloseable> owned = new ArrayList<>();
+    private final List<ColumnFamilyHandle> opened = new ArrayList<>();
+    private final TableOptions tables;
     private final Lock writing = new ReentrantLock();
     private final MessageRepair repair;
     private final Upkeep upkeep;
@@ -73,24 +74,20 @@ final class RocksDatabase {
                 .setStatsDumpPeriodSec(0)
                 .setMaxOpenFiles(OpenFiles.mostForStore())
                 .setMaxTotalWalSize(TableOptions.UNFLUSHED_BYTES);
-        TableOptions tables = new TableOptions();
-        owned.add(tables);
-        List<ColumnFamilyHandle> opened = new ArrayList<>();
+        this.tables = new TableOptions();
         try {
             this.db = RocksDB.open(options, path.toString(), tables.families(), opened);
         } catch (RocksDBException failed) {
-            owned.forEach(RocksDatabase::closeQuietly);
+            tables.close();
             options.close();
             throw failed;
         }
-        owned.addAll(opened);
         int next = 1;
         for (Table table : Table.values()) {
             handles.put(table, opened.get(next++));
         }
         this.repair = new MessageRepair(db, handle(Table.BLOBS), writing);
         this.upkeep = new Upkeep(db, handle(Table.BLOBS), repair);
-        owned.add(upkeep);
     }
 
     /** Opens or creates a database. @throws StoreException when it is damaged or cannot be used */
@@ -337,7 +334,9 @@ final class RocksDatabase {
 
     private void leave() {
         if (users.decrementAndGet() == 0 && users.compareAndSet(0, CLOSED)) {
-            owned.forEach(RocksDatabase::closeQuietly);
+            tables.close();
+            opened.forEach(ColumnFamilyHandle::close);
+            upkeep.close();
             db.close();
             options.close();
             ended.complete(true);
@@ -350,14 +349,6 @@ final class RocksDatabase {
             throw new IllegalStateException("table " + table + " has no column family");
         }
         return handle;
-    }
-
-    private static void closeQuietly(AutoCloseable closeable) {
-        try {
-            closeable.close();
-        } catch (Exception unexpected) {
-            throw new IllegalStateException("RocksDB objects close without a checked failure", unexpected);
-        }
     }
 
     /** Why a part of it could not be read any more; empty while all that was asked for could. */

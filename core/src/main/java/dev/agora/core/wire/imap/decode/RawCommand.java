@@ -21,11 +21,6 @@ public record RawCommand(List<Octets> lines, List<Octets> literals) {
         }
     }
 
-    /** A command of one line without literals. */
-    public static RawCommand ofLine(String line) {
-        return new RawCommand(List.of(Octets.owning(line.getBytes(StandardCharsets.ISO_8859_1))), List.of());
-    }
-
     /** The size of its lines and literals together. */
     public long octets() {
         return Stream.concat(lines.stream(), literals.stream())

@@ -1,6 +1,7 @@
 package dev.agora.core.wire.jmap.call;
 
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The capabilities that the server offers (RFC 8620 §2). */
 public enum Capability {
@@ -44,11 +45,8 @@ public enum Capability {
 
     /** The capability with that URI; empty when this server has none. */
     static Optional<Capability> of(String uri) {
-        for (Capability capability : values()) {
-            if (capability.uri.equals(uri)) {
-                return Optional.of(capability);
-            }
-        }
-        return Optional.empty();
+        return Stream.of(values())
+                .filter(capability -> capability.uri.equals(uri))
+                .findFirst();
     }
 }

@@ -12,7 +12,6 @@ import dev.agora.core.wire.jmap.call.Json;
 import dev.agora.core.wire.jmap.call.MethodError;
 import dev.agora.core.wire.jmap.call.SetCall;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -67,11 +66,7 @@ final class Placement {
 
     /** The mailboxes of a set of ids, {@code {"m1": true}}. */
     static List<MailboxId> mailboxes(JsonNode ids, CallContext context) {
-        List<MailboxId> mailboxes = new ArrayList<>();
-        for (String id : names(ids, MAILBOXES)) {
-            mailboxes.add(mailbox(id, context));
-        }
-        return mailboxes;
+        return names(ids, MAILBOXES).stream().map(id -> mailbox(id, context)).toList();
     }
 
     /** The mailbox of an id. */

@@ -411,7 +411,7 @@ class ImapParserTest {
             String line = sample.contains("\r\n") ? sample.substring(0, sample.indexOf("{3+}")) : sample;
             for (int length = 0; length <= line.length(); length++) {
                 for (boolean utf8 : new boolean[] {false, true}) {
-                    assertThat(ImapParser.parse(RawCommand.ofLine(line.substring(0, length)), utf8))
+                    assertThat(ImapParser.parse(RawCommands.ofLine(line.substring(0, length)), utf8))
                             .isNotNull();
                 }
             }

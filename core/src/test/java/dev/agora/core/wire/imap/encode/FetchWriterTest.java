@@ -8,7 +8,7 @@ import dev.agora.core.wire.imap.command.ImapCommand;
 import dev.agora.core.wire.imap.content.MessageContent;
 import dev.agora.core.wire.imap.decode.ImapParser;
 import dev.agora.core.wire.imap.decode.ParseResult;
-import dev.agora.core.wire.imap.decode.RawCommand;
+import dev.agora.core.wire.imap.decode.RawCommands;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class FetchWriterTest {
     private static String fetch(String message, String items) {
         byte[] bytes = Samples.bytes(message);
-        ParseResult parsed = ImapParser.parse(RawCommand.ofLine("a FETCH 1 " + items), false);
+        ParseResult parsed = ImapParser.parse(RawCommands.ofLine("a FETCH 1 " + items), false);
         ImapCommand.Fetch fetch = (ImapCommand.Fetch) ((ParseResult.Parsed) parsed).command();
         Written out = new Written();
         boolean complete = new FetchWriter(out.writer)

@@ -7,7 +7,7 @@ import dev.agora.core.wire.imap.command.ImapCommand;
 import dev.agora.core.wire.imap.content.MessageContent;
 import dev.agora.core.wire.imap.decode.ImapParser;
 import dev.agora.core.wire.imap.decode.ParseResult;
-import dev.agora.core.wire.imap.decode.RawCommand;
+import dev.agora.core.wire.imap.decode.RawCommands;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -100,7 +100,7 @@ class StreamedFetchTest {
     }
 
     private static void write(ImapWriter out, String items, int octets, MessageBytes bytes) {
-        ParseResult parsed = ImapParser.parse(RawCommand.ofLine("a FETCH 1 " + items), false);
+        ParseResult parsed = ImapParser.parse(RawCommands.ofLine("a FETCH 1 " + items), false);
         ImapCommand.Fetch fetch = (ImapCommand.Fetch) ((ParseResult.Parsed) parsed).command();
         assertThat(new FetchWriter(out)
                         .fetch(3, Samples.row(7, octets), false, fetch.items(), Optional.of(MessageContent.of(bytes))))

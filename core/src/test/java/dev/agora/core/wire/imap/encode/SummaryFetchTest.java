@@ -9,7 +9,7 @@ import dev.agora.core.wire.imap.command.ImapCommand;
 import dev.agora.core.wire.imap.content.MessageContent;
 import dev.agora.core.wire.imap.decode.ImapParser;
 import dev.agora.core.wire.imap.decode.ParseResult;
-import dev.agora.core.wire.imap.decode.RawCommand;
+import dev.agora.core.wire.imap.decode.RawCommands;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -69,7 +69,7 @@ class SummaryFetchTest {
     }
 
     private static String fetched(String items, FetchWriter.Need need, MessageContent content) {
-        ParseResult parsed = ImapParser.parse(RawCommand.ofLine("a FETCH 1 " + items), false);
+        ParseResult parsed = ImapParser.parse(RawCommands.ofLine("a FETCH 1 " + items), false);
         ImapCommand.Fetch fetch = (ImapCommand.Fetch) ((ParseResult.Parsed) parsed).command();
         assertThat(FetchWriter.need(fetch.items())).isEqualTo(need);
         Written out = new Written();
