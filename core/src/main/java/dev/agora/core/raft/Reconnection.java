@@ -3,9 +3,10 @@ package dev.agora.core.raft;
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.Membership;
 import dev.agora.core.membership.MembershipEvent;
-import dev.agora.core.model.HostPort;
+import dev.agora.core.membership.NodeMetadata;
 import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.raft.formation.Founder;
 import dev.agora.core.raft.log.RatisGroup;
 import dev.agora.core.raft.log.RatisLog;
 import dev.agora.core.raft.peer.PeerNames;
@@ -36,6 +37,7 @@ import org.slf4j.LoggerFactory;
  */
 final class Reconnection {
     private static final Logger log = LoggerFactory.getLogger(Reconnection.class);
+    private static final String KEY_CHANGED = "the cluster key was changed";
     private static final Duration STEP = Duration.ofMillis(20);
 
     private final RatisLog ratis;
@@ -44,8 +46,8 @@ final class Reconnection {
     private final Ticker ticker;
     /** When the connections to a node were opened anew last. */
     private final Map<NodeId, Long> renewedNanos = new HashMap<>();
-    /** Where each member was last said to listen. Also written by the thread that begins to follow. */
-    private final Map<NodeId, HostPort> addresses = new ConcurrentHashMap<>();
+    /** What each member last said of itself. Also used by the threads that begin to follow, and that change the key. */
+    private final Map<NodeId, NodeMetadata> described = new ConcurrentHashMap<>();
 
     /** A peer that answered within {@code silence} keeps its connection, and a new connection has that long to bring an answer. */
     Reconnection(RatisLog ratis, GrpcNodeRpc rpc, Duration silence, Ticker ticker) {
@@ -60,6 +62,10 @@ final class Reconnection {
         RaftServer.Division division = ratis.division();
         if (division != null) {
             Thread.ofVirtual().name("raft-reconnect").start(() -> renewAll(division));
+        } else {
+            // Connections outlive a replica that is closed for a while, as on a full disk.
+            described.forEach(
+                    (node, said) -> renew(node, PeerNames.peerId(new Founder(node, said.data())), KEY_CHANGED));
         }
     }
 
@@ -74,7 +80,7 @@ final class Reconnection {
             for (RaftPeerId peer : connected) {
                 Optional<NodeId> node = PeerNames.node(peer);
                 if (node.isPresent() && !peer.equals(division.getId())) {
-                    renew(node.get(), peer, "the cluster key was changed").join();
+                    renew(node.get(), peer, KEY_CHANGED).join();
                     awaitAnswer(division, peer);
                 }
             }
@@ -111,7 +117,7 @@ final class Reconnection {
     Membership.Registration follow(Membership membership) {
         Membership.Registration changes = membership.listen(this::changed);
         for (Member member : membership.view().members()) {
-            addresses.putIfAbsent(member.id(), member.metadata().rpc());
+            described.putIfAbsent(member.id(), member.metadata());
         }
         return changes;
     }
@@ -119,12 +125,12 @@ final class Reconnection {
     private void changed(MembershipEvent event) {
         if (event instanceof MembershipEvent.Forgotten(var member)) {
             rpc.forget(member.id());
-            addresses.remove(member.id());
+            described.remove(member.id());
             return;
         }
-        HostPort now = event.member().metadata().rpc();
-        HostPort before = addresses.put(event.member().id(), now);
-        boolean hasMoved = before != null && !before.equals(now);
+        NodeMetadata now = event.member().metadata();
+        NodeMetadata before = described.put(event.member().id(), now);
+        boolean hasMoved = before != null && !before.rpc().equals(now.rpc());
         boolean isBack = switch (event) {
             case MembershipEvent.StateMoved moved ->
                 moved.before() != MemberState.ALIVE && moved.member().state() == MemberState.ALIVE;

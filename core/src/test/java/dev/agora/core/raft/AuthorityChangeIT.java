@@ -99,10 +99,11 @@ class AuthorityChangeIT {
             TestCluster.Running listener =
                     Objects.requireNonNull(cluster.running().get(new NodeId(2)));
             await().atMost(LONG).until(() -> listener.node().status().role() == LogStatus.Role.LISTENER);
+            leader.renew(issue(ADDED, new NodeId(1)));
             cluster.commit("before");
             cluster.awaitEntries("before");
 
-            for (KeyRing ring : List.of(ADDED, CHANGED, CHANGED.remove(OLD.fingerprint()))) {
+            for (KeyRing ring : List.of(CHANGED, CHANGED.remove(OLD.fingerprint()))) {
                 leader.renew(issue(ring, new NodeId(1)));
             }
 
