@@ -157,10 +157,14 @@ final class ClusterKeys {
                                 "raft.dead-voter-timeout",
                                 KeyType.DURATION,
                                 "1h",
-                                "Time after which a voter that is down is replaced; 0 = never.")
+                                "Time after which a voter that is down loses its vote, if fewer votes are needed then; 0 = never.")
                         .between(0, 2_592_000_000L)
                         .effects("a reboot costs a voter its seat", "the next failure may cost the quorum"),
-                row("raft.max-voters", KeyType.NUMBER, "5", "Largest number of voters; further replicas only follow.")
+                row(
+                                "raft.max-voters",
+                                KeyType.NUMBER,
+                                "5",
+                                "Number of voters from which on a replica that joins only follows. All founders vote.")
                         .between(1, 9)
                         .effects("fewer failures are survived", "each write waits for more nodes"),
                 row(

@@ -56,7 +56,7 @@ public record GroupPlan(List<Founder> voters, List<Founder> listeners) {
         List<Founder> others = without(voters, joiner.node());
         boolean isNew = !contains(joiner);
         boolean getsVote = applicant.mayVote()
-                && others.size() < maxVoters
+                && hasSeat(joiner, maxVoters)
                 && (isNew || (listeners.contains(joiner) && applicant.caughtUp()));
         if (getsVote && !canCommit(others, live)) {
             return Optional.empty(); // The present voters must agree too, and the lost directory cannot.
@@ -71,7 +71,11 @@ public record GroupPlan(List<Founder> voters, List<Founder> listeners) {
 
     /** Whether a listener can be given a vote: there is room, or an earlier directory of its node holds one. */
     public boolean hasRoomFor(Founder listener, int maxVoters) {
-        return listeners.contains(listener) && without(voters, listener.node()).size() < maxVoters;
+        return listeners.contains(listener) && hasSeat(listener, maxVoters);
+    }
+
+    private boolean hasSeat(Founder founder, int maxVoters) {
+        return voters.size() < maxVoters || hasLostVoter(founder);
     }
 
     /** The group without a node; empty when that would leave no living majority. */

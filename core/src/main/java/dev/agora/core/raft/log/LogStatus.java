@@ -27,7 +27,7 @@ public record LogStatus(
         List<NodeId> listeners) {
     /** The nodes that hold a replica: the voters, then the listeners. */
     public List<NodeId> replicas() {
-        return Stream.concat(voters.stream(), listeners.stream()).toList();
+        return Stream.concat(voters.stream(), listeners.stream()).distinct().toList();
     }
 
     /** Part of this node in the group. */

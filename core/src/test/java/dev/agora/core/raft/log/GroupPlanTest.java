@@ -11,6 +11,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The next change of a group's members: one voter at a time, never to a group without a living majority. */
 class GroupPlanTest {
@@ -71,12 +73,13 @@ class GroupPlanTest {
         assertThat(next(three, founder(2), true, true)).isEmpty();
     }
 
-    @Test
-    void exchangesTheLostDirectoryOfANodeForItsNewOneInOneStep() {
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void exchangesTheLostDirectoryOfANodeForItsNewOneInOneStep(int maxVoters) {
         Founder wiped = new Founder(new NodeId(2), new DataId(7, 7));
         GroupPlan three = new GroupPlan(List.of(founder(1), founder(2), founder(3)), List.of());
 
-        assertThat(three.next(new GroupPlan.Applicant(wiped, true, false), ALL, 3))
+        assertThat(three.next(new GroupPlan.Applicant(wiped, true, false), ALL, maxVoters))
                 .contains(new GroupPlan(List.of(founder(1), wiped, founder(3)), List.of()));
     }
 
