@@ -3,7 +3,7 @@ package dev.agora.core.wire.imap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.agora.core.mail.FlagChange;
-import dev.agora.core.mail.MailboxChanges;
+import dev.agora.core.mail.MailboxContent;
 import dev.agora.core.mail.MailboxInfo;
 import dev.agora.core.mail.WriteResult;
 import dev.agora.core.model.FlagMode;
@@ -52,10 +52,10 @@ final class CatchingUpTest extends OneImapNode {
     void holdsBackAResynchronisationThatWasOvertaken() throws IOException {
         MailboxInfo before = node.inbox(account);
         node.counted.afterRead = result -> {
-            if (result instanceof Optional<?> found && found.orElse(null) instanceof MailboxChanges) {
+            if (result instanceof Optional<?> found && found.orElse(null) instanceof MailboxContent) {
                 node.counted.afterRead = _ -> {};
                 expunge(UidSet.of(5));
-                flag(UidSet.of(6), "\\Flagged");
+                flag(UidSet.of(MESSAGES), "\\Flagged");
             }
         };
 
