@@ -267,15 +267,13 @@ public record AdminMethod(
         String chosen = CHOICE.matcher(deed)
                 .replaceAll(
                         choice -> choice.group(arguments.path(choice.group(1)).asBoolean() ? 2 : 3));
+        String filled = ARGUMENT.matcher(chosen).replaceAll(name -> {
+            String given = arguments.path(name.group(1)).asText("");
+            return Matcher.quoteReplacement(given.isEmpty() ? name.group(2) : given);
+        });
         String except =
                 arguments.path("except").valueStream().map(JsonNode::asText).collect(Collectors.joining(", "));
-        return deed.isEmpty()
-                ? Optional.empty()
-                : Optional.of(ARGUMENT.matcher(chosen).replaceAll(name -> {
-                            String given = arguments.path(name.group(1)).asText("");
-                            return Matcher.quoteReplacement(given.isEmpty() ? name.group(2) : given);
-                        })
-                        + (except.isEmpty() ? "" : ", except " + except));
+        return deed.isEmpty() ? Optional.empty() : Optional.of(filled + (except.isEmpty() ? "" : ", except " + except));
     }
 
     /** The method with that name; empty when there is none. */

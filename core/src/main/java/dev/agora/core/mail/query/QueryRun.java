@@ -101,7 +101,7 @@ public final class QueryRun {
 
     /** The beginning of the result. */
     public Found find(Extent extent) {
-        Results results = new Results(extent, question.collapsesThreads(), workspace);
+        Gathering results = new Gathering(extent, question.collapsesThreads(), workspace);
         Optional<MailboxObject.Counts> counts =
                 scope.mailbox().flatMap(view::mailbox).map(MailboxObject::counts);
         if (scope.isCounted() && !scope.hasFlags()) {
@@ -127,13 +127,13 @@ public final class QueryRun {
     }
 
     private List<Long> resultOf(Consumer<Visitor> candidates) {
-        Results results = new Results(Extent.ALL, question.collapsesThreads(), workspace);
+        Gathering results = new Gathering(Extent.ALL, question.collapsesThreads(), workspace);
         sorted(results, candidates);
         return results.found(state).emails().view(Long::valueOf);
     }
 
     /** Picks the way that reads the fewest of the {@code listed} messages. */
-    private void gather(Results results, long listed) {
+    private void gather(Gathering results, long listed) {
         Optional<List<EmailId>> withWords = demanded.stream()
                 .flatMap(some -> some.latest().stream())
                 .findFirst()
@@ -150,7 +150,7 @@ public final class QueryRun {
     }
 
     /** A walk along a list of {@code n}, of which {@code k} have the flags, reads about {@code n / k} messages for each that it finds. */
-    private void byFlags(Results results, long listed) {
+    private void byFlags(Gathering results, long listed) {
         FlaggedEmails flagged = view.flagged(scope.mailbox(), scope.with(), scope.without());
         if (scope.isCounted() && !question.collapsesThreads()) {
             results.knowTotal(flagged.count());
@@ -163,7 +163,7 @@ public final class QueryRun {
         }
     }
 
-    private void stored(Results results) {
+    private void stored(Gathering results) {
         view.list(scope.mailbox(), scope.received(), (email, thread) -> {
             turns.next();
             results.add(email.value(), thread.value());
@@ -172,7 +172,7 @@ public final class QueryRun {
     }
 
     /** Takes candidates that come with the latest first. */
-    private void ordered(Results results, Consumer<Visitor> candidates) {
+    private void ordered(Gathering results, Consumer<Visitor> candidates) {
         if (!question.isByArrival()) {
             sorted(results, candidates);
             return;
@@ -185,7 +185,7 @@ public final class QueryRun {
         });
     }
 
-    private void sorted(Results results, Consumer<Visitor> candidates) {
+    private void sorted(Gathering results, Consumer<Visitor> candidates) {
         EmailOrder order = new EmailOrder(question.sort(), _ -> summary(), threads);
         SortedRows rows = new SortedRows(workspace);
         candidates.accept(email -> {

@@ -6,7 +6,7 @@ import dev.agora.core.runtime.Workspace;
 import org.roaringbitmap.longlong.Roaring64Bitmap;
 
 /** Gathers the messages of a result in their order, until an {@link Extent} is reached. Confined to its query. */
-final class Results {
+final class Gathering {
     private final Extent extent;
     private final boolean collapsesThreads;
     private final Longs emails;
@@ -19,7 +19,7 @@ final class Results {
     private long total;
     private boolean isCounting;
 
-    Results(Extent extent, boolean collapsesThreads, Workspace workspace) {
+    Gathering(Extent extent, boolean collapsesThreads, Workspace workspace) {
         this.extent = extent;
         this.collapsesThreads = collapsesThreads;
         this.emails = new Longs(workspace);
