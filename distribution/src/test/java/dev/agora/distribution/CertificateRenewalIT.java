@@ -20,9 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
  * the proofs, and clients connect to all nodes meanwhile.
  */
 class CertificateRenewalIT {
-    /** Less than the 5 s after which a node looks by itself. The benchmark {@code acme} measures the bar of 1 s. */
-    private static final Duration AT_ONCE = Duration.ofSeconds(4);
-
+    private static final Duration AT_ONCE = Duration.ofSeconds(1);
     private static final Duration LISTED = Duration.ofMinutes(1);
     private static final String HOST = "mail.agora.example";
 

@@ -68,12 +68,13 @@ class FullMailboxTest {
                 node.store.read(reads -> reads.account(ANN)).orElseThrow().id();
         MailboxId inbox = node.inbox(ann).id();
 
-        try (Spool spool = node.spool(new byte[2 * FIRST_OCTETS])) {
+        try (Spool spool = node.spool(new byte[FIRST_OCTETS]);
+                Spool grown = node.spool(new byte[2 * FIRST_OCTETS])) {
             var placing = new MailObjects.Placing(List.of(inbox), Set.of(), Instant.EPOCH, Optional.empty());
             List<WriteResult<?>> answers = List.of(
                     node.mail.append(ann, inbox, List.of(new MailService.NewMail(spool, Set.of(), Instant.EPOCH))),
                     node.mail.replace(
-                            ann, inbox, new Uid(1), inbox, new MailService.NewMail(spool, Set.of(), Instant.EPOCH)),
+                            ann, inbox, new Uid(1), inbox, new MailService.NewMail(grown, Set.of(), Instant.EPOCH)),
                     node.objects.create(ann, spool, placing),
                     node.objects.upload(ann, spool));
 

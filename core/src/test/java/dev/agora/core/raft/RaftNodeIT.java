@@ -159,7 +159,10 @@ class RaftNodeIT {
             awaitVoters(cluster, 1, 2, 3);
             cluster.commit("one");
 
-            cluster.awaitEntries("one");
+            await().atMost(Duration.ofSeconds(10))
+                    .untilAsserted(() -> assertThat(cluster.running().values())
+                            .allSatisfy(
+                                    one -> assertThat(one.applier().entries()).containsExactly("one")));
         }
     }
 
@@ -177,7 +180,10 @@ class RaftNodeIT {
             cluster.awaitLeader().node().log().expectMoreWithin(Duration.ofSeconds(1));
             cluster.commit("two");
 
-            cluster.awaitEntries("one", "two");
+            await().atMost(Duration.ofSeconds(10))
+                    .untilAsserted(() -> assertThat(cluster.running().values())
+                            .allSatisfy(
+                                    one -> assertThat(one.applier().entries()).containsExactly("one", "two")));
         }
     }
 

@@ -44,7 +44,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Fetches the blobs that this replica's rows refer to and its disk lacks, or holds damaged. It asks any node and retries for ever, with
- * pauses that grow to {@value #LONGEST_PAUSE_MILLIS} ms. The table is derived from rows and files and not stored. Safe
+ * pauses that grow to {@value #LONGEST_PAUSE_MILLIS} ms, or further after damaged copies. The table is derived from rows and files and not stored. Safe
  * for all threads.
  */
 final class BlobFetcher {

@@ -79,13 +79,14 @@ class SharedReadsTest extends OneImapNode {
 
             assertThat(ask(socket, "d SEARCH SINCE 1-Jan-3000", "d OK")).contains("* SEARCH 1002 1003\r\n");
             assertThat(ask(socket, "d SEARCH ON 31-Dec-2999", "d OK")).contains("* SEARCH 1001\r\n");
+            assertThat(node.counted.takeRows()).isLessThan(MESSAGES / 10);
             assertThat(ask(socket, "d SEARCH BEFORE 2-Jan-3000 SINCE 1-Jan-3000", "d OK"))
                     .contains("* SEARCH 1002\r\n");
             assertThat(ask(socket, "d SEARCH BEFORE 1-Jan-1961", "d OK")).contains("* SEARCH 1004\r\n");
             assertThat(ask(socket, "d SEARCH SINCE 1-Jan-1961 7:8", "d OK")).contains("* SEARCH 7 8\r\n");
             assertThat(ask(socket, "d SEARCH RETURN (COUNT) OR SINCE 1-Jan-3000 UNDELETED", "d OK"))
                     .contains("COUNT 1003");
-            assertThat(node.counted.takeRows()).isLessThan(MESSAGES / 5);
+            assertThat(node.counted.takeRows()).isLessThan(MESSAGES / 10);
             assertThat(ask(socket, "d SEARCH RETURN (COUNT) SINCE 1-Jan-1961", "d OK"))
                     .contains("COUNT 1003");
         }
