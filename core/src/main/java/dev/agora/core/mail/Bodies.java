@@ -30,8 +30,6 @@ import java.util.function.ToLongFunction;
 /** Stores and reads message bytes: small ones as rows, large ones as blobs. Safe for all threads; may block. */
 public final class Bodies {
     private static final int USUAL_HEADER_OCTETS = 4096;
-    private static final MessageRead DAMAGED =
-            new Unavailable("the message is damaged on the disk, and no node gave a sound copy");
 
     private final Store store;
     private final Blobs blobs;
@@ -155,13 +153,6 @@ public final class Bodies {
         return read(List.of(source)).getFirst();
     }
 
-    /** Refuses what was read from a damaged file. A user may be shown that, but a copy must not pass for sound. */
-    public MessageRead unlessDamaged(MessageRow.Source source, MessageRead read) {
-        return read instanceof Found(MessageBytes bytes) && !bytes.isInMemory() && blobs.isDamaged(source.blob())
-                ? DAMAGED
-                : read;
-    }
-
     private List<MessageRead> read(List<MessageRow.Source> sources) {
         List<Stored> found = store.read(reads -> {
             List<Stored> stored = new ArrayList<>();
@@ -180,14 +171,14 @@ public final class Bodies {
     private MessageRead open(Stored found) {
         MessageRow.Source source = found.source;
         if (found.bytes.isPresent()) {
-            return new Found(MessageBytes.of(joined(source.header(), found.bytes.get())));
+            return new Found(MessageBytes.of(joined(source.header(), found.bytes.get())), false);
         }
         if (found.large.isEmpty()) {
-            return found.isDamaged ? DAMAGED : new Gone();
+            return found.isDamaged ? Unavailable.DAMAGED : new Gone();
         }
         Optional<ByteBuffer> file = found.large.flatMap(blobs::open);
         return file.isPresent()
-                ? new Found(MessageBytes.of(source.header(), file.get()))
+                ? new Found(MessageBytes.of(source.header(), file.get()), blobs.isDamaged(source.blob()))
                 : new Unavailable("the message's bytes cannot be read here and no other node gave them: try again");
     }
 

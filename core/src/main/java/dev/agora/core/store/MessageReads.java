@@ -176,23 +176,9 @@ public final class MessageReads {
         return emails;
     }
 
-    /** Visits the messages of a mailbox, or all, without {@code \\Deleted}, the latest first, until the visitor returns false. */
-    public void list(Optional<MailboxId> mailbox, TimeRange received, ListVisitor visitor) {
-        if (received.isEmpty()) {
-            return;
-        }
-        state.scan(
-                Table.LISTS,
-                Keys.listedBefore(account, mailbox, received.before()),
-                Keys.listedBefore(account, mailbox, received.from()),
-                (key, thread) -> visitor.listed(Keys.listedIn(key), new ThreadId(Keys.number(thread))));
-    }
-
-    /** Takes one message of a list with its thread; returns whether to go on. */
-    @FunctionalInterface
-    public interface ListVisitor {
-        /** Takes one message. */
-        boolean listed(EmailId email, ThreadId thread);
+    /** The messages of a mailbox, or all, without {@code \Deleted}. */
+    public ArrivalList list(Optional<MailboxId> mailbox) {
+        return new ArrivalList(state, instant -> Keys.listedBefore(account, mailbox, instant));
     }
 
     /** Visits the messages of threads until they are purged, in ascending order of thread and id. Threads that lie near each other share a scan. */
@@ -348,9 +334,9 @@ public final class MessageReads {
         Roaring64Bitmap listed = new Roaring64Bitmap();
         Turns turns = new Turns();
         long[] left = {2L * uids.size()};
-        list(Optional.of(mailbox), range, (email, _) -> {
+        list(Optional.of(mailbox)).latestFirst(range, row -> {
             turns.next();
-            listed.addLong(email.value());
+            listed.addLong(row.email().value());
             return left[0]-- > 0;
         });
         if (left[0] < 0) {

@@ -181,7 +181,12 @@ public final class AccountView {
 
     /** Visits the messages of a mailbox, or all, the latest first, until the visitor returns false. */
     public void list(Optional<MailboxId> mailbox, TimeRange received, Visitor visitor) {
-        messages.list(mailbox, received, visitor::visit);
+        messages.list(mailbox).latestFirst(received, row -> visitor.visit(row.email(), row.thread()));
+    }
+
+    /** The same with the oldest first. */
+    public void listOldestFirst(Optional<MailboxId> mailbox, TimeRange received, Visitor visitor) {
+        messages.list(mailbox).oldestFirst(received, row -> visitor.visit(row.email(), row.thread()));
     }
 
     /** The messages of a mailbox, or of all, that have each of some {@link FlaggedEmails#FLAGS} and none of others. */

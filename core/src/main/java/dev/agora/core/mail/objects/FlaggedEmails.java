@@ -1,10 +1,12 @@
 package dev.agora.core.mail.objects;
 
 import dev.agora.core.model.MailboxId;
+import dev.agora.core.model.ThreadId;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.store.MessageReads;
 import dev.agora.core.store.row.Flags;
 import dev.agora.core.store.row.UidBlock.Bit;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -44,5 +46,12 @@ public final class FlaggedEmails {
             }
             return true;
         }));
+    }
+
+    /** The threads that they are in. */
+    public Set<ThreadId> threads() {
+        Set<ThreadId> threads = new HashSet<>();
+        forEach(email -> threads.add(email.thread()));
+        return threads;
     }
 }

@@ -1,5 +1,6 @@
 package dev.agora.core.mail.query;
 
+import dev.agora.core.mail.objects.FlaggedEmails;
 import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ChangeType;
@@ -45,9 +46,32 @@ public final class EmailQuery {
             sort = sort.isEmpty() ? LATEST_FIRST : List.copyOf(sort);
         }
 
-        /** Whether the stored order is the wanted one: the latest first. */
+        /** Whether the stored order is the wanted one, from either end. */
         boolean isByArrival() {
+            return sort.size() == 1 && sort.getFirst().property() == EmailSort.Property.RECEIVED_AT;
+        }
+
+        boolean isLatestFirst() {
             return sort.equals(LATEST_FIRST);
+        }
+
+        /** For an order such as "flagged first, then by arrival": two questions by arrival whose results follow each other. Else empty. */
+        List<Question> halves() {
+            EmailSort first = sort.getFirst();
+            if (sort.size() != 2
+                    || !FlaggedEmails.FLAGS.contains(first.flag())
+                    || sort.getLast().property() != EmailSort.Property.RECEIVED_AT) {
+                return List.of();
+            }
+            EmailFilter has = first.looksAtThreads()
+                    ? new EmailFilter.ThreadHasFlag(
+                            first.flag(), first.property() == EmailSort.Property.ALL_IN_THREAD_HAVE_FLAG)
+                    : new EmailFilter.HasFlag(first.flag());
+            List<Question> halves = Stream.of(has, new EmailFilter.Not(List.of(has)))
+                    .map(half -> new Question(
+                            new EmailFilter.And(List.of(filter, half)), List.of(sort.getLast()), collapsesThreads))
+                    .toList();
+            return first.isAscending() ? halves.reversed() : halves;
         }
 
         /** Whether the keywords of other messages in its thread decide if a message fits, or where it stands. */

@@ -31,9 +31,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * One query over one moment of an account. The latest of a mailbox are read as they are stored, and cost what is shown. Words, dates of arrival and system flags
+ * One query over one moment of an account. The latest or oldest of a mailbox are read as they are stored, and cost what is shown. Words, dates of arrival and system flags
  * narrow down the messages that are looked at; other conditions and orders look at each of those. Valid only within {@link EmailQuery#run}.
  */
 public final class QueryRun {
@@ -68,6 +69,9 @@ public final class QueryRun {
 
     /** The index of the message that is being visited. */
     private int place;
+
+    /** Null until {@link #flagged()} has read them. */
+    private @Nullable FlaggedEmails flagged;
 
     QueryRun(
             MailObjects mail,
@@ -107,9 +111,16 @@ public final class QueryRun {
         if (scope.isCounted() && !scope.hasFlags()) {
             counts.ifPresent(all -> results.knowTotal(question.collapsesThreads() ? all.threads() : all.emails()));
         }
-        if (results.wantsMore()) {
-            gather(results, counts.map(MailboxObject.Counts::emails).orElse(Long.MAX_VALUE));
+        if (scope.isCounted() && scope.hasFlags() && !question.collapsesThreads()) {
+            results.knowTotal(flagged().count());
         }
+        long listed = counts.map(MailboxObject.Counts::emails).orElse(Long.MAX_VALUE);
+        // Two walks pay only if they can stop early.
+        List<Question> halves = results.needed() < Integer.MAX_VALUE && scope.isExact() ? question.halves() : List.of();
+        if (halves.isEmpty()) {
+            gather(results, listed);
+        }
+        halves.forEach(half -> new QueryRun(mail, view, state, half, found, workspace).gather(results, listed));
         return results.found(state);
     }
 
@@ -134,44 +145,68 @@ public final class QueryRun {
 
     /** Picks the way that reads the fewest of the {@code listed} messages. */
     private void gather(Gathering results, long listed) {
+        if (!results.wantsMore()) {
+            return;
+        }
         Optional<List<EmailId>> withWords = demanded.stream()
                 .flatMap(some -> some.latest().stream())
                 .findFirst()
                 .filter(ids -> ids.size() <= listed);
-        if (withWords.isPresent()) {
+        if (withWords.isPresent() && !question.isLatestFirst()) {
+            sorted(results, visitor -> visitFound(withWords.get(), PORTION, visitor));
+        } else if (withWords.isPresent()) {
             ordered(results, visitor -> visitFound(withWords.get(), Math.clamp(results.needed(), 1, PORTION), visitor));
-        } else if (scope.hasFlags()) {
-            byFlags(results, listed);
-        } else if (question.isByArrival() && scope.isExact()) {
+        } else if (scope.hasFlags() && isQuickerToSort(flagged(), results, listed)) {
+            sorted(results, visitor -> visitAll(flagged()::forEach, visitor));
+        } else if (question.isByArrival() && scope.isExact() && !scope.hasFlags()) {
             stored(results);
         } else {
-            ordered(results, this::visitListed);
+            flaggedThreads(results, listed)
+                    .ifPresentOrElse(
+                            some -> sorted(results, visitor -> visitAll(each -> view.threads(some, each), visitor)),
+                            () -> ordered(results, this::visitListed));
         }
     }
 
     /** A walk along a list of {@code n}, of which {@code k} have the flags, reads about {@code n / k} messages for each that it finds. */
-    private void byFlags(Gathering results, long listed) {
-        FlaggedEmails flagged = view.flagged(scope.mailbox(), scope.with(), scope.without());
-        if (scope.isCounted() && !question.collapsesThreads()) {
-            results.knowTotal(flagged.count());
+    private boolean isQuickerToSort(FlaggedEmails some, Gathering results, long listed) {
+        double needed = question.isByArrival() ? Math.min(results.needed(), listed) : listed;
+        return some.count() <= Math.min(MOST_SORTED, Math.sqrt(needed * listed));
+    }
+
+    private FlaggedEmails flagged() {
+        if (flagged == null) {
+            flagged = view.flagged(scope.mailbox(), scope.with(), scope.without());
         }
-        double needed = question.isByArrival() ? results.needed() : listed;
-        if (flagged.count() <= Math.min(MOST_SORTED, Math.sqrt(needed * listed))) {
-            sorted(results, visitor -> visitAll(flagged::forEach, visitor));
+        return flagged;
+    }
+
+    /** The threads that can fit, when the filter demands a system flag in the thread and few messages have it. */
+    private Optional<Set<ThreadId>> flaggedThreads(Gathering results, long listed) {
+        return QueryScope.flagInThread(question.filter())
+                .map(flag -> view.flagged(Optional.empty(), Set.of(flag), Set.of()))
+                .filter(some -> isQuickerToSort(some, results, listed))
+                .map(FlaggedEmails::threads);
+    }
+
+    /** Visits the stored list, from its oldest end if the question wants that. */
+    private void walk(AccountView.Visitor visitor) {
+        if (question.isByArrival() && !question.isLatestFirst()) {
+            view.listOldestFirst(scope.mailbox(), scope.received(), visitor);
         } else {
-            ordered(results, this::visitListed);
+            view.list(scope.mailbox(), scope.received(), visitor);
         }
     }
 
     private void stored(Gathering results) {
-        view.list(scope.mailbox(), scope.received(), (email, thread) -> {
+        walk((email, thread) -> {
             turns.next();
             results.add(email.value(), thread.value());
             return results.wantsMore();
         });
     }
 
-    /** Takes candidates that come with the latest first. */
+    /** Takes candidates that come in the order of {@link #walk}. */
     private void ordered(Gathering results, Consumer<Visitor> candidates) {
         if (!question.isByArrival()) {
             sorted(results, candidates);
@@ -211,7 +246,7 @@ public final class QueryRun {
 
     private void visitListed(Visitor visitor) {
         Portions<EmailId> portions = new Portions<>(PORTION, ids -> visit(view.emails(ids), visitor));
-        view.list(scope.mailbox(), scope.received(), (email, _) -> {
+        walk((email, _) -> {
             turns.next();
             return !isInAll(demanded, email) || portions.add(email);
         });
@@ -275,12 +310,12 @@ public final class QueryRun {
     private boolean hasHeader(EmailFilter.HasHeader wanted) {
         MessageRead read = summary()
                 .flatMap(EncodedSummary::header)
-                .<MessageRead>map(MessageRead.Found::new)
+                .<MessageRead>map(header -> new MessageRead.Found(header, false))
                 .orElseGet(() -> bytes.get(place));
         if (read instanceof MessageRead.Unavailable(String reason)) {
             throw new SearchNotReadyException(reason);
         }
-        if (!(read instanceof MessageRead.Found(var beginning))) {
+        if (!(read instanceof MessageRead.Found(var beginning, var _))) {
             return false;
         }
         return HeaderBlock.of(beginning).fields().stream()

@@ -47,6 +47,14 @@ record QueryScope(
                 : Stream.of(filter);
     }
 
+    /** A system flag that some message must have in the thread of each message that fits. */
+    static Optional<String> flagInThread(EmailFilter filter) {
+        return conditions(filter)
+                .map(condition -> condition instanceof EmailFilter.ThreadHasFlag(String flag, var _) ? flag : "")
+                .filter(FlaggedEmails.FLAGS::contains)
+                .findFirst();
+    }
+
     /** Returns whether the condition asks for a system flag. */
     private static boolean addFlag(EmailFilter condition, Set<String> flags) {
         if (condition instanceof EmailFilter.HasFlag(String flag) && FlaggedEmails.FLAGS.contains(flag)) {

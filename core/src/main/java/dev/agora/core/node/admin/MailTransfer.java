@@ -138,8 +138,7 @@ final class MailTransfer {
     private boolean giveEach(List<MessageRow> rows, PartChannel parts) {
         var bytes = mail.bytes(rows);
         for (int index = 0; index < rows.size(); index++) {
-            MessageRow row = rows.get(index);
-            giveOne(row, target.bodies().unlessDamaged(row.source(), bytes.get(index)), parts);
+            giveOne(rows.get(index), bytes.get(index).intact(), parts);
         }
         return true;
     }
@@ -151,7 +150,7 @@ final class MailTransfer {
         row.flags().forEach(head.putArray("flags")::add);
         try {
             switch (read) {
-                case MessageRead.Found(MessageBytes bytes) -> send(head, bytes, parts);
+                case MessageRead.Found(MessageBytes bytes, var _) -> send(head, bytes, parts);
                 case MessageRead.Gone _ -> {} // It was purged since the mailbox was read.
                 case MessageRead.Unavailable(String text) -> parts.send(head.put("lacking", text));
             }

@@ -230,6 +230,11 @@ public final class Keys {
         return new EmailId(ByteBuffer.wrap(key).getLong(3 * Long.BYTES));
     }
 
+    /** The time of arrival in such a key, in milliseconds since 1970. */
+    public static long listedMillis(byte[] key) {
+        return Long.MAX_VALUE - ByteBuffer.wrap(key).getLong(2 * Long.BYTES);
+    }
+
     /** A thread, and the prefix of its parts. */
     public static byte[] thread(AccountId account, ThreadId thread) {
         return numbers(account.value(), thread.value());

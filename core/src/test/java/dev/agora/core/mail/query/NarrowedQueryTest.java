@@ -29,7 +29,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -72,12 +74,11 @@ final class NarrowedQueryTest {
             flag(copies, UidSet.of(random.longs(8, 1, 31).toArray()), flag);
         }
 
-        for (int round = 0; round < 1500; round++) {
+        for (int round = 0; round < 2500; round++) {
             EmailFilter filter = new And(Stream.generate(() -> condition(copies))
                     .limit(random.nextInt(4))
                     .toList());
-            List<EmailSort> sort =
-                    round % 4 == 0 ? List.of(new EmailSort(EmailSort.Property.SUBJECT, "", true)) : List.of();
+            List<EmailSort> sort = order();
             boolean collapses = random.nextBoolean();
             int most = random.nextBoolean() ? random.nextInt(4) : 100;
 
@@ -86,6 +87,10 @@ final class NarrowedQueryTest {
 
             assertThat(narrowed.ids()).as("%s", filter).isEqualTo(plain.ids());
             assertThat(narrowed.total()).as("%s", filter).isEqualTo(plain.total());
+            EmailQuery.Question question = new EmailQuery.Question(filter, sort, collapses);
+            assertThat(firstOf(question, most))
+                    .as("%s", question)
+                    .isEqualTo(sorted(question, 90).limit(most).toList());
         }
     }
 
@@ -101,6 +106,46 @@ final class NarrowedQueryTest {
                 .isLessThan(20);
         assertThat(rowsToFind(2003, new InMailbox(inbox))).isLessThan(40);
         assertThat(rowsToFind(2003, new InMailbox(inbox), UNSEEN)).isLessThan(1100);
+    }
+
+    @Test
+    void walksALongListFromItsOldestEnd() {
+        // More than fit into one part: of one millisecond, of neighbouring ones, and of two centuries.
+        for (long spread : new long[] {1, 3, Duration.ofDays(36_500).toMillis()}) {
+            node.mail.append(
+                    ANNA,
+                    inbox,
+                    random.longs(1100, 1 - spread, spread)
+                            .mapToObj(millis -> new MailService.NewMail(
+                                    node.spool(new byte[] {'x'}), Set.of(), Instant.ofEpochMilli(millis)))
+                            .toList());
+        }
+        List<EmailSort> oldestFirst = List.of(new EmailSort(EmailSort.Property.RECEIVED_AT, "", true));
+
+        for (Instant since :
+                List.of(Instant.MIN, Instant.EPOCH.minusNanos(1), Instant.EPOCH, Instant.EPOCH.plusNanos(1))) {
+            EmailQuery.Question question =
+                    new EmailQuery.Question(new Received(TimeRange.since(since)), oldestFirst, false);
+            assertThat(firstOf(question, 3300))
+                    .hasSizeGreaterThan(300)
+                    .isEqualTo(sorted(question, 3300).toList());
+        }
+    }
+
+    @Test
+    void readsLittleToPutFlaggedThreadsFirst() {
+        node.fill(ANNA, 4000, number -> "Subject: " + number + "\r\n\r\n");
+        flag(inbox, UidSet.of(1, 500), Flags.FLAGGED);
+        List<EmailSort> pinned = List.of(
+                new EmailSort(EmailSort.Property.SOME_IN_THREAD_HAVE_FLAG, Flags.FLAGGED, false),
+                new EmailSort(EmailSort.Property.RECEIVED_AT, "", false));
+        node.counted.takeRows();
+
+        assertThat(run(new EmailQuery.Question(new InMailbox(inbox), pinned, true), 30)
+                        .ids()
+                        .subList(0, 2))
+                .containsExactlyInAnyOrder("e1", "e500");
+        assertThat(node.counted.takeRows()).isLessThan(4000);
     }
 
     private long rowsToFind(int total, EmailFilter... conditions) {
@@ -120,10 +165,37 @@ final class NarrowedQueryTest {
                 FLAGGED,
                 UNSEEN,
                 new HasFlag(Flags.SEEN),
+                new EmailFilter.ThreadHasFlag(Flags.FLAGGED, random.nextBoolean()),
                 new Not(List.of(FLAGGED, new HasFlag("$forwarded"))),
                 new Received(TimeRange.since(border)),
                 new Received(TimeRange.until(border)));
         return all.get(random.nextInt(all.size()));
+    }
+
+    private List<EmailSort> order() {
+        EmailSort.Property first = EmailSort.Property.values()[random.nextInt(EmailSort.Property.values().length)];
+        EmailSort arrival = new EmailSort(EmailSort.Property.RECEIVED_AT, "", random.nextBoolean());
+        return switch (first) {
+            case HAS_FLAG, SOME_IN_THREAD_HAVE_FLAG, ALL_IN_THREAD_HAVE_FLAG ->
+                List.of(new EmailSort(first, Flags.FLAGGED, random.nextBoolean()), arrival);
+            case SUBJECT -> List.of(new EmailSort(first, "", true));
+            case RECEIVED_AT, SENT_AT, SIZE, FROM, TO -> List.of(arrival);
+        };
+    }
+
+    /** The beginning of a result whose total nobody wants. */
+    private List<Long> firstOf(EmailQuery.Question question, int most) {
+        return read(question, run -> run.find(new Extent(Set.of(), most, false)))
+                .emails()
+                .view(Long::valueOf);
+    }
+
+    /** The result of reading and sorting all of so many messages. */
+    private Stream<Long> sorted(EmailQuery.Question question, int messages) {
+        return read(
+                question,
+                run -> run.among(LongStream.rangeClosed(1, messages).boxed().toList()))
+                .stream();
     }
 
     private Instant date() {
@@ -131,12 +203,12 @@ final class NarrowedQueryTest {
     }
 
     private Found run(EmailQuery.Question question, int most) {
+        return read(question, run -> run.find(new Extent(Set.of(), most, true)));
+    }
+
+    private <T> T read(EmailQuery.Question question, Function<QueryRun, T> reading) {
         return new EmailQuery(node.objects, node.search, Duration.ZERO)
-                .run(
-                        ANNA,
-                        question,
-                        new Workspace(Allowance.UNBOUNDED),
-                        run -> run.find(new Extent(Set.of(), most, true)))
+                .run(ANNA, question, new Workspace(Allowance.UNBOUNDED), reading)
                 .orElseThrow();
     }
 

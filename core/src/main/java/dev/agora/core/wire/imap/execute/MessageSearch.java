@@ -94,7 +94,7 @@ final class MessageSearch {
 
     private MessageBytes bytes(MessageRead read) {
         return switch (read) {
-            case MessageRead.Found(MessageBytes bytes) -> bytes;
+            case MessageRead.Found(MessageBytes bytes, var _) -> bytes;
             case MessageRead.Gone _ -> throw new NoBytes();
             case MessageRead.Unavailable(String text) -> {
                 unavailable = text;

@@ -79,7 +79,7 @@ final class MessageTelling {
 
     private Optional<MessageContent> load(LazyMessage message, Optional<EncodedSummary> summary) {
         return switch (message.bytes().get()) {
-            case MessageRead.Found(MessageBytes bytes) ->
+            case MessageRead.Found(MessageBytes bytes, var _) ->
                 Optional.of(mailbox.read(
                         message.row().uid(),
                         summary.map(known -> MessageContent.of(known, () -> bytes))

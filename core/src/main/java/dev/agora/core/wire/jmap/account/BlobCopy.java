@@ -45,7 +45,8 @@ record BlobCopy(BlobAccess blobs) {
 
     private String copy(AccountId from, String id, AccountId to, CallContext context) {
         // RFC 8620 §6.3 has notFound here; other servers and the test suite of jmap.io have the error of Email/set.
-        Slice bytes = blobs.open(from, id).orElseThrow(() -> new MethodError("blobNotFound", "there is no blob " + id));
+        Slice bytes =
+                blobs.openIntact(from, id).orElseThrow(() -> new MethodError("blobNotFound", "there is no blob " + id));
         try (Spool content = context.mail().spool()) {
             content.write(bytes);
             return BlobAccess.idOf(Results.require(context.mail().upload(to, content)));

@@ -93,7 +93,7 @@ record BlobUpload(BlobAccess blobs, long mostOctets) {
             }
         } else if (source.path("blobId").isTextual()) {
             String id = context.id(source.get("blobId").textValue());
-            Slice whole = blobs.open(account, id)
+            Slice whole = blobs.openIntact(account, id)
                     .orElseThrow(() -> new MethodError("blobNotFound", "there is no blob " + id)
                             .with("notFound", Json.array().add(id)));
             copy(range(whole, source), content);

@@ -22,6 +22,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** Gives the bytes behind blob ids: only to accounts that uploaded them, or have a message with them (RFC 8620 §6). Safe for all threads; may block. */
 public final class BlobAccess {
@@ -54,11 +55,20 @@ public final class BlobAccess {
 
     /** The bytes of a blob; empty when there is none for the account. @throws MethodError when no node gives them now */
     public Optional<Slice> open(AccountId account, String id) {
+        return open(account, id, read -> read);
+    }
+
+    private Optional<Slice> open(AccountId account, String id, UnaryOperator<MessageRead> check) {
         return BlobName.of(id)
                 .flatMap(name -> mail.read(account, view -> find(view, name))
                         .flatMap(Function.identity())
-                        .flatMap(found ->
-                                bytes(found.read.get()).flatMap(bytes -> part(account, name, bytes, found.stored))));
+                        .flatMap(found -> bytes(check.apply(found.read.get()))
+                                .flatMap(bytes -> part(account, name, bytes, found.stored))));
+    }
+
+    /** As {@link #open}, for bytes that will be stored again: see {@link MessageRead#intact}. */
+    public Optional<Slice> openIntact(AccountId account, String id) {
+        return open(account, id, MessageRead::intact);
     }
 
     /** Visits the messages that a blob is, or is a part of. Copies can make them as many as the account has. */
@@ -104,7 +114,7 @@ public final class BlobAccess {
     /** The bytes of a message or blob; empty when it is gone. @throws MethodError when no node gives them now */
     static Optional<MessageBytes> bytes(MessageRead read) {
         return switch (read) {
-            case MessageRead.Found(MessageBytes bytes) -> Optional.of(bytes);
+            case MessageRead.Found(MessageBytes bytes, var _) -> Optional.of(bytes);
             case MessageRead.Gone _ -> Optional.empty();
             case MessageRead.Unavailable(String text) -> throw new MethodError("serverUnavailable", text);
         };

@@ -76,7 +76,7 @@ record EmailCopy(JmapMethod set) {
             placing = new MailObjects.Placing(
                     placing.mailboxes(), original.flags(), placing.received(), placing.ifInState());
         }
-        MessageBytes bytes = BlobAccess.bytes(context.mail().bytes(original))
+        MessageBytes bytes = BlobAccess.bytes(context.mail().bytes(original).intact())
                 .orElseThrow(() -> new MethodError("notFound", "message " + id + " is gone"));
         try (Spool message = context.mail().spool()) {
             message.write(Slice.of(bytes));

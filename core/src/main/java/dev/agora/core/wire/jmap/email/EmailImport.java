@@ -36,7 +36,7 @@ record EmailImport(BlobAccess blobs, WallClock clock) {
     private ObjectNode create(SetCall call, ObjectNode email) {
         Placement.requireOnly(email, Set.of(BLOB));
         String blob = call.context().id(email.path(BLOB).asText());
-        Slice bytes = blobs.open(call.account(), blob).orElseThrow(() -> {
+        Slice bytes = blobs.openIntact(call.account(), blob).orElseThrow(() -> {
             MethodError error = MethodError.invalidProperties("there is no blob '" + blob + "'", BLOB);
             return email.has(Placement.MAILBOXES) ? error : error.about(Placement.MAILBOXES);
         });

@@ -111,7 +111,7 @@ record EmailSet(BlobAccess blobs, Sources sources, long mostOctets) implements S
         var placing = Placement.of(email, call, sources.clock().instant());
         ObjectNode content = email.deepCopy().remove(PLACING);
         Draft draft = Draft.of(
-                content, id -> blobs.open(call.account(), call.context().id(id)), mostOctets);
+                content, id -> blobs.openIntact(call.account(), call.context().id(id)), mostOctets);
         String name = call.context().user().name();
         try (Spool message = call.context().mail().spool()) {
             draft.write(

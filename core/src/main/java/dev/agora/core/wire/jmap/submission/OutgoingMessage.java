@@ -86,8 +86,8 @@ record OutgoingMessage(Outgoing.Letter letter, ObjectNode envelope) {
     }
 
     private static MimePart message(SetCall call, EmailObject email) {
-        return switch (call.context().mail().bytes(email)) {
-            case MessageRead.Found(var bytes) -> MimePart.of(bytes);
+        return switch (call.context().mail().bytes(email).intact()) {
+            case MessageRead.Found(var bytes, var _) -> MimePart.of(bytes);
             case MessageRead.Gone _ -> throw MethodError.invalidProperties("the message is gone", "emailId");
             case MessageRead.Unavailable(String text) -> throw deferred(call, text);
         };
