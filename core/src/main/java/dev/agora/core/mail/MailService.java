@@ -45,6 +45,9 @@ public interface MailService {
     /** One mailbox by name. */
     Optional<MailboxInfo> mailbox(AccountId account, String name);
 
+    /** Whether a mailbox is still there, under whatever name. */
+    boolean exists(AccountId account, MailboxId mailbox);
+
     /** Whether a mailbox has others below it. */
     boolean hasChildren(AccountId account, MailboxId mailbox);
 

@@ -2,6 +2,7 @@ package dev.agora.core.mail;
 
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
+import dev.agora.core.store.row.StoredMailbox;
 import java.util.Collection;
 import java.util.Optional;
 
@@ -40,5 +41,21 @@ public record MailboxInfo(
         return mailboxes.stream()
                 .mapToLong(info -> HEAP_OCTETS + 2L * info.name.length())
                 .sum();
+    }
+
+    static MailboxInfo of(StoredMailbox mailbox, String name) {
+        StoredMailbox.Totals totals = mailbox.totals();
+        return new MailboxInfo(
+                mailbox.id(),
+                name,
+                mailbox.uids().validity(),
+                mailbox.uids().next(),
+                mailbox.changes().messages(),
+                mailbox.role().isEmpty() ? Optional.empty() : Optional.of(mailbox.role()),
+                mailbox.isSubscribed(),
+                totals.messages(),
+                totals.unseen(),
+                totals.deleted(),
+                totals.octets());
     }
 }

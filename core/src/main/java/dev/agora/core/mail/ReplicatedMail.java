@@ -94,7 +94,7 @@ public final class ReplicatedMail implements MailService {
         List<StoredMailbox> all = reads.mailboxes(account);
         MailboxTree tree = new MailboxTree(all);
         return all.stream()
-                .map(mailbox -> info(mailbox, tree.nameOf(mailbox)))
+                .map(mailbox -> MailboxInfo.of(mailbox, tree.nameOf(mailbox)))
                 .sorted(Comparator.comparing((MailboxInfo info) -> !info.name().equals(MailboxName.INBOX))
                         .thenComparing(MailboxInfo::name))
                 .toList();
@@ -103,7 +103,12 @@ public final class ReplicatedMail implements MailService {
     @Override
     public Optional<MailboxInfo> mailbox(AccountId account, String name) {
         String canonical = canonical(name);
-        return store.read(reads -> reads.mailbox(account, canonical).map(found -> info(found, canonical)));
+        return store.read(reads -> reads.mailbox(account, canonical).map(found -> MailboxInfo.of(found, canonical)));
+    }
+
+    @Override
+    public boolean exists(AccountId account, MailboxId mailbox) {
+        return store.read(reads -> reads.mailbox(account, mailbox).isPresent());
     }
 
     @Override
@@ -141,7 +146,7 @@ public final class ReplicatedMail implements MailService {
                     ? 0
                     : uids.without(messages.uids(mailbox, Bit.SEEN, 1)).first();
             return new MailboxContent(
-                    info(found, reads.nameOf(account, found)),
+                    MailboxInfo.of(found, reads.nameOf(account, found)),
                     position(reads, account),
                     uids,
                     unseen,
@@ -167,7 +172,7 @@ public final class ReplicatedMail implements MailService {
     public Optional<MailboxChanges> changes(
             AccountId account, MailboxId mailbox, ChangeCursor cursor, List<PositionRange> known, long uidNext) {
         return store.read(reads -> reads.mailbox(account, mailbox).map(found -> {
-            MailboxInfo info = info(found, reads.nameOf(account, found));
+            MailboxInfo info = MailboxInfo.of(found, reads.nameOf(account, found));
             Position now = position(reads, account);
             if (!found.changes().messages().isAfter(cursor.since())) {
                 return new MailboxChanges(
@@ -443,7 +448,7 @@ public final class ReplicatedMail implements MailService {
         return write(command).map(done -> {
             OperationResult.MailboxChanged changed = (OperationResult.MailboxChanged) done;
             return store.read(reads -> reads.mailbox(account, changed.mailbox())
-                    .map(mailbox -> info(mailbox, changed.name()))
+                    .map(mailbox -> MailboxInfo.of(mailbox, changed.name()))
                     .orElseGet(() -> absent(changed)));
         });
     }
@@ -459,22 +464,6 @@ public final class ReplicatedMail implements MailService {
 
     private static CopiedUids copied(MessagesChanged done) {
         return new CopiedUids(done.uidValidity(), done.copied(), done.made());
-    }
-
-    private static MailboxInfo info(StoredMailbox mailbox, String name) {
-        StoredMailbox.Totals totals = mailbox.totals();
-        return new MailboxInfo(
-                mailbox.id(),
-                name,
-                mailbox.uids().validity(),
-                mailbox.uids().next(),
-                mailbox.changes().messages(),
-                mailbox.role().isEmpty() ? Optional.empty() : Optional.of(mailbox.role()),
-                mailbox.isSubscribed(),
-                totals.messages(),
-                totals.unseen(),
-                totals.deleted(),
-                totals.octets());
     }
 
     private static MessageRow row(MailboxId mailbox, Uid uid, StoredEmail email) {

@@ -16,7 +16,7 @@ import java.util.Set;
 /**
  * The positions that a committed operation advanced, to be published to the other nodes. It holds no mail content.
  *
- * @param positions accounts that moved and to where; empty for an operation that changed nothing
+ * @param positions the accounts and their positions afterwards; an operation that changed nothing may repeat another one's
  * @param types kinds of object that changed in them
  * @param revoked accounts of which an earlier credential no longer holds
  * @param settings settings objects that changed

@@ -114,14 +114,34 @@ final class OvertakenCommandsTest extends OneImapNode {
         assertThat(ask(socket, "d COPY 1:* Trash", "\r\n")).startsWith(UNKNOWN);
     }
 
-    @Test
-    void leavesAMessageUnreadWhoseFileIsAway() throws IOException {
+    private void appendAMessageWhoseFileIsAway() throws IOException {
         node.write(new Command.SetQuota("anna", 0));
         var large = new MailService.NewMail(
                 node.spool("a line\r\n".repeat(40_000).getBytes(StandardCharsets.US_ASCII)), Set.of(), Instant.EPOCH);
         node.mail.append(account, node.inbox(account).id(), List.of(large));
         ask(socket, "c NOOP", "completed\r\n");
         DurableFiles.deleteTree(folder.resolve("blobs"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"\\Seen", "\\Flagged"})
+    void keepsAndTellsAFlagThatAnotherClientSetBeforeAFetchThatFails(String flag) throws IOException {
+        appendAMessageWhoseFileIsAway();
+        var change = new Command.Change.SetFlags(FlagMode.ADD, List.of(flag), Optional.empty());
+        node.log.before(
+                Command.ChangeMessages.class,
+                () -> node.writeMany(
+                        1,
+                        _ -> new Command.ChangeMessages(
+                                account, node.inbox(account).id(), UidSet.of(3), change)));
+
+        assertThat(ask(socket, "d FETCH 3 BODY[]\r\ne NOOP", "e OK").replace(" \\Recent", ""))
+                .contains("* 3 FETCH (FLAGS (" + flag + "))");
+    }
+
+    @Test
+    void leavesAMessageUnreadWhoseFileIsAway() throws IOException {
+        appendAMessageWhoseFileIsAway();
 
         assertThat(ask(socket, "d FETCH 2:3 BODY[]", "d NO [UNAVAILABLE]")).contains("* 2 FETCH");
         assertThat(node.inbox(account).unseen()).isEqualTo(2);
@@ -142,6 +162,33 @@ final class OvertakenCommandsTest extends OneImapNode {
     @Test
     void namesAMissingTargetAlsoWhenNoMessageIsLeft() throws IOException {
         assertThat(ask(socket, "c UID COPY 999 Nowhere", "\r\n")).startsWith("c NO [TRYCREATE]");
+    }
+
+    @Test
+    void closesAMailboxThatIsBeingDeleted() throws IOException {
+        ask(socket, "c COPY 1 Trash\r\nd SELECT Trash\r\ne STORE 1 +FLAGS (\\Deleted)", "STORE completed\r\n");
+        node.log.before(Command.ChangeMessages.class, this::deleteTheTrash);
+
+        assertThat(ask(socket, "f CLOSE", "\r\n")).startsWith("f OK");
+    }
+
+    @Test
+    void asksForNoNewTargetWhenTheSourceOfACopyIsDeleted() throws IOException {
+        ask(socket, "c COPY 1 Trash\r\nd SELECT Trash", "Selected\r\n");
+        node.log.before(Command.ChangeMessages.class, this::deleteTheTrash);
+
+        assertThat(ask(socket, "e COPY 1 INBOX", "\r\n")).startsWith("e NO [EXPUNGEISSUED]");
+    }
+
+    @Test
+    void callsNoMessageExpungedWhenTheTargetOfItsReplacementIsDeleted() throws IOException {
+        node.log.before(Command.Append.class, this::deleteTheTrash);
+
+        assertThat(ask(socket, "c REPLACE 1 Trash {1+}\r\ny", "\r\n")).startsWith("c NO [TRYCREATE]");
+    }
+
+    private void deleteTheTrash() {
+        node.writeMany(1, _ -> new Command.DeleteMailbox(account, "Trash"));
     }
 
     private Command destroyTheFirst() {

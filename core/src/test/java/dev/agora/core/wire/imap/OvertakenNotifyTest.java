@@ -142,6 +142,54 @@ final class OvertakenNotifyTest extends OneImapNode {
         assertThat(ask(socket, "e STORE 1 +FLAGS (\\Seen)", "\"New\"")).contains("\\Subscribed");
     }
 
+    @Test
+    void tellsARenamingWhileTheClientRenamesItsEmptyInbox() throws IOException {
+        ask(socket, "d MOVE 1 Junk\r\ne NOTIFY SET (personal (MailboxName))", "NOTIFY completed\r\n");
+        node.log.before(
+                Command.ChangeMessages.class,
+                () -> node.writeMany(1, _ -> new Command.RenameMailbox(account, "Trash", "Bin")));
+
+        assertThat(ask(socket, "f RENAME INBOX Old", "OLDNAME")).contains("\"Bin\"");
+    }
+
+    @Test
+    void endsASessionThatWantsNoNewsOfItsDeletedMailbox() throws IOException {
+        copyTo("Trash");
+        ask(socket, "d SELECT Trash\r\ne NOTIFY NONE", "NOTIFY completed\r\n");
+        node.mail.delete(account, "Trash");
+
+        assertThat(ask(socket, "f UID SEARCH UNSEEN", "\r\n")).startsWith("* BYE");
+    }
+
+    @Test
+    void tellsOfItsOwnNewMailboxWhoseNameItCallsGone() throws IOException {
+        ask(socket, "d NOTIFY SET (personal (MailboxName))", "completed\r\n");
+        node.log.before(
+                Command.CreateMailbox.class, () -> node.writeMany(1, _ -> new Command.DeleteMailbox(account, "Trash")));
+        ask(socket, "e CREATE Trash", "(\\NonExistent) \"/\" \"Trash\"\r\n");
+
+        assertThat(ask(socket, "f NOOP", "f OK")).contains("\"Trash\"");
+    }
+
+    @Test
+    void tellsARenamingJustBeforeAnUnsubscribeThatChangesNothing() throws IOException {
+        ask(socket, "d NOTIFY SET (personal (MailboxName))", "completed\r\n");
+        node.log.before(
+                Command.Subscribe.class,
+                () -> node.writeMany(1, _ -> new Command.RenameMailbox(account, "Trash", "Bin")));
+
+        assertThat(ask(socket, "e UNSUBSCRIBE nothing", "OLDNAME")).contains("\"Bin\"");
+    }
+
+    @Test
+    void tellsARenamingBetweenTwoNotifyCommands() throws IOException {
+        ask(socket, "d NOTIFY SET (personal (MailboxName))", "completed\r\n");
+        afterRead.add(() -> node.writeMany(1, _ -> new Command.RenameMailbox(account, "Trash", "Bin")));
+
+        assertThat(ask(socket, "e NOTIFY SET (personal (MailboxName SubscriptionChange))", "OLDNAME"))
+                .contains("\"Bin\"");
+    }
+
     private void asAnotherClient(String commands) throws IOException {
         var _ = talk("a LOGIN anna secret\r\nb SELECT INBOX\r\nc " + commands + "\r\nz LOGOUT\r\n");
     }

@@ -375,6 +375,13 @@ public final class Client {
         return isNewest(tag) ? mailbox(tag, name, absent) : Optional.empty();
     }
 
+    /** The code for a write from one mailbox into {@code target} that does not find the one or the other. */
+    String absent(WriteResult<?> result, MailboxInfo target) {
+        return result instanceof WriteResult.Refused<?> && mail.exists(account(), target.id())
+                ? "EXPUNGEISSUED"
+                : "TRYCREATE";
+    }
+
     /** Answers a write: {@code done} makes the reply of success; true when it was. {@code absent} is the code for a mailbox that is not there. */
     <T> boolean answer(String tag, WriteResult<T> result, String absent, Function<T, String> done) {
         return answerBy(tag, result, absent, value -> out.tagged(tag, "OK " + done.apply(value)));

@@ -32,7 +32,11 @@ final class CopyCommand {
             client.news.made(id, copied.target());
             client.news.tellAfterWrite(copy.uid());
         }
-        client.answerBy(copy.tag(), result, "TRYCREATE", copied -> tell(copy.tag(), copied, "COPY completed"));
+        client.answerBy(
+                copy.tag(),
+                result,
+                client.absent(result, target.get()),
+                copied -> tell(copy.tag(), copied, "COPY completed"));
     }
 
     void move(ImapCommand.Move move) {
@@ -52,7 +56,11 @@ final class CopyCommand {
         }
         // A long MOVE that is refused may have moved some messages (RFC 6851 §3.3).
         client.news.tellAfterWrite(move.uid());
-        client.answer(move.tag(), result, "TRYCREATE", _ -> mailbox.updates().highestModSeq() + "MOVE completed");
+        client.answer(
+                move.tag(),
+                result,
+                client.absent(result, target.get()),
+                _ -> mailbox.updates().highestModSeq() + "MOVE completed");
     }
 
     /** Where the messages go; empty when the command was answered. */

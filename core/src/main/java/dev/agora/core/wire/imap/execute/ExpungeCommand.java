@@ -1,6 +1,7 @@
 package dev.agora.core.wire.imap.execute;
 
 import dev.agora.core.mail.WriteResult;
+import dev.agora.core.model.Reason;
 import dev.agora.core.model.Uid;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.wire.imap.command.ImapCommand;
@@ -48,6 +49,9 @@ final class ExpungeCommand {
             return;
         }
         WriteResult<Long> result = expunge(isReadOnly ? UidSet.EMPTY : marked());
+        if (result instanceof WriteResult.Refused<Long> refused && refused.reason() == Reason.NOT_FOUND) {
+            result = expunge(UidSet.EMPTY); // The mailbox was deleted meanwhile, with these messages.
+        }
         if (client.answer(close.tag(), result, "NONEXISTENT", _ -> "CLOSE completed")) {
             client.unselect();
         }

@@ -6,7 +6,9 @@ import dev.agora.core.mail.MessageRow;
 import dev.agora.core.mail.WriteResult;
 import dev.agora.core.model.FlagMode;
 import dev.agora.core.model.Position;
+import dev.agora.core.model.PositionRange;
 import dev.agora.core.model.UidSet;
+import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.wire.imap.command.FetchItem;
 import dev.agora.core.wire.imap.command.ImapCommand;
 import dev.agora.core.wire.imap.command.MessageSet;
@@ -28,6 +30,9 @@ final class FetchCommand {
 
     /** Whether messages get {@code \Seen}. It ends with a write that fails, so that reading waits for one timeout only. */
     private boolean setsSeen;
+
+    /** The positions that the last write of {@code \Seen} gave. */
+    private List<PositionRange> marks = List.of();
 
     FetchCommand(Client client, ImapCommand.Fetch fetch) {
         this.client = client;
@@ -87,9 +92,27 @@ final class FetchCommand {
 
     /** Takes {@code \Seen} from messages that could not be read, or before which the connection ended. When that fails too, the client is told that they have it. */
     private void unmark(UidSet unread) {
-        if (!unread.isEmpty() && !storeSeen(FlagMode.REMOVE, unread)) {
+        if (!unread.isEmpty()
+                && storeSeen(FlagMode.REMOVE, unread.without(seenByOthers(unread)))
+                        .isEmpty()) {
             Updates updates = mailbox.updates();
             mailbox.messages(unread, row -> updates.flags(row, updates.flagItems(fetch.uid(), false)));
+        }
+    }
+
+    /** Those that another client had marked just before this one, and that must stay so. */
+    private UidSet seenByOthers(UidSet uids) {
+        UidSet.Builder others = new UidSet.Builder();
+        try {
+            client.mail.messages(client.account(), mailbox.id(), uids, row -> {
+                if (marks.stream().allMatch(own -> own.first().isAfter(row.modSeq()))) {
+                    others.add(row.uid().value());
+                }
+                return true; // Also when the connection has ended.
+            });
+            return others.build();
+        } catch (UnavailableException unknown) {
+            return UidSet.EMPTY; // A mail that wrongly looks unread does less harm than one that wrongly looks read.
         }
     }
 
@@ -125,18 +148,24 @@ final class FetchCommand {
     private UidSet markSeen(UidSet named) {
 
         UidSet unseen = changedOf(named.without(mailbox.withFlag(named, "\\Seen")));
-        setsSeen = unseen.isEmpty() || storeSeen(FlagMode.ADD, unseen);
+        Optional<List<PositionRange>> given = storeSeen(FlagMode.ADD, unseen);
+        setsSeen = given.isPresent();
+        marks = given.orElse(List.of());
+        mailbox.view().know(marks);
         return setsSeen ? unseen : UidSet.EMPTY;
     }
 
-    private boolean storeSeen(FlagMode mode, UidSet uids) {
+    /** Returns the positions that the write gave; empty when it failed. */
+    private Optional<List<PositionRange>> storeSeen(FlagMode mode, UidSet uids) {
+        if (uids.isEmpty()) {
+            return Optional.of(List.of());
+        }
         FlagChange change = new FlagChange(mode, Set.of("\\Seen"));
         if (client.mail.store(client.account(), mailbox.id(), uids, change, Optional.empty())
                         instanceof WriteResult.Done<FlagsStored> done
                 && client.showsOwn(done)) {
-            mailbox.view().know(done.value().own());
-            return true;
+            return Optional.of(done.value().own());
         }
-        return false;
+        return Optional.empty();
     }
 }

@@ -51,17 +51,17 @@ final class MailboxCommands {
     }
 
     void rename(ImapCommand.Rename rename) {
-        client.answer(
-                rename.tag(),
-                client.news.own(client.mail.rename(client.account(), rename.from(), rename.to())),
-                "NONEXISTENT",
-                _ -> "RENAME completed");
+        WriteResult<MailboxInfo> result = client.mail.rename(client.account(), rename.from(), rename.to());
+        // Renaming INBOX ends with a move. If that finds no message, it has the position of another client's change.
+        boolean isInbox = rename.from().equalsIgnoreCase("INBOX");
+        client.answer(rename.tag(), isInbox ? result : client.news.own(result), "NONEXISTENT", _ -> "RENAME completed");
     }
 
     void subscribe(ImapCommand.Subscribe subscribe) {
         client.answer(
                 subscribe.tag(),
-                client.news.own(client.mail.subscribe(client.account(), subscribe.mailbox(), true)),
+                client.news.ownSubscription(
+                        subscribe.mailbox(), client.mail.subscribe(client.account(), subscribe.mailbox(), true)),
                 "NONEXISTENT",
                 _ -> "SUBSCRIBE completed");
     }
@@ -69,7 +69,8 @@ final class MailboxCommands {
     void unsubscribe(ImapCommand.Unsubscribe unsubscribe) {
         client.answer(
                 unsubscribe.tag(),
-                client.news.own(client.mail.subscribe(client.account(), unsubscribe.mailbox(), false)),
+                client.news.ownSubscription(
+                        unsubscribe.mailbox(), client.mail.subscribe(client.account(), unsubscribe.mailbox(), false)),
                 "NONEXISTENT",
                 _ -> "UNSUBSCRIBE completed");
     }

@@ -137,7 +137,7 @@ final class News {
     /**
      * Tells what changed before a command reads messages. Waits first when the replica lacks a change of the account that the node has heard of (ADR 59).
      *
-     * @return false when the node is behind, and the command was answered
+     * @return false when the node is behind and the command was answered, or the session has ended
      */
     boolean tellBefore(ImapCommand.OfMessages command) {
         Position heard = client.session().heard();
@@ -149,12 +149,17 @@ final class News {
             }
             awaited = freshness == Freshness.NEWEST ? heard : awaited;
         }
+        if (!wantsMessages()
+                && !client.mail.exists(client.account(), client.selected().id())) {
+            client.bye(Updates.DELETED);
+            return false;
+        }
         client.selected().beginCommand();
         tell(arrived() || isHeard, !command.usesNumbers(), command.uid());
         if (!wantsMessages() && command instanceof ImapCommand.Fetch fetch && fetch.vanished()) {
             tellAll(true); // RFC 7162 §3.2.6: it asks for expunges, whatever NOTIFY says.
         }
-        return true;
+        return !client.connection.isClosing();
     }
 
     /** Ends a FETCH or STORE. If it showed a MODSEQ beyond what the client was told, the client gets the changes up to it, or a lower HIGHESTMODSEQ. */
@@ -227,9 +232,13 @@ final class News {
         listen();
         tellAll(false);
         Notifications wanted = new Notifications(client, notify.groups());
+
         if (!wanted.takeRoom()) {
             client.out.tagged(notify.tag(), "NO " + OVERFLOW);
             return;
+        }
+        if (notifications != null) {
+            notifications.handOverTo(wanted);
         }
         use(wanted);
         if (notify.status()) {
@@ -277,7 +286,15 @@ final class News {
     /** Takes note of the client's own change of a mailbox or of metadata, and returns it. A change of messages would hide an earlier renaming. */
     <T> WriteResult<T> own(WriteResult<T> result) {
         if (notifications != null && result instanceof WriteResult.Done<T> done) {
-            notifications.own(done.position());
+            notifications.own(Notifications.Own.change(done.position()));
+        }
+        return result;
+    }
+
+    /** The same for SUBSCRIBE and UNSUBSCRIBE. One that changes nothing has the position of another client's change, which must still be told. */
+    <T> WriteResult<T> ownSubscription(String mailbox, WriteResult<T> result) {
+        if (notifications != null && result instanceof WriteResult.Done<T> done) {
+            notifications.own(new Notifications.Own(done.position(), mailbox));
         }
         return result;
     }

@@ -16,11 +16,13 @@ import dev.agora.core.wire.imap.encode.MetadataWriter;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -38,14 +40,25 @@ final class Notifications {
     private final MailboxWriter writer;
     private final Allowance room;
 
-    /** Positions of this client's own last changes, of which it knows (RFC 5465 §5). */
-    private final Deque<Position> own = new ArrayDeque<>();
+    /** This client's own last changes, of which it knows (RFC 5465 §5). */
+    private final Deque<Own> own = new ArrayDeque<>();
 
     private Map<MailboxId, MailboxInfo> known;
     private Position metadata;
 
     /** The mailboxes of {@link #known} by name. */
     private NavigableMap<String, MailboxInfo> named = new TreeMap<>();
+
+    /**
+     * A write of the client.
+     *
+     * @param subscription the name that it subscribed or unsubscribed; empty for any other change
+     */
+    record Own(Position position, String subscription) {
+        static Own change(Position position) {
+            return new Own(position, "");
+        }
+    }
 
     Notifications(Client client, List<EventGroup> groups) {
         this.client = client;
@@ -61,10 +74,12 @@ final class Notifications {
     }
 
     /** No mailbox need be known for a client that asks for the selected one alone, or for none. */
+    private boolean followsMailboxes() {
+        return !groups.stream().allMatch(group -> group.scope() instanceof Scope.Selected);
+    }
+
     private Overview overview() {
-        return groups.stream().allMatch(group -> group.scope() instanceof Scope.Selected)
-                ? new Overview(Position.NONE, List.of())
-                : client.mail.overview(client.account());
+        return followsMailboxes() ? client.mail.overview(client.account()) : new Overview(Position.NONE, List.of());
     }
 
     /** Takes room for the groups and the known mailboxes; false, and nothing is taken, when the sessions of the account have too little left. */
@@ -95,9 +110,8 @@ final class Notifications {
         return ofSelected.filter(group -> !group.events().isEmpty());
     }
 
-    /** The client itself made the change at this position. */
-    void own(Position position) {
-        own.add(position);
+    void own(Own write) {
+        own.add(write);
         if (own.size() > MOST_OWN) {
             own.remove();
         }
@@ -119,24 +133,37 @@ final class Notifications {
         }
     }
 
+    /** Tells the changes up to the moment from which the next NOTIFY tells them. */
+    void handOverTo(Notifications next) {
+        if (followsMailboxes() && next.followsMailboxes()) {
+            tell(new Overview(next.metadata, List.copyOf(next.known.values())));
+        }
+    }
+
     /** Tells what changed since the last time. */
     void tell() {
-        Overview now = overview();
+        tell(overview());
+    }
+
+    private void tell(Overview now) {
         Map<MailboxId, MailboxInfo> before = known;
         known = byId(now);
         named = new TreeMap<>();
         now.mailboxes().forEach(info -> named.put(info.name(), info));
         TreeSet<String> parents = new TreeSet<>();
+        // A client that hears that a name is gone must hear of its successor, even if it made that itself.
+        Set<String> gone = new HashSet<>();
         for (MailboxInfo old : before.values()) {
             if (!known.containsKey(old.id()) && wants(old, MailEvent.MAILBOX_NAME)) {
                 writer.list(List.of("\\NonExistent"), old.name());
+                gone.add(old.name());
                 parents.add(Renamings.parent(old.name()));
             }
         }
-        tellRenamings(before);
+        tellRenamings(before, gone);
         for (MailboxInfo info : known.values()) {
             MailboxInfo old = before.get(info.id());
-            boolean isOwn = own.contains(info.highestModSeq());
+            boolean isOwn = own.contains(Own.change(info.highestModSeq())) && !gone.contains(info.name());
             if (old == null && !isOwn && wants(info, MailEvent.MAILBOX_NAME)) {
                 writer.list(attributes(info), info.name());
                 parents.add(Renamings.parent(info.name()));
@@ -144,6 +171,7 @@ final class Notifications {
                 writer.list(attributes(info), info.name());
             } else if (old != null && !old.equals(info)) {
                 if (!isOwn
+                        && !own.contains(new Own(info.highestModSeq(), info.name()))
                         && old.isSubscribed() != info.isSubscribed()
                         && wantsEither(old, info, MailEvent.SUBSCRIPTION_CHANGE)) {
                     writer.list(attributes(info), info.name());
@@ -175,20 +203,23 @@ final class Notifications {
     }
 
     /** Mailboxes that have exchanged their names are told as gone, and taken out of {@code before}: then they are told as new. */
-    private void tellRenamings(Map<MailboxId, MailboxInfo> before) {
+    private void tellRenamings(Map<MailboxId, MailboxInfo> before, Set<String> gone) {
         new Renamings(before.values(), known)
                 .tell((info, oldName) -> {
-                    boolean isOwn = own.contains(info.highestModSeq());
+                    boolean isOwn = own.contains(Own.change(info.highestModSeq()));
                     boolean isWanted =
                             wantsEither(Objects.requireNonNull(before.get(info.id())), info, MailEvent.MAILBOX_NAME);
                     if (isWanted && !isOwn) {
                         writer.renamed(attributes(info), info.name(), oldName);
+                    } else if (gone.contains(info.name())) {
+                        writer.list(attributes(info), info.name());
                     }
                     return isWanted || isOwn;
                 })
                 .forEach((oldName, info) -> {
                     if (wants(Objects.requireNonNull(before.remove(info.id())), MailEvent.MAILBOX_NAME)) {
                         writer.list(List.of("\\NonExistent"), oldName);
+                        gone.add(oldName);
                     }
                 });
     }
@@ -219,7 +250,7 @@ final class Notifications {
     private void tellMetadata() {
         SortedMap<String, TreeSet<String>> changed = new TreeMap<>();
         for (Metadata entry : client.mail.metadata(client.account())) {
-            if (entry.changed().isAfter(metadata) && !own.contains(entry.changed())) {
+            if (entry.changed().isAfter(metadata) && !own.contains(Own.change(entry.changed()))) {
                 Optional<MailboxInfo> mailbox = entry.mailbox().flatMap(id -> Optional.ofNullable(known.get(id)));
                 boolean isWanted = entry.mailbox().isEmpty()
                         ? groups.stream().anyMatch(group -> group.events().contains(MailEvent.SERVER_METADATA_CHANGE))

@@ -44,7 +44,10 @@ final class ReplaceCommand {
             client.news.tellAfterWrite(replace.uid());
         }
         client.answer(
-                replace.tag(), result, "EXPUNGEISSUED", _ -> mailbox.updates().highestModSeq() + "REPLACE completed");
+                replace.tag(),
+                result,
+                client.absent(result, target.get()),
+                _ -> mailbox.updates().highestModSeq() + "REPLACE completed");
     }
 
     private WriteResult<AppendedUids> replace(UidSet replaced, MailboxInfo target, NewMessage message) {
