@@ -53,14 +53,14 @@ public record AdminMethod(
                     "gave its node another cluster key"),
             change(
                     "x:ClusterKey/use",
-                    "Has all nodes use a cluster key that each of them was given. Refused while a node lacks it, unless except names that node.",
-                    "{\"fingerprint\":\"3f9a11c2\",\"except\":[\"412\"]}",
-                    "had all nodes use the cluster key {fingerprint}"),
+                    "Has all nodes use a cluster key that each of them was given. Refused while a node lacks it, unless except names that node or force is true.",
+                    "{\"fingerprint\":\"3f9a11c2\",\"except\":[\"412\"],\"force\":false}",
+                    "had all nodes use the cluster key {fingerprint}{force? by force:}"),
             change(
                     "x:ClusterKey/remove",
-                    "Removes a cluster key that is not in use, on all nodes: whoever has no other key is shut out. A key that never was in use is removed from this node alone.",
-                    "{\"fingerprint\":\"77e0b4d1\"}",
-                    "removed the cluster key {fingerprint}",
+                    "Removes a cluster key that is not in use, on all nodes: whoever has no other key is shut out. Each node is called, and unconfirmed lists those that did not answer. A key that never was in use is removed from this node alone.",
+                    "{\"fingerprint\":\"77e0b4d1\",\"force\":false}",
+                    "removed the cluster key {fingerprint}{force? by force:}",
                     "except"),
             read("x:Recovery/get", "What each node in sight holds, when no leader can be had."),
             local(

@@ -59,7 +59,8 @@ public final class Keychain {
         }
     }
 
-    private synchronized void catchUp(UnaryOperator<KeyRing> step) {
+    /** As {@link #follow}, and returns when the change holds. Blocks for the disk. */
+    public synchronized void catchUp(UnaryOperator<KeyRing> step) {
         KeyRing next = step.apply(ring);
         if (next.equals(ring)) {
             return;

@@ -40,7 +40,7 @@ final class KeyCommand extends CommandGroup {
 
     @Command(name = "generate", description = "Prints a new cluster key of 256 random bits.")
     void generate() {
-        environment().out().println(ClusterKey.generate(RandomSource.secure().bytes(ClusterKey.BYTES)));
+        print(ClusterKey.generate(RandomSource.secure().bytes(ClusterKey.BYTES)) + "\n");
     }
 
     @Command(
@@ -137,6 +137,11 @@ final class KeyCommand extends CommandGroup {
 
     private static String removed(JsonNode key) {
         String fingerprint = key.path("fingerprint").asText();
+        if (!key.path("unconfirmed").isEmpty()) {
+            return "key " + fingerprint + " is removed here, but these nodes have not confirmed it: "
+                    + nodes(key.path("unconfirmed"))
+                    + ". Run this command again once they are in reach, or run it on each of them\n";
+        }
         return key.path("having").isEmpty()
                 ? "key " + fingerprint + " is removed: whoever has only that one is shut out\n"
                 : "key " + fingerprint + " is removed here; these still have it: " + nodes(key.path("having")) + "\n";
@@ -162,11 +167,16 @@ final class KeyCommand extends CommandGroup {
                 description = "A node that may lack the key and so be cut off, such as a stolen one.")
         private List<String> except = new ArrayList<>();
 
+        @Option(
+                names = "--force",
+                description = "Cuts off all nodes that lack the key, such as those that a thief invents.")
+        private boolean force;
+
         ObjectNode arguments() {
             ObjectNode arguments = NodeOptions.noArguments().put("fingerprint", parsed().toString());
             ArrayNode nodes = arguments.putArray("except");
             except.forEach(nodes::add);
-            return arguments;
+            return force ? arguments.put("force", true) : arguments;
         }
 
         /** Before it is sent: a node records what it is asked, and somebody may have pasted the key itself. */

@@ -25,6 +25,7 @@ import dev.agora.core.model.Freshness;
 import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.node.clients.MailServices;
 import dev.agora.core.node.coordinator.CoordinatorListing;
+import dev.agora.core.node.keys.KeyRemoval;
 import dev.agora.core.node.metrics.History;
 import dev.agora.core.node.metrics.MetricsService;
 import dev.agora.core.node.replica.Replication;
@@ -151,6 +152,9 @@ public final class Administration {
                 parts.writer::catchUp,
                 replication.membership(),
                 () -> replication.raft().status().replicas(),
+                new KeyRemoval(
+                        replication.secret().cluster().keychain(),
+                        replication.raft().rpc())::unconfirmed,
                 Ticker.system());
         Departure departure = new Departure(replication.membership(), replication.raft(), parts.stop);
         RecoveryAdmin recovery = new RecoveryAdmin(replication.raft().recovery());
@@ -256,6 +260,9 @@ public final class Administration {
 
     /** Asks the other nodes only where there is a doubt, so that a block of an address is not held up. */
     private static boolean isBehind(Parts parts) {
+        if (!parts.replication.raft().readiness().now().isJoined()) {
+            return true; // Its rows may be of any age, and nobody can tell it so.
+        }
         boolean isInDoubt = parts.writer.isolation().isPresent()
                 || parts.replication.raft().lag().isPresent();
         return isInDoubt && parts.writer.freshness() == Freshness.BEHIND;

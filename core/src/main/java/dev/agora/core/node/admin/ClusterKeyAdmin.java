@@ -17,6 +17,7 @@ import dev.agora.core.membership.Membership;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.node.keys.KeyRemoval;
 import dev.agora.core.node.keys.StoreSecret;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.store.Store;
@@ -49,6 +50,7 @@ import java.util.stream.Stream;
  * @param writer changes the store
  * @param catchUp waits until {@code store} shows what the cluster has acknowledged; false when this node cannot learn that
  * @param replicas the nodes that the log counts, of which membership may not know all
+ * @param removal see {@link KeyRemoval#unconfirmed}
  */
 record ClusterKeyAdmin(
         StoreSecret secret,
@@ -57,6 +59,7 @@ record ClusterKeyAdmin(
         BooleanSupplier catchUp,
         Membership membership,
         Supplier<List<NodeId>> replicas,
+        UnaryOperator<List<NodeId>> removal,
         Ticker ticker) {
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
     /** Gossip tells all nodes within a few heartbeats. */
@@ -101,7 +104,7 @@ record ClusterKeyAdmin(
         return step(arguments, KeyRing::remove);
     }
 
-    /** Takes a step here; the other nodes follow. Refused when it would cut off a node that {@code except} does not name. */
+    /** Takes a step here; the other nodes follow. Refused when it would cut off a node that {@code except} does not name, unless it is forced. */
     private JsonNode step(JsonNode arguments, BiFunction<KeyRing, KeyFingerprint, KeyRing> step) throws AdminException {
         String named = AdminHandler.required(arguments, "fingerprint");
         KeyFingerprint key = checked(() -> KeyFingerprint.parse(named));
@@ -113,7 +116,7 @@ record ClusterKeyAdmin(
         }
         KeyFingerprint inUse = next.primary().fingerprint();
         // A node that is shut out must be able to give up a key that it never used, to make room for the present one.
-        if (next.keys().equals(before.keys())) {
+        if (next.keys().equals(before.keys()) && !arguments.path("force").asBoolean()) {
             refuseToCutOff(inUse, except);
         }
         // A removal does not depend on the log, which the owner of the old key can disturb.
@@ -124,8 +127,13 @@ record ClusterKeyAdmin(
                             + " ones first: 'agora cluster status' says why");
         }
         change(ring -> step.apply(ring, key));
-        awaitOthers(next, except);
+        long end = ticker.nanos() + PATIENCE.toNanos();
+        boolean isRemoval = next.removed().stream()
+                .anyMatch(removed -> removed.fingerprint().equals(key));
+        List<NodeId> unconfirmed = isRemoval ? confirmRemoval(except, end) : List.of();
+        awaitOthers(next, except, end);
         ObjectNode row = row(key);
+        unconfirmed.stream().map(NodeId::value).forEach(row.putArray("unconfirmed")::add);
         ArrayNode stay = row.putArray("notCutOff");
         members()
                 .filter(member ->
@@ -182,20 +190,44 @@ record ClusterKeyAdmin(
         }
     }
 
+    /** Returns the nodes that did not confirm. Each is called at least once, whatever gossip says of it. */
+    private List<NodeId> confirmRemoval(Set<NodeId> except, long end) {
+        List<NodeId> open = Stream.concat(members().map(Member::id), replicas.get().stream())
+                .filter(node -> !node.equals(membership.view().self().id()) && !except.contains(node))
+                .distinct()
+                .sorted()
+                .toList();
+        do {
+            open = removal.apply(open);
+        } while (following(except).map(Member::id).anyMatch(open::contains) && pause(end));
+        return open;
+    }
+
+    /** The other nodes that are worth waiting for: they run, and have the key in use. */
+    private Stream<Member> following(Set<NodeId> except) {
+        KeyFingerprint inUse = keychain().ring().primary().fingerprint();
+        return others(except)
+                .filter(member ->
+                        member.state().isLive() && keys(member).accepted().contains(inUse));
+    }
+
+    /** Waits a moment; returns whether there is time for another look. */
+    private boolean pause(long end) {
+        LockSupport.parkNanos(STEP.toNanos());
+        return ticker.nanos() < end && !Thread.currentThread().isInterrupted();
+    }
+
     /** Returns when the others have followed, or after a while: the answer shows how far they are. */
-    private void awaitOthers(KeyRing next, Set<NodeId> except) {
+    private void awaitOthers(KeyRing next, Set<NodeId> except, long end) {
         KeyFingerprint inUse = next.primary().fingerprint();
         List<KeyFingerprint> removed =
                 next.removed().stream().map(ClusterKey::fingerprint).toList();
-        long end = ticker.nanos() + PATIENCE.toNanos();
-        while (others(except)
-                        .filter(member -> member.state().isLive())
-                        .map(member -> member.metadata().keys())
-                        .anyMatch(keys -> !keys.sealsWith(inUse) || !Collections.disjoint(keys.accepted(), removed))
-                && ticker.nanos() < end
-                && !Thread.currentThread().isInterrupted()) {
-            LockSupport.parkNanos(STEP.toNanos());
-        }
+        boolean isAwaited;
+        do {
+            isAwaited = following(except)
+                    .map(this::keys)
+                    .anyMatch(keys -> !keys.sealsWith(inUse) || !Collections.disjoint(keys.accepted(), removed));
+        } while (isAwaited && pause(end));
     }
 
     /** Has the store hold all earlier keys, sealed with {@code next}, for nodes that know only that one. Returns whether it is known to be done. */

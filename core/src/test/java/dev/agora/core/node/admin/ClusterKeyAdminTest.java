@@ -42,6 +42,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -67,6 +69,9 @@ class ClusterKeyAdminTest {
             new CommitOutcome.Committed<>(new Applied(new OperationResult.Done(), new Position(0), 0));
 
     private boolean isCaughtUp = true;
+    private boolean isForced;
+    private UnaryOperator<List<NodeId>> removal = _ -> List.of();
+    private Ticker ticker = Ticker.system();
     private Store store = StoreSecretTest.EMPTY;
     private Function<Command, CommitOutcome<Applied>> writer = this::write;
 
@@ -232,15 +237,55 @@ class ClusterKeyAdminTest {
         assertThat(written).isEmpty();
     }
 
+    @Test
+    void believesNoGossipThatNodesHaveRemovedTheKeyOrLeft() throws Exception {
+        keychain.change(_ -> ADDED.use(NEW.fingerprint()));
+        say(2, MemberState.ALIVE, keychain.ring().remove(OLD.fingerprint()));
+        say(3, MemberState.LEFT, keychain.ring());
+        AtomicLong seconds = new AtomicLong();
+        ticker = () -> TimeUnit.SECONDS.toNanos(seconds.addAndGet(5));
+        removal = silent -> silent;
+
+        assertThat(ask("remove", "fingerprint", OLD_NAME).path("unconfirmed")).hasToString("[2,3]");
+    }
+
+    @Test
+    void callsAgainUntilEachRunningNodeHasConfirmed() throws Exception {
+        keychain.change(_ -> ADDED.use(NEW.fingerprint()));
+        say(2, MemberState.ALIVE, keychain.ring().remove(OLD.fingerprint()));
+        say(3, MemberState.ALIVE, keychain.ring().remove(OLD.fingerprint()));
+        removal = nodes -> {
+            assertThat(keychain.ring().all())
+                    .as("keys that can prove an answer")
+                    .containsExactly(NEW);
+            return nodes.subList(1, nodes.size());
+        };
+
+        assertThat(ask("remove", "fingerprint", OLD_NAME).path("unconfirmed")).hasToString("[]");
+    }
+
+    @Test
+    void letsNoInventedMemberHoldUpAForcedChange() throws Exception {
+        ask("add", "key", SECRET);
+        say(666, MemberState.ALIVE, KeyRing.of(OLD));
+        isForced = true;
+
+        ask("use", "fingerprint", NEW_NAME);
+        ask("remove", "fingerprint", OLD_NAME);
+
+        assertThat(keychain.ring().all()).containsExactly(NEW);
+    }
+
     private JsonNode ask(String verb, String name, String value, int... except) throws Exception {
         StoreSecret stored =
                 StoreSecret.open(new ClusterSecret(keychain, Optional.of(OLD)), directory, RandomSource.secure());
-        ObjectNode arguments = JsonNodeFactory.instance.objectNode().put(name, value);
+        ObjectNode arguments =
+                JsonNodeFactory.instance.objectNode().put(name, value).put("force", isForced);
         for (int node : except) {
             arguments.withArray("except").add(Integer.toString(node));
         }
         ClusterKeyAdmin admin = new ClusterKeyAdmin(
-                stored, store, writer, () -> isCaughtUp, new Members(), () -> REPLICAS, Ticker.system());
+                stored, store, writer, () -> isCaughtUp, new Members(), () -> REPLICAS, removal, ticker);
         return Objects.requireNonNull(admin.handlers().get("x:ClusterKey/" + verb))
                 .handle(arguments);
     }
