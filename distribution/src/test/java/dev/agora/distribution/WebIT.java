@@ -321,8 +321,9 @@ class WebIT {
         page.awaitText("Somebody else has changed the account " + OTHER + " meanwhile");
 
         page.fill("Quota in GB", "5");
-        page.press("Set");
+        page.submitTwice();
         page.awaitText("4.7 GiB");
+        assertThat(page.has(".notice.bad")).as("the second call is refused").isFalse();
         // The form is reset after each change, and an empty field meant "no quota".
         page.await("input[name=quota][value='5']:valid");
     }

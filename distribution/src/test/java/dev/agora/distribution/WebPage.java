@@ -164,6 +164,11 @@ public final class WebPage implements AutoCloseable {
         page.keyboard().press(key);
     }
 
+    /** Submits the form that has the focus twice, faster than any answer. */
+    void submitTwice() {
+        page.evaluate("() => { const { form } = document.activeElement; form.requestSubmit(); form.requestSubmit(); }");
+    }
+
     /** Types where the focus is. */
     void type(String text) {
         page.keyboard().type(text);

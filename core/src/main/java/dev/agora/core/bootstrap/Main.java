@@ -75,7 +75,24 @@ public final class Main {
             environment.err().println("agora: " + reason.replaceAll("[\\p{Cc}&&[^\\n]]", "?"));
             return failed instanceof CommandFailure failure ? failure.exitCode() : ExitCode.FAILURE;
         });
+        commandLine.setExecutionStrategy(parsed -> {
+            requireValues(parsed);
+            return new CommandLine.RunLast().execute(parsed);
+        });
         return commandLine.execute(args);
+    }
+
+    /** An empty value mostly comes from a variable that is not set. Taken for absent, it would send a command to another node, or block for ever. */
+    private static void requireValues(CommandLine.ParseResult parsed) {
+        for (var option : parsed.matchedOptions()) {
+            if (option.originalStringValues().contains("")
+                    && !option.longestName().equals("--reason")) {
+                throw new CommandLine.ParameterException(
+                        parsed.commandSpec().commandLine(),
+                        option.longestName() + " is empty: give a value, or leave the option out");
+            }
+        }
+        parsed.subcommands().forEach(Main::requireValues);
     }
 
     /** Whether anything says which node this is to be: a variable with a setting, or the data of one that ran here. */

@@ -53,6 +53,7 @@ public final class AnsweringDelivery implements DeliveryService {
     private final Outgoing outgoing;
     private final Sources sources;
     private final Repeats refusals = new Repeats(Duration.ofMinutes(1));
+    private final Repeats overloads = new Repeats(Duration.ofMinutes(1));
     private final Semaphore free = new Semaphore(MOST_AT_ONCE);
 
     /** Delivers by {@code delivery}, answers by {@code outgoing}. */
@@ -94,6 +95,10 @@ public final class AnsweringDelivery implements DeliveryService {
                 .toList();
         if (!reached.isEmpty() && free.tryAcquire()) {
             Thread.ofVirtual().name("vacation").start(() -> answer(reached, sender, header.orElseThrow()));
+        } else if (!reached.isEmpty() && overloads.next() > 0) {
+            log.warn(
+                    "{} vacation answers are under way, so further ones wait for their senders' next mail; look at the smarthost",
+                    MOST_AT_ONCE);
         }
         return results;
     }

@@ -21,6 +21,9 @@ import picocli.CommandLine.Parameters;
                 "Adds, lists, shares and deletes accounts, sets passwords, quotas and aliases, lets accounts log in or not.",
         subcommands = AppPasswordCommand.class)
 final class AccountCommand extends CommandGroup {
+    /** No mail fits into fewer bytes, so such a number lacks its unit. */
+    private static final int LEAST_PLAIN_QUOTA = 1000;
+
     private static final int MEGABYTE = 1_000_000;
 
     @Command(name = "add", description = "Adds an account.")
@@ -87,6 +90,12 @@ final class AccountCommand extends CommandGroup {
                 .orElseThrow(() -> new CommandFailure(
                         "'" + size + "' is no size: give a number with KB, MB, GB, KiB, MiB or GiB, or 0 for no bound",
                         ExitCode.USAGE));
+        if (octets > 0 && octets < LEAST_PLAIN_QUOTA && size.strip().chars().allMatch(Character::isDigit)) {
+            throw new CommandFailure(
+                    "'" + size + "' would be a quota of " + octets + " bytes: add the unit, as in " + octets + "GB or "
+                            + octets + "MB",
+                    ExitCode.USAGE);
+        }
         account.call(
                 "x:Account/setQuota",
                 NodeOptions.noArguments().put("octets", octets),

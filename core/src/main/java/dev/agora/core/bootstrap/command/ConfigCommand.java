@@ -48,7 +48,7 @@ final class ConfigCommand extends CommandGroup {
             LoadResult result = Settings.check(settings, environment());
             if (!json) {
                 Settings.require(result, environment());
-                environment().out().println("the settings are valid");
+                print("the settings are valid\n");
                 return ExitCode.OK;
             }
             return switch (result) {
@@ -61,7 +61,7 @@ final class ConfigCommand extends CommandGroup {
             var report = JsonNodeFactory.instance.objectNode().put("valid", problems.isEmpty());
             report.set("problems", array(problems));
             report.set("warnings", array(warnings));
-            environment().out().println(report.toPrettyString());
+            print(report.toPrettyString() + "\n");
             return problems.isEmpty() ? ExitCode.OK : ExitCode.USAGE;
         }
 

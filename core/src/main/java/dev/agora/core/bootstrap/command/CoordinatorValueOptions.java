@@ -49,7 +49,9 @@ final class CoordinatorValueOptions {
     ObjectNode arguments(Environment environment) {
         Map<String, String> all =
                 new TreeMap<>(file.map(path -> read(environment, path)).orElse(Map.of()));
-        fields.forEach(field -> put(field, all));
+        Map<String, String> named = new TreeMap<>();
+        fields.forEach(field -> put(field, named));
+        all.putAll(named);
         String chosen = type.isEmpty() ? all.getOrDefault(TYPE, "") : type;
         all.remove(TYPE);
         if (chosen.isEmpty() && !all.isEmpty()) {
@@ -69,7 +71,12 @@ final class CoordinatorValueOptions {
                             + (equals < 0 ? "without '='" : "without a name"),
                     ExitCode.USAGE);
         }
-        all.put(field.substring(0, equals), field.substring(equals + 1));
+        String name = field.substring(0, equals);
+        if (all.put(name, field.substring(equals + 1)) != null) {
+            throw new CommandFailure(
+                    "--field " + name + " is given twice; give it once, and part the entries of a list by ';'",
+                    ExitCode.USAGE);
+        }
     }
 
     private static String resolve(Environment environment, String name, String value) {

@@ -44,11 +44,10 @@ final class DnsCommand extends Subcommand implements Runnable {
         service("_submissions", 0, SUBMISSIONS_PORT, host);
         service("_jmap", 0, jmap, web);
         service("_autodiscover", 0, jmap, web);
-        environment().out().printf("%-34s CNAME %s.%n", "autoconfig." + domain + ".", web);
-        environment().out().flush();
+        print("%-34s CNAME %s.%n".formatted("autoconfig." + domain + ".", web));
     }
 
     private void service(String name, int priority, int port, String target) {
-        environment().out().printf("%-34s SRV   %d 1 %d %s.%n", name + "._tcp." + domain + ".", priority, port, target);
+        print("%-34s SRV   %d 1 %d %s.%n".formatted(name + "._tcp." + domain + ".", priority, port, target));
     }
 }

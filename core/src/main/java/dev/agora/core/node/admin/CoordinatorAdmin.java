@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** {@code agora coordinator get|set|test|list} on a running node. Secrets are never shown. Safe for all threads; blocks. */
 public final class CoordinatorAdmin {
@@ -210,9 +211,15 @@ public final class CoordinatorAdmin {
     private static List<String> meaning(PropertySpec spec, Map<String, String> fields) {
         String value =
                 fields.getOrDefault(spec.key(), spec.defaultValue().orElse("")).strip();
-        return (spec.type() == PropertySpec.Type.CHOICE ? LinearText.lower(value) : value)
-                .lines()
-                .toList();
+        return switch (spec.type()) {
+            case FLAG, CHOICE -> List.of(LinearText.lower(value));
+            case ADDRESSES ->
+                Stream.of(value.split(";", -1))
+                        .map(String::strip)
+                        .filter(entry -> !entry.isEmpty())
+                        .toList();
+            case PEM, TEXT, LIST, NUMBER, DURATION -> value.lines().toList();
+        };
     }
 
     private static ObjectNode texts(Map<String, String> texts) {

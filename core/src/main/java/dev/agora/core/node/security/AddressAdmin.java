@@ -97,8 +97,10 @@ public record AddressAdmin(AddressBlocking blocking, MemberAddresses members) {
                 .map(other -> range + " is kept out by the block of " + other + ": 'agora address unblock " + other
                         + "' lifts that");
         if (answer.isEmpty()) {
-            throw new AdminException(wider.orElse(
-                    range + " is not blocked; 'agora address list' shows what is, in the form to give here"));
+            throw new AdminException(
+                    wider.orElse(
+                            range
+                                    + " is not blocked, as far as this node knows; 'agora address list' shows what is, in the form to give here"));
         }
         ObjectNode result = row(answer.get().change(), answer.get().isStored());
         wider.ifPresent(result.putArray("warnings")::add);

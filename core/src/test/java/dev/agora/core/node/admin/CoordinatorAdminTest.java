@@ -61,4 +61,14 @@ final class CoordinatorAdminTest {
 
         assertThat(config.shown(Set.of())).containsEntry("tlsCertificate", "***");
     }
+
+    @Test
+    void keepsAStoredSecretWhenTheFormWritesTheSameValuesInItsOwnWay() throws AdminException {
+        Map<String, String> stored = Map.of("urls", "a:1 ; b:2", "useTls", "True", "authSecret", "secret");
+        Map<String, String> given = Map.of("urls", "a:1;b:2", "useTls", "true", "authSecret", "***");
+        var properties = List.of(
+                PropertySpec.addresses("urls", "a:1", "Servers"), PropertySpec.flag("useTls", false, "Encryption"));
+
+        assertThat(CoordinatorAdmin.withSecrets(given, stored, properties)).containsEntry("authSecret", "secret");
+    }
 }

@@ -28,7 +28,7 @@ function keys(address, passwords, { act, mayChange }) {
     return `The app password “${name}” is removed; its sessions ended.`;
   });
   const table = list => html`<table><thead><tr><th>Name</th><th>Made</th>${mayChange ? html`<td></td>` : nothing}</tr></thead>
-    <tbody>${list.map(({ name, created }) => html`<tr><td>${name}</td><td>${moment(created)}</td>
+    <tbody>${repeat(list, ({ name }) => name, ({ name, created }) => html`<tr><td>${name}</td><td>${moment(created)}</td>
       ${mayChange ? html`<td class="do"><button aria-label="Remove ${name}" @click=${() => remove(name)}>Remove</button></td>` : nothing}</tr>`)}</tbody></table>`;
   return html`<section class="keys" aria-label="App passwords and tokens">
     <p><b>App passwords</b><br><small>One for each device, good for mail alone. They stay when the password is changed.</small></p>
@@ -66,7 +66,7 @@ function editor(account, passwords, context) {
       <label>Quota in GB, 0 for none<input class="short" name="quota" type="number" min="0" step="any" required value=${account.quota / GB}></label><button>Set</button></form>
     <form class="line" @submit=${on('setAlias', form => ({ alias: form.alias.value.trim(), present: true }), 'The alias is there.')}>
       <label>Another address<input inputmode="email" autocapitalize="none" spellcheck="false" name="alias" required></label><button>Add</button></form>
-    ${account.aliases.map(alias => html`<div class="row">${alias}<button @click=${() => send('setAlias', { alias, present: false }, `${alias} is gone.`)}>Take away</button></div>`)}
+    ${repeat(account.aliases, alias => alias, alias => html`<div class="row">${alias}<button @click=${() => send('setAlias', { alias, present: false }, `${alias} is gone.`)}>Take away</button></div>`)}
     <div class="row"><span>May</span>${[['none', 'read mail'], ['viewer', 'see this interface'], ['admin', 'change everything']].map(([role, words]) => html`
       <button aria-pressed=${account.role === role} @click=${() => send('setRole', { role }, 'The role is set.')}>${words}</button>`)}</div>
     <div class="row"><button @click=${() => send(account.disabled ? 'enable' : 'disable', {}, account.disabled ? `${address} may log in again.` : `${address} may not log in; mail still comes.`)}>

@@ -27,6 +27,8 @@ let round = 0; // Grows with each page that is opened and each time it asks: ans
 let timer;
 let sought; // What gets the focus once the page has its data: the thing that the hash names, or the heading.
 
+const underWay = new Set(); // Calls that wait for their answer.
+
 /** What pages may do beside showing. */
 const context = {
   draw,
@@ -36,6 +38,10 @@ const context = {
   },
   /** Calls a method that changes something, says what came of it, and shows the page anew; a form is emptied when it went well. Returns the error, if any. */
   async act(method, args, words, form) {
+    // A form that is sent twice would be refused as stale the second time, although the change was made.
+    const call = JSON.stringify([method, args]);
+    if (underWay.has(call)) return undefined;
+    underWay.add(call);
     let error;
     try {
       outcome = { text: words(await write(method, args)) };
@@ -44,6 +50,7 @@ const context = {
       outcome = { text: refused.message, isRefused: true };
       error = refused;
     }
+    underWay.delete(call);
     await refresh();
     if (outcome?.isRefused) document.querySelector('.notice.bad')?.scrollIntoView({ block: 'center' });
     return error;

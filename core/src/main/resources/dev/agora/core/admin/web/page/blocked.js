@@ -1,5 +1,6 @@
 // Addresses that no node admits.
 import { html, nothing } from './lit-html.js';
+import { repeat } from './directives/repeat.js';
 import { Stale, callAll } from './api.js';
 import { Pager } from './pager.js';
 import { capital, moment, number, plural, span } from './words.js';
@@ -69,7 +70,7 @@ export default {
       ${total === 0 ? nothing : pager.search('Find an address or a reason', refresh)}
       ${list.length === 0 ? nothing : html`<div class="wide"><table class="stacked">
         <thead><tr><th>Address</th><th>Until</th><th>Why</th><th></th></tr></thead>
-        <tbody>${list.map(row => html`<tr><td><code>${row.address}</code></td><td data-name="Until">${row.until === null ? 'it is lifted' : moment(row.until)}</td><td data-name="Why">${row.reason}</td>
+        <tbody>${repeat(list, row => row.address, row => html`<tr><td><code>${row.address}</code></td><td data-name="Until">${row.until === null ? 'it is lifted' : moment(row.until)}</td><td data-name="Why">${row.reason}</td>
           <td class="do">${mayChange ? html`<button @click=${() => lift(row)}>Admit</button>` : nothing}</td></tr>`)}</tbody>
       </table></div>`}
       ${pager.foot(blocks, refresh)}

@@ -42,7 +42,7 @@ function field(property, fields) {
   const help = html`<small id="help-${key}">${doc}.${range(property)}</small>`;
   if (property.localOnly) return html`<p>${words(key)}: set <code>coordinator.${key}</code> on each node. ${help}</p>`;
   if (type === 'flag') {
-    return html`<label class="check"><input type="checkbox" name=${key} ?checked=${(value || property.default) === 'true'}
+    return html`<label class="check"><input type="checkbox" name=${key} ?checked=${(value.trim() || property.default).toLowerCase() === 'true'}
       aria-describedby="help-${key}"><span>${words(key)}</span>${help}</label>`;
   }
   const hint = secret && value === KEPT ? 'stored; type to replace it' : '';
