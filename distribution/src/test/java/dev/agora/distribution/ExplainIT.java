@@ -1,5 +1,7 @@
 package dev.agora.distribution;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -62,7 +64,20 @@ class ExplainIT {
                     .ignoreExceptionsInstanceOf(IOException.class)
                     .atMost(LIMIT)
                     .until(() -> readiness(node, "members").startsWith("node 3: it is down: "));
+            staysOutOnceRemoved(node, cluster.node(3));
         }
+    }
+
+    /** Its supervisor may start a removed node again. It must not count as a member then. */
+    private static void staysOutOnceRemoved(NodeProcess member, NodeProcess removed) throws IOException {
+        member.run("cluster", "remove", "3");
+        removed.start();
+
+        Awaitility.await("the removed node ends").atMost(LIMIT).until(() -> !removed.isRunning());
+        assertThat(removed.log()).content().contains("the node has stopped: node 3 was removed from the cluster");
+        Awaitility.await("nobody misses it")
+                .atMost(LIMIT)
+                .until(() -> !said(member).contains("3 node: "));
     }
 
     /** Starts node 2 anew, with the coordinator that the store names. */

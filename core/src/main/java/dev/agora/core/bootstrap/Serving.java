@@ -94,7 +94,8 @@ final class Serving {
             isProcessEnding = !forget(hook);
         }
         node.failure().ifPresent(why -> {
-            throw new CommandFailure("the node has stopped: " + why);
+            throw new CommandFailure(
+                    "the node has stopped: " + why, node.isRemoved() ? ExitCode.USAGE : ExitCode.FAILURE);
         });
         return !isProcessEnding && node.isToStartAgain();
     }

@@ -15,6 +15,7 @@ public final class AgoraNode implements RunningNode {
 
     private final Closing closing;
     private final AtomicBoolean isToStartAgain = new AtomicBoolean();
+    private final AtomicBoolean isRemoved = new AtomicBoolean();
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final AtomicReference<@Nullable String> failure = new AtomicReference<>();
     private final AtomicBoolean isClosed = new AtomicBoolean();
@@ -32,6 +33,15 @@ public final class AgoraNode implements RunningNode {
     @Override
     public Optional<String> failure() {
         return Optional.ofNullable(failure.get());
+    }
+
+    @Override
+    public boolean isRemoved() {
+        return isRemoved.get();
+    }
+
+    void markRemoved() {
+        isRemoved.set(true);
     }
 
     @Override

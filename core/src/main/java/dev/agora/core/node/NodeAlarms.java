@@ -1,5 +1,6 @@
 package dev.agora.core.node;
 
+import dev.agora.core.membership.GossipMembership;
 import dev.agora.core.membership.MembershipAlarms;
 import dev.agora.core.model.BootId;
 import dev.agora.core.model.HostPort;
@@ -11,7 +12,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Ends the node when membership finds a duplicate of its id, or that it was removed. While the node starts it is kept
- * for {@link StartGate}, which ends the start; after that it is logged, and the node stops. Called on the gossip lane;
+ * for {@link StartGate}, which ends the start; after that it is logged, and the node stops. Called on the lanes of gossip and Raft;
  * never blocks. Safe for all threads.
  */
 final class NodeAlarms implements MembershipAlarms {
@@ -55,8 +56,17 @@ final class NodeAlarms implements MembershipAlarms {
 
     @Override
     public void removed(NodeId by) {
+        node.markRemoved();
         end("node " + self + " was removed from the cluster, says node " + by
                 + "; it stops. To join again, start with an empty data.path");
+    }
+
+    /** The node was started again after its removal. It leaves gossip, or the others would wait for it as for any member. */
+    void removedMeanwhile(NodeId by, GossipMembership membership) {
+        Thread.ofVirtual().name("removed").start(() -> {
+            membership.leave();
+            removed(by);
+        });
     }
 
     private synchronized void end(String reason) {

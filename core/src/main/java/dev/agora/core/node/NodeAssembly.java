@@ -177,6 +177,7 @@ public final class NodeAssembly {
         alarms.started().ifPresent(reason -> {
             throw new IllegalStateException(reason);
         });
+        raft.removal().thenAccept(by -> alarms.removedMeanwhile(by, membership));
         rows.standInForLog(relay);
         rows.remote().ifPresent(remote -> remote.wentBack().thenAccept(node::startsAgain));
         raft.readiness().listen(reception::changed);

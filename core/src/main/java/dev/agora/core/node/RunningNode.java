@@ -12,6 +12,11 @@ public interface RunningNode extends AutoCloseable {
         return Optional.empty();
     }
 
+    /** Whether that is because it was removed from its cluster, so that another start would not help. */
+    default boolean isRemoved() {
+        return false;
+    }
+
     /** Whether the node asked to be started again, in the same process, after it has stopped. */
     default boolean isToStartAgain() {
         return false;

@@ -129,7 +129,8 @@ final class GroupKeeper {
         present.without(node, live(present)).ifPresent(plan -> {
             if (node.equals(directory.identity().node())) {
                 var _ = handOver(replica, division, plan);
-            } else if (lacksEntries(division, plan).isEmpty()) {
+            } else if (lacksBlobs(node).isEmpty()
+                    && lacksEntries(division, plan).isEmpty()) {
                 log.info("node {} has another cluster.replica than before, and leaves the group", node);
                 change(replica, present, plan);
             }
@@ -188,10 +189,7 @@ final class GroupKeeper {
             return hint();
         }
         if (removals.join().contains(joiner.data())) {
-            return reply(
-                    JoinAnswer.Kind.REFUSED,
-                    "node " + joiner.node()
-                            + " was removed from the cluster; to join again start it with an empty data.path");
+            return removed(division, joiner.node());
         }
         if (!request.getReady()) {
             return JoinAnswer.newBuilder()
@@ -257,10 +255,7 @@ final class GroupKeeper {
                     JoinAnswer.Kind.WAIT, "node " + node + " is being taken in; stop it, or wait until it is a member");
         }
         if (present.of(node).isEmpty()) {
-            // It must not stop before the voters that were have agreed to the change: that may need its own vote.
-            boolean isNeeded = group.decidingVoters(division).stream()
-                    .anyMatch(voter -> voter.node().equals(node));
-            return !isNeeded && noteRemoval(present, node)
+            return !isNeeded(division, node) && noteRemoval(present, node)
                     ? reply(JoinAnswer.Kind.MEMBER, "node " + node + " is not in the group")
                     : reply(JoinAnswer.Kind.WAIT, "node " + node + " is being removed");
         }
@@ -285,6 +280,22 @@ final class GroupKeeper {
             change(replica.get(), present, next.get());
         }
         return reply(JoinAnswer.Kind.WAIT, "node " + node + " is being removed");
+    }
+
+    /** A node must not stop before the former voters have agreed to its removal: that may need its own vote. */
+    private boolean isNeeded(RaftServer.Division division, NodeId node) {
+        return !group.members(division).of(node).isEmpty()
+                || group.decidingVoters(division).stream()
+                        .anyMatch(voter -> voter.node().equals(node));
+    }
+
+    private JoinAnswer removed(RaftServer.Division division, NodeId node) {
+        return JoinAnswer.newBuilder()
+                .setKind(JoinAnswer.Kind.REFUSED)
+                .setReason("node " + node
+                        + " was removed from the cluster; to join again start it with an empty data.path")
+                .setRemoved(!isNeeded(division, node))
+                .build();
     }
 
     /** Why a node must stay although the log can do without it: the files of large messages are not in the log. */

@@ -15,6 +15,10 @@ import dev.agora.core.runtime.Lane;
 import dev.agora.core.wireformat.raft.JoinAnswer;
 import dev.agora.core.wireformat.raft.JoinRequest;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Asks members of a cluster to take this node in, one call at a time. Confined to the raft lane. */
 final class Joining {
@@ -25,6 +29,13 @@ final class Joining {
     private final NodeRpc rpc;
     private final Lane lane;
     private final Hears hears;
+    private final CompletableFuture<NodeId> removal = new CompletableFuture<>();
+
+    /** Set by the thread that starts the node, read by the lane; null until then. */
+    private volatile @Nullable Function<NodeId, CompletionStage<Void>> preparation;
+
+    private boolean isPreparing;
+    private boolean isPrepared;
     private boolean asking;
     private Optional<NodeId> toldLeader = Optional.empty();
 
@@ -47,6 +58,34 @@ final class Joining {
         this.rpc = rpc;
         this.lane = lane;
         this.hears = hears;
+    }
+
+    /** See {@link RaftNode#removal}. Safe for all threads. */
+    CompletionStage<NodeId> removal() {
+        return removal;
+    }
+
+    /** See {@link RaftNode#prepareJoin}. Safe for all threads. */
+    void prepareBy(Function<NodeId, CompletionStage<Void>> prepare) {
+        preparation = prepare;
+    }
+
+    /** Asks whether to start a replica, once this empty node is prepared. A preparation that failed is repeated at the next call. */
+    void prepareAndAsk(NodeId member) {
+        if (isPrepared) {
+            ask(member, false, 0);
+            return;
+        }
+        Function<NodeId, CompletionStage<Void>> prepare = preparation;
+        if (prepare != null && !isPreparing) {
+            isPreparing = true;
+            var _ = prepare.apply(member)
+                    .whenComplete((_, failure) -> lane.execute(() -> {
+                        isPreparing = false;
+                        isPrepared = failure == null;
+                    }));
+        }
+        hears.waits("waits for the large messages of the cluster, fetched before it joins");
     }
 
     /** Asks the leader that was named last, or {@code otherwise}, whether to start a replica, or to admit the one that runs. */
@@ -83,6 +122,9 @@ final class Joining {
     }
 
     private void answered(NodeId node, JoinAnswer answer) {
+        if (answer.getRemoved()) {
+            removal.complete(node);
+        }
         switch (answer.getKind()) {
             case START -> hears.starts(new ClusterEpoch(Records.cluster(answer.getCluster()), answer.getEpoch()), node);
             case FOUND -> hears.founds(Records.read(answer.getFounding()));

@@ -36,11 +36,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.apache.ratis.server.RaftServer;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,7 +49,7 @@ final class NodeDriver implements Joining.Hears {
     private static final Logger log = LoggerFactory.getLogger(NodeDriver.class);
     /** Beats from one comparison with the other replicas to the next while all is well. */
     private static final int SETTLED_BEATS = 3;
-    /** Beats for which nothing but a new epoch must help before one is begun: a disk may be mounted late. */
+    /** Beats for which nothing but a new epoch must help before one is begun: a disk may be mounted late. {@link Standings} must forget an old answer sooner. */
     private static final int EPOCH_BEATS = 5;
 
     private final RaftConfig settings;
@@ -71,17 +68,13 @@ final class NodeDriver implements Joining.Hears {
     private final FormationDriver formation;
     private final Ticker ticker;
     private final WallClock clock;
+    private final long startNanos;
     private final CompletableFuture<String> restart = new CompletableFuture<>();
     private final OtherReplicas replicas;
     private final Repeats openFailures = new Repeats(Duration.ofMinutes(1));
     private volatile boolean leaving; // Set by the thread that carries out the command, read by the lane.
     private volatile boolean stopping; // Set by the thread that closes the node, read by the lane.
     private volatile Registration changes = () -> {}; // Set when the node begins, ended by the thread that closes it.
-    /** Set by the thread that starts the node, read by the lane; null until then. */
-    private volatile @Nullable Function<NodeId, CompletionStage<Void>> preparation;
-
-    private boolean isPreparing;
-    private boolean isPrepared;
     private volatile String warning = "";
     private long describedIndex;
     private int beats;
@@ -99,6 +92,7 @@ final class NodeDriver implements Joining.Hears {
         this.serving = parts.serving();
         this.ticker = parts.sources().ticker();
         this.clock = parts.sources().clock();
+        this.startNanos = ticker.nanos();
         this.replica = new Replica(directory, settings.replica() == ReplicaKind.VOTER, applier, parts.replica());
         this.standings = new Standings(
                 replica,
@@ -154,9 +148,9 @@ final class NodeDriver implements Joining.Hears {
         return restart;
     }
 
-    /** What a node without data does before it joins; it is given a member to ask. */
-    void prepareJoin(Function<NodeId, CompletionStage<Void>> prepare) {
-        preparation = prepare;
+    /** The part that asks the cluster to take this node in. */
+    Joining joining() {
+        return joining;
     }
 
     /** From now on this node does not ask to join, because it leaves. */
@@ -238,18 +232,25 @@ final class NodeDriver implements Joining.Hears {
             return; // The node closes: a replica that is opened now would be left half open.
         }
         boolean isUsed = resolution instanceof Resolution.Use || resolution instanceof Resolution.TwoClusters;
-        if (replica.isRunning() || (isUsed && open())) {
+        if (replica.isRunning() || (isUsed && !awaitsFirstAnswer() && open())) {
             keep(view)
                     .filter(_ -> !(resolution instanceof Resolution.BeginEpoch))
                     .ifPresent(this::waits);
         }
-        if (isUsed && !leaving && replica.isRunning() && ratis.status().leader().isEmpty()) {
+        if (isUsed && !leaving && replica.isRunning()) {
             // A voter that was taken out while it was away still finds itself in its log, and no leader tells it.
             standings
                     .leaderWithoutThis()
                     .ifPresent(leader ->
                             joining.ask(leader, true, applier.lastApplied().index()));
         }
+    }
+
+    /** A lone voter needs nobody's vote. But its disk may have gone back to a time before the cluster grew, which only the others can tell. */
+    private boolean awaitsFirstAnswer() {
+        return standings.isFirstAnswerDue()
+                && ticker.nanos() - startNanos
+                        < EPOCH_BEATS * settings.heartbeat().toNanos();
     }
 
     private Resolution withoutReplica(String reason) {
@@ -306,9 +307,12 @@ final class NodeDriver implements Joining.Hears {
     }
 
     private void beginEpoch(long epoch, String reason) {
-        // The copy of a lone voter's directory may be from before the cluster grew.
-        Optional<String> unmet =
-                replica.standing().voters().size() > 1 ? Optional.empty() : formation.unmet(membership.view());
+        // A copy of the directory may be from before the cluster grew.
+        MembershipView view = membership.view();
+        Optional<String> unmet = standings
+                .silentAhead(view)
+                .map(node -> "node " + node)
+                .or(() -> replica.standing().voters().size() > 1 ? Optional.empty() : formation.unmet(view));
         if (unmet.isPresent()) {
             waits("waits for " + unmet.get()
                     + ", which may have newer data; go on without it by 'agora cluster recover'");
@@ -377,9 +381,7 @@ final class NodeDriver implements Joining.Hears {
             directory.loss().noReplica(directory.identity().cluster().isPresent());
             Member asked = replicas.next(others);
             asked.metadata().cluster().ifPresent(cluster -> publish(cluster, view));
-            if (isPrepared(asked.id())) {
-                joining.ask(asked.id(), false, 0);
-            }
+            joining.prepareAndAsk(asked.id());
         } else if (directory.identity().cluster().isPresent()) {
             waits("waits for a member of cluster "
                     + directory.identity().cluster().get()
@@ -389,22 +391,6 @@ final class NodeDriver implements Joining.Hears {
         } else {
             waits("waits for a cluster to replicate");
         }
-    }
-
-    private boolean isPrepared(NodeId member) {
-        Function<NodeId, CompletionStage<Void>> prepare = preparation;
-        if (prepare != null && !isPreparing && !isPrepared) {
-            isPreparing = true;
-            var _ = prepare.apply(member)
-                    .whenComplete((_, failure) -> lane.execute(() -> {
-                        isPreparing = false; // A failure is tried again with the next beat.
-                        isPrepared = failure == null;
-                    }));
-        }
-        if (!isPrepared) {
-            waits("waits for the large messages of the cluster, fetched before it joins");
-        }
-        return isPrepared;
     }
 
     private static void publish(ClusterId cluster, MembershipView view) {

@@ -181,9 +181,21 @@ public final class RaftNode implements AutoCloseable {
         return driver.restart();
     }
 
+    /** Completes with the leader's id when it says that this node's data directory was removed from the cluster. Runs dependents on the raft lane. */
+    public CompletionStage<NodeId> removal() {
+        return driver.joining().removal();
+    }
+
+    /** Whether the log names this node's data directory as a replica. While a wiped node copies the log, that names only its lost directory. */
+    public boolean isInGroup() {
+        RaftServer.Division division = ratis.division();
+        return division != null
+                && group.members(division).contains(directory.identity().founder());
+    }
+
     /** What a node without data does before it joins a cluster; it is given a member to ask. Until this is called the node does not join. */
     public void prepareJoin(Function<NodeId, CompletionStage<Void>> prepare) {
-        driver.prepareJoin(prepare);
+        driver.joining().prepareBy(prepare);
     }
 
     /** As leader, this node removes no live node while {@code need} says why it cannot do without that one's files. {@code need} must not block. */

@@ -3,6 +3,7 @@ package dev.agora.core.raft;
 import com.google.protobuf.InvalidProtocolBufferException;
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.MembershipView;
+import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.raft.directory.DataDirectory;
@@ -10,6 +11,7 @@ import dev.agora.core.raft.directory.LogMark;
 import dev.agora.core.raft.directory.Records;
 import dev.agora.core.raft.log.LogApplier;
 import dev.agora.core.raft.recovery.History;
+import dev.agora.core.raft.recovery.Resolver;
 import dev.agora.core.raft.recovery.Resolver.Heard;
 import dev.agora.core.raft.recovery.Standing;
 import dev.agora.core.rpc.NodeRpc;
@@ -81,11 +83,15 @@ final class Standings {
             throw new IllegalStateException("this node cannot read its log; look at the device under data.path");
         }
         History theirs = StandingRecords.read(request.getHistory());
+        Standing standing = replica.standing();
+        History own = applier.history(); // Read second: a leader must not seem to lack what it has applied.
+        // A running follower keeps what it counts as committed, and would refuse this leader's entries for ever.
+        boolean isStuck = standing.stage() == Standing.Stage.LEADS && own.hasPartedFrom(theirs);
         StandingAnswer.Builder answer = StandingAnswer.newBuilder()
-                .setStanding(StandingRecords.write(replica.standing()))
+                .setStanding(StandingRecords.write(standing))
                 .setDamaged(applier.damage().isPresent())
-                .setForked(applier.history().fork(theirs).isPresent())
-                .setCommon(applier.history().common(theirs));
+                .setForked(isStuck || own.fork(theirs).isPresent())
+                .setCommon(own.common(theirs));
         mark.seen(Records.data(request.getData()))
                 .ifPresent(seen -> answer.setSeen(PeerMarkRecord.newBuilder()
                         .setData(request.getData())
@@ -157,15 +163,32 @@ final class Standings {
         return answers.isEmpty() && !asked.isEmpty();
     }
 
-    /** The leader of this replica's group, if it has answered and does not name this replica among its voters. */
+    /** The leader of this replica's group, if it has answered and does not name this replica among its voters. One that was rolled back is passed over. */
     Optional<NodeId> leaderWithoutThis() {
         Standing self = replica.standing();
+        if (self.stage() == Standing.Stage.FOLLOWS && !self.voters().contains(self.founder())) {
+            return Optional.empty(); // It follows without a vote, as it should.
+        }
+        long applied = applier.lastApplied().index();
         return recent().stream()
                 .map(Heard::standing)
                 .filter(other -> other.stage() == Standing.Stage.LEADS)
                 .filter(other -> other.cluster().equals(self.cluster()) && other.epoch() == self.epoch())
                 .filter(other -> !other.voters().contains(self.founder()))
+                .filter(other -> other.last().index() >= applied && !Resolver.isOutgrown(other, self, applied))
                 .map(other -> other.founder().node())
+                .findFirst();
+    }
+
+    /** A replica that has not answered lately, though gossip says that it has applied more entries than this one holds. */
+    Optional<NodeId> silentAhead(MembershipView view) {
+        var _ = recent();
+        long last = replica.standing().last().index();
+        return view.members().stream()
+                .filter(member ->
+                        member.state() != MemberState.LEFT && member.metadata().appliedIndex() > last)
+                .map(Member::id)
+                .filter(node -> !node.equals(view.self().id()) && !answers.containsKey(node))
                 .findFirst();
     }
 

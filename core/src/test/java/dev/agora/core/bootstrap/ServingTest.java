@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,6 +21,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** A node that starts again within its process. */
 class ServingTest {
     private final AtomicInteger starts = new AtomicInteger();
+
+    private record Failed(Optional<String> failure, boolean isRemoved) implements RunningNode {
+        @Override
+        public void awaitStop() {}
+
+        @Override
+        public void close() {}
+    }
 
     private record Stopped(boolean isToStartAgain) implements RunningNode {
         @Override
@@ -43,5 +52,16 @@ class ServingTest {
 
         assertThat(serving.run(List.of())).isEqualTo(exitCode);
         assertThat(starts).hasValue(tried);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 2", "false, 1"})
+    void tellsSystemdWhetherAnotherStartMayHelp(boolean isRemoved, int exitCode, @TempDir Path folder) {
+        PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
+        Environment environment =
+                new Environment(Map.of(), folder, InputStream.nullInputStream(), nowhere, nowhere, false);
+
+        assertThat(new Serving(environment, _ -> new Failed(Optional.of("why"), isRemoved)).run(List.of()))
+                .isEqualTo(exitCode);
     }
 }

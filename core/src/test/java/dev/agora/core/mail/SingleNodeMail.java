@@ -140,7 +140,8 @@ public final class SingleNodeMail implements AutoCloseable {
                 blobFiles.files,
                 new Blobs.Replica(self, store, store, log, new NoOtherNodes(), writer, Optional.empty()),
                 BlobSettings.standard(limit, limit),
-                Sources.system());
+                Sources.system(),
+                () -> true);
         store.onBlobs(blobs);
         blobs.start();
         bodies = new Bodies(counted, blobs);

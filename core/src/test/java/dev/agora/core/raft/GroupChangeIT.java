@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.model.ReplicaKind;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
@@ -118,5 +120,49 @@ class GroupChangeIT {
         assertThat(second.status().leader()).isEmpty();
 
         assertThatCode(() -> second.leave(LONG)).doesNotThrowAnyException();
+    }
+
+    @Test
+    void tellsAListenerThatItWasRemovedWhileItWasDown() throws Exception {
+        startAndStopAListener();
+        first.remove(SECOND, LONG);
+
+        assertThat(cluster.start(2, "n2", SEEDS).node().removal())
+                .succeedsWithin(LONG)
+                .isEqualTo(new NodeId(1));
+    }
+
+    @Test
+    void keepsAReplicaThatBecomesAFrontEndUntilItsFilesAreFetched() throws IOException {
+        startAndStopAListener();
+        AtomicInteger asked = new AtomicInteger();
+        first.prepareRemoval(_ -> Optional.of("still fetches, for the " + asked.incrementAndGet() + "th time"));
+        cluster.kind = ReplicaKind.NONE;
+        cluster.start(2, "n2", SEEDS);
+
+        await().atMost(LONG).until(() -> asked.get() > 3);
+        assertThat(first.status().replicas()).contains(SECOND);
+
+        first.prepareRemoval(_ -> Optional.empty());
+        await().atMost(LONG).until(() -> !first.status().replicas().contains(SECOND));
+    }
+
+    /** As for a follower that refuses each request of its leader, and so hears of no commit. */
+    @Test
+    void noticesFromGossipAloneThatItsLeaderIsAhead() throws IOException {
+        cluster.kind = ReplicaKind.READ_ONLY;
+        RaftNode second = cluster.start(2, "n2", SEEDS).node();
+
+        await().atMost(LONG).untilAsserted(() -> {
+            cluster.say(new NodeId(1), said -> said.withAppliedIndex(1_000));
+            assertThat(second.lag().orElse("")).contains("behind the others");
+        });
+    }
+
+    private void startAndStopAListener() throws IOException {
+        cluster.kind = ReplicaKind.READ_ONLY;
+        RaftNode second = cluster.start(2, "n2", SEEDS).node();
+        await().atMost(LONG).until(() -> second.readiness().now().isReady() && second.isInGroup());
+        cluster.stop(2);
     }
 }

@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.directory.DataDirectory;
+import dev.agora.core.raft.directory.LogMark;
 import dev.agora.core.raft.formation.Founder;
 import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.raft.recovery.Standing;
@@ -23,6 +24,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Disks that were lost, copied, rolled back and moved under real nodes of one process: no entry that was committed is ever missing. */
 class RecoveryIT {
@@ -351,6 +354,65 @@ class RecoveryIT {
             awaitVoters(cluster, 2);
             cluster.awaitEntries("one", "two");
             assertThat(node(cluster, 2).applier().epoch()).isPositive();
+        }
+    }
+
+    /** It leads in a term that the others have had too, or in one that they never had. */
+    @ParameterizedTest
+    @ValueSource(ints = {1, 50})
+    void outvotesASnapshotFromBeforeTheClusterGrewThatStartsFirst(int lastTerm) throws IOException {
+        try (TestCluster cluster = new TestCluster(home, 1000)) {
+            cluster.start(1, "n1", List.of());
+            cluster.commit("alone");
+            DataDirectory alone = directory(cluster, 1);
+            Path group = alone.path()
+                    .relativize(alone.group(alone.identity().replica().orElseThrow()));
+            cluster.stop(1);
+            copy(home.resolve("n1"), home.resolve("snapshot"));
+            Files.writeString(
+                    home.resolve("snapshot").resolve(group).resolve("current/raft-meta"),
+                    "votedFor=\nterm=" + lastTerm);
+            Path mark = home.resolve("snapshot").resolve(LogMark.FILE);
+            Files.delete(mark); // Unlike a copy, a snapshot keeps the time at which the mark was made.
+            Files.createLink(mark, home.resolve("n1").resolve(LogMark.FILE));
+            growAndStop(cluster);
+
+            cluster.start(1, "snapshot", List.of());
+            cluster.commit("for the import");
+            cluster.start(2, "n2", SEEDS);
+            cluster.start(3, "n3", SEEDS);
+
+            cluster.awaitEntries("alone", "together");
+        }
+    }
+
+    @Test
+    void beginsNoEpochFromACopyWhileANodeThatIsAheadIsSilent() throws IOException {
+        try (TestCluster cluster = new TestCluster(home, 1000)) {
+            cluster.start(1, "n1", List.of());
+            cluster.commit("alone");
+            cluster.stop(1);
+            copy(home.resolve("n1"), home.resolve("backup"));
+            growAndStop(cluster);
+
+            cluster.start(1, "backup", List.of());
+
+            awaitWords(cluster, 1, "waits for node 2, which may have newer data");
+        }
+    }
+
+    /** Starts the lone node 1 and two more, has them commit, and stops all. */
+    private static void growAndStop(TestCluster cluster) throws IOException {
+        cluster.start(1, "n1", List.of());
+        cluster.start(2, "n2", SEEDS);
+        cluster.start(3, "n3", SEEDS);
+        awaitVoters(cluster, 3);
+        cluster.commit("together");
+        cluster.awaitEntries("alone", "together");
+        long applied = status(cluster, 2).appliedIndex();
+        await().atMost(LONG).until(() -> cluster.said(new NodeId(2)).appliedIndex() >= applied);
+        for (int id = 1; id <= 3; id++) {
+            cluster.stop(id);
         }
     }
 

@@ -262,6 +262,7 @@ class ReplicaCheckIT {
             await().atMost(LONG)
                     .untilAsserted(() -> assertThat(removed.readiness().now().toString())
                             .contains("node 3 was removed from the cluster"));
+            assertThat(removed.removal()).succeedsWithin(LONG);
             assertThat(status(cluster, 1).voters()).doesNotContain(new NodeId(3));
         }
     }

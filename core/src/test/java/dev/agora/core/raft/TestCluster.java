@@ -66,6 +66,9 @@ final class TestCluster implements AutoCloseable {
     private final Set<NodeId> unseen = ConcurrentHashMap.newKeySet();
     private final Removals removals = new SharedRemovals();
 
+    /** For nodes that start from now on. */
+    volatile ReplicaKind kind = ReplicaKind.VOTER;
+
     /** For nodes that start from now on; zero for none. */
     volatile Duration deadVoterTimeout = Duration.ZERO;
 
@@ -112,8 +115,8 @@ final class TestCluster implements AutoCloseable {
         Member before = members.get(node);
         HostPort listen = before != null ? before.metadata().rpc() : new HostPort("127.0.0.1", TestContext.freePort());
         Identity identity = directory.identity();
-        NodeMetadata metadata = new NodeMetadata(
-                listen, listen, ReplicaKind.VOTER, identity.held(), identity.data(), seeds, "test", 1, 0, 0);
+        NodeMetadata metadata =
+                new NodeMetadata(listen, listen, kind, identity.held(), identity.data(), seeds, "test", 1, 0, 0);
         members.put(node, new Member(node, boot, MemberState.ALIVE, metadata));
         RaftConfig settings = new RaftConfig(
                 electionTimeout,
@@ -124,7 +127,7 @@ final class TestCluster implements AutoCloseable {
                 snapshotEntries,
                 deadVoterTimeout,
                 Duration.ofMinutes(5),
-                ReplicaKind.VOTER,
+                kind,
                 OptionalInt.empty(),
                 Duration.ofMillis(100));
         RaftNode started = RaftNode.start(
@@ -254,6 +257,11 @@ final class TestCluster implements AutoCloseable {
     /** What a node gossips of itself. */
     NodeMetadata said(NodeId node) {
         return Objects.requireNonNull(members.get(node)).metadata();
+    }
+
+    /** Changes that, until the node says something else. */
+    void say(NodeId node, UnaryOperator<NodeMetadata> change) {
+        new View(node).describe(change);
     }
 
     /** What one node sees: what the test says. */

@@ -3,6 +3,8 @@ package dev.agora.distribution.faults;
 import dev.agora.distribution.NodeProcess;
 import dev.agora.distribution.Patience;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -62,7 +64,17 @@ final class MembersReplaced implements Fault {
             node.run("cluster", "leave");
             return true;
         } catch (IOException notYet) {
-            return false;
+            return hasEndedAsRemoved(node);
+        }
+    }
+
+    /** A command that timed out may take effect later. The node then ends by itself. */
+    private static boolean hasEndedAsRemoved(NodeProcess node) {
+        try {
+            return !node.isRunning()
+                    && Files.readAllLines(node.log()).getLast().contains("was removed from the cluster");
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
         }
     }
 

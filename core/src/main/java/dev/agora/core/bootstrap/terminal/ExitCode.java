@@ -6,7 +6,7 @@ public final class ExitCode {
     public static final int OK = 0;
     /** It was understood and could not be done. */
     public static final int FAILURE = 1;
-    /** The arguments or settings are wrong. */
+    /** The arguments or settings are wrong, or the node was removed from its cluster. Systemd does not start it again. */
     public static final int USAGE = 2;
 
     /** The node answers, and does not take mail now. */

@@ -139,12 +139,12 @@ public final class CoordinatorSwitch implements BusListener, AutoCloseable {
         return present().map(row -> fields.open(row.value())).orElseGet(() -> Optional.of(maker.ownFields()));
     }
 
-    /** What the live nodes last said of their coordinator. */
+    /** What the live nodes last said of their coordinator. A replica that still copies the data takes no part, and follows when it has joined. */
     public Map<NodeId, CoordinatorReport> reports() {
         Map<NodeId, CoordinatorReport> reports = new TreeMap<>();
-        membership
-                .view()
-                .live()
+        membership.view().live().stream()
+                .filter(member -> !member.metadata().isBehind()
+                        || !member.metadata().coordinatorReport().equals(CoordinatorReport.NONE))
                 .forEach(member -> reports.put(member.id(), member.metadata().coordinatorReport()));
         return reports;
     }

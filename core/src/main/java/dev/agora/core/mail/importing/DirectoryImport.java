@@ -104,6 +104,12 @@ public final class DirectoryImport {
                         "the log behind entry " + store.history().lastIndex(), "it is damaged, or of another history");
             }
             long common = own.map(history -> history.common(store.history())).orElse(0L);
+            if (!isAsked
+                    && own.filter(history -> history.hasForgotten(store.history()))
+                            .isPresent()) {
+                return "nothing was taken, for the cluster has had too many leaders since to tell what is new in it;"
+                        + " 'agora import' takes all that the cluster lacks, also what was deleted";
+            }
             log.info(
                     "import of {}: entries {} to {}",
                     source.folder(),

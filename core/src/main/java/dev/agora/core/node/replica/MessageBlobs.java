@@ -42,7 +42,7 @@ public final class MessageBlobs {
                 writer,
                 frontEnd(config, raft));
         BlobSettings settings = BlobSettings.standard(timeout, timeout.multipliedBy(SILENT_CALLS));
-        Blobs blobs = closing.add("blobs", new Blobs(files, replica, settings, sources));
+        Blobs blobs = closing.add("blobs", new Blobs(files, replica, settings, sources, raft::isInGroup));
         replication.store().onBlobs(blobs);
         replication
                 .store()

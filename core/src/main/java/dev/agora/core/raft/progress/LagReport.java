@@ -3,6 +3,7 @@ package dev.agora.core.raft.progress;
 import dev.agora.core.membership.Membership;
 import dev.agora.core.membership.MembershipView;
 import dev.agora.core.membership.NodeMetadata;
+import dev.agora.core.model.NodeId;
 import dev.agora.core.model.ReplicaKind;
 
 /** Tells the other nodes that this replica is behind them, so that they do not count on it (ADR 94). Confined to the lane of {@link ProgressWatch}. */
@@ -25,6 +26,15 @@ final class LagReport {
             isBehind = now;
             membership.describe(metadata -> metadata.withBehind(now));
         }
+    }
+
+    /** The last entry that another node has applied, as gossip says; 0 when it says nothing. */
+    long appliedBy(NodeId node) {
+        return membership.view().livePeers().stream()
+                .filter(member -> member.id().equals(node))
+                .mapToLong(member -> member.metadata().appliedIndex())
+                .findAny()
+                .orElse(0);
     }
 
     private boolean lagsInGossip(long nowNanos) {

@@ -116,11 +116,12 @@ public final class ProgressWatch implements AutoCloseable {
     }
 
     /** The highest commit index of any member. A follower's own one never passes what it has written. */
-    private static long committed(RaftServer.Division division) {
+    private long committed(RaftServer.Division division) {
+        // A follower that refuses all of its leader's requests learns no index from them.
+        long gossiped = ratis.status().leader().map(report::appliedBy).orElse(0L);
         return division.getCommitInfos().stream()
                 .mapToLong(CommitInfoProto::getCommitIndex)
-                .max()
-                .orElse(0);
+                .reduce(gossiped, Math::max);
     }
 
     private void notePace(Pace now) {

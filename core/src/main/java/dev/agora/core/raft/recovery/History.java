@@ -81,8 +81,18 @@ public record History(List<Run> runs, long lastIndex) {
 
     /** Whether this replica is known to have entries that the other lacks. It is not known when the other has forgotten all runs of this one. */
     public boolean hasMoreThan(History other) {
+        return common(other) < lastIndex && !other.hasForgotten(this);
+    }
+
+    /** Whether each of the two has applied entries that the other lacks, whatever their terms. */
+    public boolean hasPartedFrom(History other) {
         long common = common(other);
-        return common < lastIndex && (common > 0 || other.runs.size() < MAX_RUNS);
+        return common > 0 && common < Math.min(lastIndex, other.lastIndex);
+    }
+
+    /** Whether the runs that this replica may have shared with an old one are no longer kept. */
+    public boolean hasForgotten(History old) {
+        return runs.size() == MAX_RUNS && common(old) == 0;
     }
 
     private Map<Office, Run> byOffice() {

@@ -33,7 +33,7 @@ public final class Resolver {
      *
      * @param standing what it says of its own replica
      * @param common index of the last entry that its replica and the asker's have applied alike
-     * @param isForked whether the two have applied different entries under one index and term, which Raft does not notice
+     * @param isForked whether the two have applied different entries under one index and term, which Raft does not notice; a leader also says so of different terms
      * @param isDamaged whether its store cannot be read
      */
     public record Heard(Standing standing, long common, boolean isForked, boolean isDamaged) {}
@@ -48,8 +48,10 @@ public final class Resolver {
     public static Resolution decide(Standing self, long applied, List<Founder> next, List<Heard> others) {
         ClusterId cluster =
                 self.cluster().orElseThrow(() -> new IllegalArgumentException("node " + self.founder() + " is empty"));
-        List<Heard> same =
-                others.stream().filter(heard -> heard.standing().isOf(cluster)).toList();
+        List<Heard> same = withoutOutgrown(
+                self,
+                applied,
+                others.stream().filter(heard -> heard.standing().isOf(cluster)).toList());
         Optional<Resolution> left = leftBehind(self, cluster, applied, same);
         if (left.isPresent()) {
             return left.get();
@@ -102,6 +104,31 @@ public final class Resolver {
                         other.last().index() + NEAR_ENTRIES >= self.last().index())
                 .max(Standing.BY_LOG)
                 .map(Standing::founder);
+    }
+
+    /** Leaves out each outgrown leader with its followers. They give way to this replica's group, not the other way round (ADR 100). */
+    private static List<Heard> withoutOutgrown(Standing self, long applied, List<Heard> same) {
+        Set<Set<Founder>> outgrown = same.stream()
+                .map(Heard::standing)
+                .filter(other -> isOutgrown(other, self, applied))
+                .map(other -> Set.copyOf(other.voters()))
+                .collect(Collectors.toSet());
+        return same.stream()
+                .filter(heard -> !heard.standing().stage().isLed()
+                        || !outgrown.contains(Set.copyOf(heard.standing().voters())))
+                .toList();
+    }
+
+    /**
+     * Whether another node leads by a list of voters from before the cluster grew, as after its disk went back to a snapshot. The signs: it lacks entries that
+     * were applied here, or the larger group has a leader too.
+     */
+    public static boolean isOutgrown(Standing other, Standing self, long applied) {
+        return other.stage() == Stage.LEADS
+                && other.epoch() == self.epoch()
+                && !self.voters().isEmpty()
+                && !other.namesMajorityOf(self)
+                && (other.last().index() < applied || (self.stage().isLed() && self.namesMajorityOf(other)));
     }
 
     /** Whether the cluster went on without entries that this replica has, or without the replica itself. */
@@ -199,6 +226,19 @@ public final class Resolver {
         }
         if (!newest.equals(self)) {
             return new Wait("waits for node " + node(newest) + ", whose log is the longest, to go on from it");
+        }
+        return withLongestLog(self, next, same, voters);
+    }
+
+    /** Decides for the replica with the longest log, when all {@code voters} were asked and no majority of them is sound. */
+    private static Resolution withLongestLog(
+            Standing self, List<Founder> next, List<Heard> same, List<Founder> voters) {
+        if (Stream.concat(Stream.of(self), same.stream().map(Heard::standing))
+                .map(Standing::founder)
+                .noneMatch(held -> self.voters().contains(held) || next.contains(held))) {
+            // Its log may be the beginning of a copy. The cluster may have grown since, and live on out of sight.
+            return new Wait(
+                    "never voted, and all voters that its log names have lost their data; it waits for other nodes of the cluster, or for 'agora cluster recover'");
         }
         return self.mayVote()
                 ? new BeginEpoch(

@@ -112,6 +112,17 @@ public record Standing(
         return !mayVote && !voters.contains(founder);
     }
 
+    /** Whether its voters include most nodes that vote by another replica's log. */
+    boolean namesMajorityOf(Standing other) {
+        List<NodeId> nodes = voters.stream().map(Founder::node).toList();
+        return 2
+                        * other.voters.stream()
+                                .map(Founder::node)
+                                .filter(nodes::contains)
+                                .count()
+                > other.voters.size();
+    }
+
     boolean isOf(ClusterId other) {
         return cluster.filter(other::equals).isPresent();
     }

@@ -12,6 +12,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -62,6 +63,14 @@ final class BlobUpload {
     /** Takes over a whole file in {@code tmp}; returns whether a majority of the voters has it on disk. */
     boolean store(Path file, BlobId blob, long octets) throws IOException, InterruptedException {
         List<NodeId> voters = replicated.status().voters();
+        // The voters may change meanwhile, and a majority of the former ones is not enough.
+        return storeOn(voters, file, blob, octets)
+                && (Set.copyOf(voters).equals(Set.copyOf(replicated.status().voters()))
+                        || store(files.path(blob), blob, octets));
+    }
+
+    private boolean storeOn(List<NodeId> voters, Path file, BlobId blob, long octets)
+            throws IOException, InterruptedException {
         if (voters.isEmpty()) {
             return false;
         }

@@ -32,6 +32,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -62,8 +63,8 @@ public final class Blobs implements BlobListener, AutoCloseable {
     /** Looks for missing files that are under way. Until they end, the fetcher does not know of all. */
     private final AtomicInteger looks = new AtomicInteger();
 
-    /** Serves other nodes at once; {@link #start} does the rest. */
-    public Blobs(BlobFiles files, Replica replica, BlobSettings settings, Sources sources) {
+    /** Serves other nodes at once, and lists its blobs for joiners while it {@code isInGroup}. {@link #start} does the rest. */
+    public Blobs(BlobFiles files, Replica replica, BlobSettings settings, Sources sources, BooleanSupplier isInGroup) {
         this.files = files;
         this.store = replica.own;
         this.settings = settings;
@@ -72,7 +73,7 @@ public final class Blobs implements BlobListener, AutoCloseable {
         this.sweeper = new BlobSweeper(files, store, replica.log, replica.writer, sources.clock(), settings);
         new BlobServer(files, settings.callTimeout(), threads).serve(replica.rpc);
         this.prefetch = new BlobPrefetch(files, fetcher, replica.rpc, settings.callTimeout(), threads);
-        prefetch.serve(store, () -> replica.log.status().replicas().contains(replica.self));
+        prefetch.serve(store, isInGroup);
         this.scrub = new BlobScrub(store, sources.clock().instant(), this::scrub);
         this.cached = replica.frontEnd
                 .map(front -> new CachedFiles(files, front.mostBytes))

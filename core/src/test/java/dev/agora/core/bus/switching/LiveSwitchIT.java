@@ -8,8 +8,12 @@ import dev.agora.core.bus.switching.CoordinatorChange.Result;
 import dev.agora.core.config.CoordinatorConfig;
 import dev.agora.core.membership.CoordinatorReport.Stage;
 import dev.agora.core.membership.Member;
+import dev.agora.core.membership.SampleMembers;
+import dev.agora.core.model.BootId;
 import dev.agora.core.model.ClusterId;
+import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.WallClock;
@@ -283,6 +287,20 @@ class LiveSwitchIT {
         eventually()
                 .untilAsserted(() -> assertThat(cluster.nodes.values())
                         .allMatch(node -> node.bus.health().words().equals("Second up")));
+    }
+
+    @Test
+    void switchesWhileANewReplicaCopiesTheData() {
+        cluster.startThree("First");
+        NodeId copying = new NodeId(4);
+        cluster.see(new Member(
+                copying,
+                new BootId(4, 4),
+                MemberState.ALIVE,
+                SampleMembers.metadata(copying, ReplicaKind.VOTER, Optional.empty())
+                        .withBehind(true)));
+
+        assertThat(set(1, "Second", Map.of())).isEqualTo(new Result.Switched(2));
     }
 
     private static CoordinatorProbe probe(SwitchNode node, CoordinatorProbe.Loans loans) {

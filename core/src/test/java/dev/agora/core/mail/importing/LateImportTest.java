@@ -10,6 +10,7 @@ import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.OperationId;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.raft.log.UnusedReplica;
+import dev.agora.core.raft.recovery.History;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.CommandCodec;
@@ -21,6 +22,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,6 +50,25 @@ class LateImportTest {
                     .isCompleted();
 
             assertThat(run(kept)).contains("1 messages stored, 3 were there");
+        }
+    }
+
+    @Test
+    void bringsBackNothingUnaskedFromADirectoryWhoseLeadersAreForgotten() throws IOException {
+        try (SingleNodeMail old = new SingleNodeMail(home.resolve("old"))) {
+            old.write(new Command.CreateAccount(ANN, "hash"));
+        }
+        UnusedReplica old = new UnusedReplica(home.resolve("old"), new ClusterId(1, 2), Optional.empty());
+        History later = new History(
+                LongStream.range(100, 2000)
+                        .mapToObj(term -> new History.Run(term, 0, term, term))
+                        .toList(),
+                2000);
+        try (SingleNodeMail kept = new SingleNodeMail(home.resolve("kept"))) {
+            DirectoryImport work = new DirectoryImport(kept.importTarget(), Progress.NONE);
+
+            assertThat(work.run(old, Optional.of(later))).startsWith("nothing was taken");
+            assertThat(work.again().run(old, Optional.of(later))).startsWith("1 accounts made");
         }
     }
 

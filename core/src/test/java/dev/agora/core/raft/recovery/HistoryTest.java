@@ -77,4 +77,19 @@ class HistoryTest {
 
         assertThat(one.common(other)).isEqualTo(other.common(one)).isEqualTo(89);
     }
+
+    @Test
+    void hasPartedOnlyWhenEachHasWhatTheOtherLacks() {
+        History.Run first = new History.Run(1, 0, 1, 7);
+        History leader = new History(List.of(first, new History.Run(11, 0, 3, 8)), 90);
+
+        assertThat(leader.hasPartedFrom(new History(List.of(first, new History.Run(11, 0, 2, 9)), 20)))
+                .isTrue();
+        assertThat(leader.hasPartedFrom(new History(List.of(first), 10)))
+                .as("behind")
+                .isFalse();
+        assertThat(leader.hasPartedFrom(new History(leader.runs(), 91)))
+                .as("ahead")
+                .isFalse();
+    }
 }

@@ -284,6 +284,54 @@ class ResolverTest {
                 .isInstanceOf(SetAside.class);
     }
 
+    @Test
+    void givesNoWayToALeaderThatWentBackToItsDaysAlone() {
+        Heard rolledBack =
+                new Heard(standing(founder(1), CLUSTER, 0, Stage.LEADS, 12, List.of(founder(1))), 10, true, false);
+
+        for (Stage stage : List.of(Stage.CLOSED, Stage.FOLLOWS, Stage.LEADS)) {
+            List<Heard> others = List.of(rolledBack, heard(standing(3, Stage.LEADERLESS, 90), 90));
+            assertThat(Resolver.decide(standing(2, stage, 90), 90, List.of(), others))
+                    .isEqualTo(new Use());
+        }
+        Heard present = new Heard(standing(2, Stage.LEADS, 90), 10, true, false);
+        assertThat(Resolver.decide(rolledBack.standing(), 12, List.of(), List.of(present)))
+                .isInstanceOf(SetAside.class);
+    }
+
+    @Test
+    void neverGoesOnFromACopyThatEndsAmongLostDirectories() {
+        // Nodes 1 and 2 founded a cluster that has grown since. Both were wiped, and the others are out of sight.
+        Standing copying =
+                standing(wiped(1).founder(), CLUSTER, 0, Stage.LEADERLESS, 4, List.of(founder(1), founder(2)));
+
+        assertThat(decide(copying, wiped(2)))
+                .isInstanceOfSatisfying(
+                        Wait.class, wait -> assertThat(wait.reason()).contains("agora cluster recover"));
+    }
+
+    @Test
+    void letsOnlyTheSmallerOfTwoGroupsGiveWayThoughItsLogIsLonger() {
+        Standing alone = standing(founder(1), CLUSTER, 0, Stage.LEADS, 500, List.of(founder(1)));
+        Standing present = standing(2, Stage.LEADS, 90);
+
+        assertThat(Resolver.decide(present, 90, List.of(), List.of(new Heard(alone, 10, true, false))))
+                .isEqualTo(new Use());
+        assertThat(Resolver.decide(alone, 500, List.of(), List.of(new Heard(present, 10, true, false))))
+                .isInstanceOf(SetAside.class);
+    }
+
+    @Test
+    void givesWayToAMajorityThatWentBackAndDoesWithoutThisVoter() {
+        List<Founder> two = List.of(founder(1), founder(2));
+
+        assertThat(decide(
+                        standing(3, Stage.CLOSED, 90),
+                        standing(founder(1), CLUSTER, 0, Stage.LEADS, 12, two),
+                        standing(founder(2), CLUSTER, 0, Stage.FOLLOWS, 12, two)))
+                .isInstanceOf(SetAside.class);
+    }
+
     private static Heard heard(Standing standing, long common) {
         return new Heard(standing, common, false, false);
     }

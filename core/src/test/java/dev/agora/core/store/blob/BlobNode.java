@@ -38,6 +38,7 @@ final class BlobNode implements ReplicatedLog {
     private final OperationWriter writer;
     final Blobs.Replica replica;
     final Blobs blobs;
+    volatile List<NodeId> voters = List.of(new NodeId(1), new NodeId(2), new NodeId(3));
 
     BlobNode(Path directory, InProcessNodes wire, NodeId self, Duration callTimeout, Duration silence)
             throws IOException {
@@ -58,7 +59,8 @@ final class BlobNode implements ReplicatedLog {
                 files,
                 replica,
                 settings,
-                new Sources(WallClock.system(), Ticker.system(), RandomSource.seeded(self.value())));
+                new Sources(WallClock.system(), Ticker.system(), RandomSource.seeded(self.value())),
+                () -> status().replicas().contains(self));
         store.onBlobs(blobs);
         blobs.start();
         apply(new Command.CreateAccount("u", "hash"));
@@ -107,7 +109,7 @@ final class BlobNode implements ReplicatedLog {
 
     @Override
     public LogStatus status() {
-        List<NodeId> voters = List.of(new NodeId(1), new NodeId(2), new NodeId(3));
+
         return new LogStatus(
                 Optional.empty(),
                 LogStatus.Role.FOLLOWER,
