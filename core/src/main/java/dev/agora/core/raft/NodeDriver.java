@@ -248,9 +248,10 @@ final class NodeDriver implements Joining.Hears {
 
     /** A lone voter needs nobody's vote. But its disk may have gone back to a time before the cluster grew, which only the others can tell. */
     private boolean awaitsFirstAnswer() {
-        return standings.isFirstAnswerDue()
-                && ticker.nanos() - startNanos
-                        < EPOCH_BEATS * settings.heartbeat().toNanos();
+        boolean isLone =
+                replica.standing().voters().equals(List.of(directory.identity().founder()));
+        long patience = EPOCH_BEATS * settings.heartbeat().toNanos();
+        return isLone && standings.isFirstAnswerDue() && ticker.nanos() - startNanos < patience;
     }
 
     private Resolution withoutReplica(String reason) {
