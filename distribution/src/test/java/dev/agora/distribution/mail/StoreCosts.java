@@ -120,7 +120,8 @@ final class StoreCosts implements Row {
         return store.read(reads -> {
             List<EmailId> emails = new ArrayList<>();
             reads.messages(ACCOUNT)
-                    .list(mailbox, TimeRange.ALL, (email, _) -> emails.add(email) && emails.size() < LISTED);
+                    .list(mailbox)
+                    .latestFirst(TimeRange.ALL, row -> emails.add(row.email()) && emails.size() < LISTED);
             return emails;
         });
     }
