@@ -14,9 +14,10 @@ import java.util.function.Predicate;
 
 /** The visible messages of a mailbox or an account by their time of arrival. Those of one millisecond come in the order of their ids. Valid within one read. */
 public final class ArrivalList {
-    /** The most rows that are turned around in memory. */
+    /** The most rows that are read of a span before it is cut. Each cut holds so many until its parts are done. */
     private static final int MOST_REVERSED = 1024;
 
+    /** By this factor each step into the past is longer than the one before. */
     private static final int GROWTH = 16;
 
     private final StateReader state;

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
                 "Adds, lists, shares and deletes accounts, sets passwords, quotas and aliases, lets accounts log in or not.",
         subcommands = AppPasswordCommand.class)
 final class AccountCommand extends CommandGroup {
-    /** No mail fits into fewer bytes, so such a number lacks its unit. */
+    /** A smaller bare number was surely meant with a unit: it would hold hardly one mail. */
     private static final int LEAST_PLAIN_QUOTA = 1000;
 
     private static final int MEGABYTE = 1_000_000;

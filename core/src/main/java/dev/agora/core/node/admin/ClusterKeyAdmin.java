@@ -190,7 +190,7 @@ record ClusterKeyAdmin(
         }
     }
 
-    /** Returns the nodes that did not confirm. Each is called at least once, whatever gossip says of it. */
+    /** Returns the nodes that did not confirm. Each replica is called, whatever gossip says of it; a front end only if it has not left. */
     private List<NodeId> confirmRemoval(Set<NodeId> except, long end) {
         List<NodeId> open = Stream.concat(members().map(Member::id), replicas.get().stream())
                 .filter(node -> !node.equals(membership.view().self().id()) && !except.contains(node))

@@ -115,12 +115,9 @@ public record Standing(
     /** Whether its voters include most nodes that vote by another replica's log. */
     boolean namesMajorityOf(Standing other) {
         List<NodeId> nodes = voters.stream().map(Founder::node).toList();
-        return 2
-                        * other.voters.stream()
-                                .map(Founder::node)
-                                .filter(nodes::contains)
-                                .count()
-                > other.voters.size();
+        long named =
+                other.voters.stream().map(Founder::node).filter(nodes::contains).count();
+        return 2 * named > other.voters.size();
     }
 
     boolean isOf(ClusterId other) {

@@ -63,10 +63,12 @@ final class BlobUpload {
     /** Takes over a whole file in {@code tmp}; returns whether a majority of the voters has it on disk. */
     boolean store(Path file, BlobId blob, long octets) throws IOException, InterruptedException {
         List<NodeId> voters = replicated.status().voters();
-        // The voters may change meanwhile, and a majority of the former ones is not enough.
-        return storeOn(voters, file, blob, octets)
-                && (Set.copyOf(voters).equals(Set.copyOf(replicated.status().voters()))
-                        || store(files.path(blob), blob, octets));
+        if (!storeOn(voters, file, blob, octets)) {
+            return false;
+        }
+        // The voters may have changed meanwhile, and a majority of the former ones is not enough.
+        Set<NodeId> present = Set.copyOf(replicated.status().voters());
+        return present.equals(Set.copyOf(voters)) || store(files.path(blob), blob, octets);
     }
 
     private boolean storeOn(List<NodeId> voters, Path file, BlobId blob, long octets)

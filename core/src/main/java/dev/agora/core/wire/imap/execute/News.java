@@ -232,7 +232,6 @@ final class News {
         listen();
         tellAll(false);
         Notifications wanted = new Notifications(client, notify.groups());
-
         if (!wanted.takeRoom()) {
             client.out.tagged(notify.tag(), "NO " + OVERFLOW);
             return;
