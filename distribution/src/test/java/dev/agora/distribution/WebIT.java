@@ -74,6 +74,7 @@ class WebIT {
                 showsADeadNode(page, cluster);
                 assertThat(page.faults()).isEmpty();
 
+                keepsAFormWhenTheSessionEnds(page);
                 showsAViewerAllUntilTheSessionEnds(page, node);
                 signsInWithoutAMajority(page, cluster, proxy);
                 admitsThatItsNodeIsFrozen(page, node);
@@ -131,6 +132,18 @@ class WebIT {
         page.awaitText("Mail is flowing. One node is down.");
         page.awaitText("'agora cluster remove 3'");
         assertThat(page.barriers()).isEmpty();
+    }
+
+    private static void keepsAFormWhenTheSessionEnds(WebPage page) {
+        page.go("Certificates");
+        page.fill("Private key", "half-pasted");
+        page.forgetSession();
+        page.await(".door");
+        page.fill("Address", ProcessCluster.ADDRESS);
+        page.fill("Password", ProcessCluster.PASSWORD);
+        page.press("Sign in");
+        page.awaitText("Store for all nodes");
+        assertThat(page.values()).contains("half-pasted");
     }
 
     /** Ends at the form that signs in. */
@@ -207,6 +220,8 @@ class WebIT {
         page.tick("Remove the stored");
         page.press("Test connection");
         page.awaitText("Works.");
+        page.fill("Addresses", "localhost:1");
+        assertThat(page.has("b:text('Works.')")).isFalse();
     }
 
     /** One range is blocked already, and it sorts first. */
@@ -217,6 +232,7 @@ class WebIT {
                     JsonNodeFactory.instance.objectNode().put("address", "203.0.113." + last));
         }
         page.awaitText("101 addresses are blocked");
+        assertThat(page.staysInView(".notice")).isTrue();
         page.press("Next 100");
         page.await("tbody tr:only-child:has-text('203.0.113.199')");
         page.fill("Find", "113.150");
@@ -259,7 +275,7 @@ class WebIT {
                         .put("key", theirs.privateKeyPem()));
         page.await("td:has-text('mail.agora.example')");
 
-        page.press("Store for all nodes");
+        page.submitTwice();
         page.awaitText("A certificate was added, renewed or removed meanwhile");
 
         page.press("Store for all nodes");
@@ -340,5 +356,10 @@ class WebIT {
         page.awaitText("aaa@agora.example");
 
         assertThat(page.values()).contains("half-typed");
+        page.fill("Password", "long enough");
+        page.fill("Address", "bbb@agora.example");
+        page.submitAndType("ccc@agora.example");
+        page.awaitText("bbb@agora.example is there.");
+        assertThat(page.values()).contains("ccc@agora.example").doesNotContain("long enough");
     }
 }

@@ -169,6 +169,27 @@ public final class WebPage implements AutoCloseable {
         page.evaluate("() => { const { form } = document.activeElement; form.requestSubmit(); form.requestSubmit(); }");
     }
 
+    /** Submits the form that has the focus, and types on before any answer. */
+    void submitAndType(String text) {
+        page.evaluate(
+                "text => { const field = document.activeElement; field.form.requestSubmit(); field.value = text; }",
+                text);
+    }
+
+    /** Whether an element can still be seen from the end of the page. */
+    boolean staysInView(String selector) {
+        return Boolean.TRUE.equals(
+                page.locator(selector)
+                        .first()
+                        .evaluate(
+                                "box => { scrollTo(0, document.body.scrollHeight); return scrollY > 0 && box.getBoundingClientRect().top >= 0; }"));
+    }
+
+    /** Ends the session, as its expiry does. */
+    void forgetSession() {
+        page.context().clearCookies();
+    }
+
     /** Types where the focus is. */
     void type(String text) {
         page.keyboard().type(text);

@@ -103,7 +103,8 @@ export default {
     const add = event => {
       event.preventDefault();
       const { address, password } = event.target.elements;
-      act('x:Account/add', { address: address.value.trim(), password: password.value }, () => `${address.value} is there.`, event.target);
+      const name = address.value.trim();
+      act('x:Account/add', { address: name, password: password.value }, () => `${name} is there.`, event.target);
     };
     const toggle = address => {
       open = open === address ? undefined : address;

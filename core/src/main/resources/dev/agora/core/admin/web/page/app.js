@@ -16,8 +16,10 @@ import coordinator from './coordinator.js';
 const PAGES = { overview, events, blocked, certificates, accounts, tasks, audit, settings, coordinator };
 const LINK = '#sign-in=';
 const LATE_MILLIS = 3000; // A frozen node refuses nothing: only its silence tells.
+const LOCKED_MILLIS = 300_000; // A locked page may hold secrets, so it is not kept for longer.
 
 let who; // Who is signed in; nobody at first.
+let isLocked = false; // Whether that session has ended. The page stays, hidden, with what was typed into it.
 let page = overview;
 let data; // What the open page was last told; none before its first answer.
 let toldAt; // When that was.
@@ -25,9 +27,19 @@ let problem = ''; // Why nobody is signed in, or the page is not up to date.
 let outcome; // What the last act came to: text, and whether it was refused.
 let round = 0; // Grows with each page that is opened and each time it asks: answers to earlier questions are dropped.
 let timer;
+let forgetting; // The timer that drops a locked page.
 let sought; // What gets the focus once the page has its data: the thing that the hash names, or the heading.
 
-const underWay = new Set(); // Calls that wait for their answer.
+const underWay = new Set(); // Forms and other calls that wait for their answer.
+const isIn = () => who && !isLocked;
+
+/** Empties a form, except for what was typed since it was sent. Returns whether anything was. */
+function reset(form, sent) {
+  const newer = [...new FormData(form)].filter(([name, value]) => value !== sent.get(name));
+  form?.reset();
+  newer.forEach(([name, value]) => { form.elements[name].value = value; });
+  return newer.length > 0;
+}
 
 /** What pages may do beside showing. */
 const context = {
@@ -38,28 +50,39 @@ const context = {
   },
   /** Calls a method that changes something, says what came of it, and shows the page anew; a form is emptied when it went well. Returns the error, if any. */
   async act(method, args, words, form) {
-    // A form that is sent twice would be refused as stale the second time, although the change was made.
-    const call = JSON.stringify([method, args]);
+    // A second call would be refused as stale although the change was made, or be taken for the wish to overwrite another's change.
+    const call = form ?? JSON.stringify([method, args]);
     if (underWay.has(call)) return undefined;
     underWay.add(call);
+    const sent = new FormData(form);
     let error;
     try {
       outcome = { text: words(await write(method, args)) };
-      form?.reset();
+      if (reset(form, sent)) outcome.text += ' What you have typed since is not sent yet.';
     } catch (refused) {
-      outcome = { text: refused.message, isRefused: true };
+      outcome = { text: refused instanceof SignedOut ? 'The session had ended: send it again.' : refused.message, isRefused: true };
       error = refused;
     }
     underWay.delete(call);
     await refresh();
-    if (outcome?.isRefused) document.querySelector('.notice.bad')?.scrollIntoView({ block: 'center' });
     return error;
   },
 };
 
+/** Drops the page with all that was typed into it or shown once. */
+function forget() {
+  who = undefined;
+  round += 1; // An answer that is still on its way would say that the session is over.
+  page.leave?.();
+  clearTimeout(timer);
+  draw();
+}
+
 function fail(error) {
-  if (error instanceof SignedOut) {
-    who = undefined;
+  if (error instanceof SignedOut && !isLocked) {
+    isLocked = true;
+    forgetting = setTimeout(forget, LOCKED_MILLIS);
+    document.querySelector('dialog')?.close();
   }
   problem = error.message;
 }
@@ -76,8 +99,8 @@ async function refresh() {
   try {
     const answers = await page.load();
     if (own !== round) return;
-    const [first] = answers;
-    if (first instanceof Error) throw first;
+    const refused = answers.slice(0, page.needs).find(answer => answer instanceof Error);
+    if (refused) throw refused;
     data = answers;
     toldAt = new Date();
     problem = '';
@@ -87,8 +110,8 @@ async function refresh() {
   } finally {
     clearTimeout(late);
   }
+  if (isIn()) timer = setTimeout(refresh, page.every);
   draw();
-  if (who) timer = setTimeout(refresh, page.every);
 }
 
 function open() {
@@ -109,7 +132,7 @@ function open() {
   problem = '';
   outcome = undefined;
   document.title = `${page.name} · Agora`;
-  if (who) refresh();
+  if (isIn()) refresh();
   draw();
 }
 
@@ -122,9 +145,14 @@ function go(hash) {
 
 async function enter(credentials) {
   try {
+    const before = isLocked && !credentials.link && who?.name;
     who = await signIn(credentials);
+    isLocked = false;
+    clearTimeout(forgetting);
     problem = '';
-    open();
+    if (before === who.name) refresh();
+    else open();
+    draw();
   } catch (refused) {
     problem = refused.message;
     draw();
@@ -134,13 +162,16 @@ async function enter(credentials) {
 async function leave() {
   try {
     problem = (await signOut()).warning ?? '';
-    who = undefined;
-    round += 1; // An answer that is still on its way would say that the session is over.
-    page.leave?.();
-    clearTimeout(timer);
+    forget();
   } catch (failed) {
     fail(failed);
+    if (isLocked) forget();
+    else draw();
   }
+}
+
+function dismiss() {
+  outcome = undefined;
   draw();
 }
 
@@ -153,7 +184,7 @@ const frame = () => html`<nav aria-label="Pages"><b>Agora</b>
     <small>${who.name}${who.role === 'viewer' ? ', who changes nothing' : ''}<br><button class="quiet" @click=${leave}>Sign out</button></small></nav>
   <main>
     <div aria-live="polite">${problem ? html`<p class="notice bad">${problem}${data ? html` <b>What follows is as of ${moment(toldAt)}.</b>` : nothing}</p>` : nothing}${
-      outcome ? html`<p class="notice ${outcome.isRefused ? 'bad' : 'good'}">${outcome.text}</p>` : nothing}</div>
+      outcome ? html`<p class="notice ${outcome.isRefused ? 'bad' : 'good'}"><button class="quiet" aria-label="Dismiss" @click=${dismiss}>×</button>${outcome.text}</p>` : nothing}</div>
     ${data ? page.view(data, context) : nothing}
   </main>
   ${finder(PAGES, go, draw)}`;
@@ -175,8 +206,8 @@ function door() {
 }
 
 function draw() {
-  render(who ? frame() : door(), document.body);
-  if (who && data && sought !== undefined) {
+  render(html`${isIn() ? nothing : door()}<div class="frame" ?hidden=${!isIn()}>${who ? frame() : nothing}</div>`, document.body);
+  if (isIn() && data && sought !== undefined) {
     const target = document.getElementById(`thing-${sought}`) ?? document.querySelector('h1');
     sought = undefined;
     if (target.tabIndex < 0) target.tabIndex = -1;
@@ -189,9 +220,10 @@ async function begin() {
   // The first click of two may remove its row, and the second would hit the next one.
   window.addEventListener('click', event => {
     if (event.detail > 1 && event.target.closest('.do button, .tools .row button')) event.stopPropagation();
+    if (event.detail > 1 && event.target.closest('form button')) event.preventDefault();
   }, true);
   window.addEventListener('keydown', event => {
-    if (who && (event.ctrlKey || event.metaKey) && !event.altKey && event.key.toLowerCase() === 'k') {
+    if (isIn() && (event.ctrlKey || event.metaKey) && !event.altKey && event.key.toLowerCase() === 'k') {
       event.preventDefault();
       find(draw);
     }

@@ -84,19 +84,22 @@ function emptySecrets(form, type) {
 }
 
 async function test(form, type, fields, draw) {
-  said = html`<span>Trying …</span>`;
+  const trying = html`<span>Trying …</span>`;
+  said = trying;
   draw();
+  let verdict;
   try {
     const result = await call('x:Coordinator/test', given(form, type, fields));
     const last = result.steps.at(-1);
     const took = result.steps.reduce((sum, step) => sum + step.millis, 0);
     const limit = result.smallLimitBytes ? ` It takes at most ${number(result.smallLimitBytes)} bytes at once; larger frames travel by node calls, which is slower.` : '';
-    said = result.works
+    verdict = result.works
       ? html`<b>Works.</b> ${capital(count(result.steps.length))} steps in ${number(took)} ms from this node: ${result.steps.map(step => step.step).join(', ')}.${limit}`
       : html`<b class="bad">Does not work.</b> ${capital(last.step)}: ${last.trouble}`;
   } catch (refused) {
-    said = html`<b class="bad">Not tried.</b> ${refused.message}`;
+    verdict = html`<b class="bad">Not tried.</b> ${refused.message}`;
   }
+  if (said === trying) said = verdict; // Else it is about values that the form no longer has.
   draw();
 }
 
@@ -173,6 +176,12 @@ export default {
       said = nothing;
       draw();
     };
+    const edit = ({ target }) => {
+      if (mayChange) basis ??= latest;
+      if (progress || target.name === '@type') return;
+      said = nothing;
+      draw();
+    };
     const submit = event => {
       event.preventDefault();
       if (event.submitter.value === 'test') test(event.target, type, fields, draw);
@@ -183,7 +192,7 @@ export default {
         In use: ${KINDS[inUse]?.[0] ?? inUse}${status.coordinator.state === 'off' ? '' : `, ${status.coordinator.state}`}.</p>
       ${status.coordinator.remark ? html`<p class="notice">Remark: ${status.coordinator.remark}.</p>` : nothing}
       ${latest.problem ? html`<p class="notice bad">The stored coordinator cannot be read: ${latest.problem}.</p>` : nothing}
-      <form @submit=${submit} @input=${() => { if (mayChange) basis ??= latest; }}>
+      <form @submit=${submit} @input=${edit}>
         <fieldset class="kinds"><legend>Kind</legend>${usable.map(each => html`<label><input type="radio" name="@type" value=${each.type}
           .checked=${each.type === type.type} @change=${choose}>${KINDS[each.type]?.[0] ?? each.type}
           <small>${each.active ? 'in use' : KINDS[each.type]?.[1] ?? each.jar.split('/').at(-1)}</small></label>`)}</fieldset>

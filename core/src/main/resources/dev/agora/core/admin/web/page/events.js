@@ -19,6 +19,7 @@ let isPaused = false;
 let drawing; // The timer of the next drawing: a busy cluster has more events than a browser has frames.
 let samples = []; // The statuses of the last seconds, the oldest first.
 const addresses = new Map(); // By the id of the account, as events name it.
+let sought = new Map(); // The same of those that fit the filter: in a busy cluster, most others are never asked for.
 let asked = 0;
 const kinds = new Set();
 const wanted = { kind: '', node: '', words: '' };
@@ -38,7 +39,7 @@ async function learnAddresses(draw) {
   }
 }
 
-const text = event => event.text.replace(ACCOUNT, (whole, id) => addresses.get(id) ?? whole);
+const text = event => event.text.replace(ACCOUNT, (whole, id) => sought.get(id) ?? addresses.get(id) ?? whole);
 
 const fits = event => [event.kind, ''].includes(wanted.kind) && [String(event.origin), ''].includes(wanted.node)
   && text(event).toLowerCase().includes(wanted.words.trim().toLowerCase());
@@ -79,7 +80,12 @@ const choice = (label, name, options) => html`<label>${label}<select name=${name
 export default {
   name: 'Events',
   every: 2000,
-  load: () => callAll(['x:Cluster/get']),
+  async load() {
+    const words = wanted.words.trim();
+    const [status, found] = await callAll(['x:Cluster/get'], ...(words ? [['x:Account/get', { text: words, limit: ASKED_AT_ONCE, local: true }]] : []));
+    sought = new Map(found?.list?.map(({ id, address }) => [String(id), address]));
+    return [status];
+  },
   leave() {
     source?.close();
     source = undefined;

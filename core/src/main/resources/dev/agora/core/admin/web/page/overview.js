@@ -122,6 +122,7 @@ function happened({ list }, names) {
 export default {
   name: 'Overview',
   every: 350, // A silent node shows after three looks, which are just over a second.
+  needs: 2, // Of the answers: the page does without its plots.
   load: () => callAll(['x:Cluster/get'], ['x:Happening/get'], ['x:History/get']),
   view([status, happenings, history]) {
     noteNewest(status);
