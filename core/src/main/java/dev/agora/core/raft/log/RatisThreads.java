@@ -10,7 +10,7 @@ import org.apache.ratis.server.RaftServer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Looks after two threads of Ratis 3.3, to which only their names lead. Safe for all threads. */
+/** Looks after three threads of Ratis 3.3, to which only their names lead. Safe for all threads. */
 public final class RatisThreads {
     private static final Logger log = LoggerFactory.getLogger(RatisThreads.class);
     private static final Duration LIMIT = Duration.ofSeconds(5);
@@ -31,15 +31,27 @@ public final class RatisThreads {
                 .forEach(RatisThreads::end);
     }
 
+    /**
+     * Ends the election timer of a listener, which never stands for election, within five seconds. When a listener becomes a voter, Ratis waits for that thread under
+     * a lock for which it may be waiting: the replica would never take an entry again. The voter gets a new timer.
+     */
+    public static void endListenersTimer(RaftServer.Division division) {
+        if (division.getInfo().isListener()) {
+            named(division.getMemberId() + "-FollowerState")
+                    .filter(_ -> division.getInfo().isListener()) // Else it may be the voter's already.
+                    .forEach(RatisThreads::end);
+        }
+    }
+
     private static Stream<Thread> named(String prefix) {
         return Thread.getAllStackTraces().keySet().stream()
                 .filter(thread -> thread.getName().startsWith(prefix));
     }
 
-    private static void end(Thread eviction) {
-        eviction.interrupt();
-        if (!Deadline.endsWithin(LIMIT, eviction) && !Thread.currentThread().isInterrupted()) {
-            log.warn("{} has not ended within {} s, so the log may not close", eviction.getName(), LIMIT.toSeconds());
+    private static void end(Thread thread) {
+        thread.interrupt();
+        if (!Deadline.endsWithin(LIMIT, thread) && !Thread.currentThread().isInterrupted()) {
+            log.warn("{} has not ended within {} s, so the replica may hang", thread.getName(), LIMIT.toSeconds());
         }
     }
 }

@@ -1,12 +1,15 @@
 package dev.agora.core.raft.replication;
 
+import dev.agora.core.raft.log.RatisThreads;
+import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
-import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
@@ -29,13 +32,14 @@ record PeerServer(RaftServer server, DurableAppends appends, IncomingSnapshots s
         if (method.getName().equals("appendEntriesAsync")
                 && first instanceof AppendEntriesRequestProto request
                 && request.getEntriesCount() > 0) {
+            if (request.getEntriesList().stream().anyMatch(LogEntryProto::hasConfigurationEntry)) {
+                RatisThreads.endListenersTimer(division(request.getServerRequest()));
+            }
             return appends.append(request);
         }
         if (first instanceof InstallSnapshotRequestProto request) {
-            RaftGroupId group =
-                    ProtoUtils.toRaftGroupId(request.getServerRequest().getRaftGroupId());
             return snapshots.take(
-                    IncomingSnapshots.folder(server.getDivision(group)), request, server::installSnapshot);
+                    IncomingSnapshots.folder(division(request.getServerRequest())), request, server::installSnapshot);
         }
         if (method.getName().equals("getProperties")) {
             return RatisProperties.ofPort(server.getProperties());
@@ -45,5 +49,9 @@ record PeerServer(RaftServer server, DurableAppends appends, IncomingSnapshots s
         } catch (InvocationTargetException thrown) {
             throw thrown.getTargetException();
         }
+    }
+
+    private RaftServer.Division division(RaftRpcRequestProto request) throws IOException {
+        return server.getDivision(ProtoUtils.toRaftGroupId(request.getRaftGroupId()));
     }
 }
