@@ -94,6 +94,7 @@ class CertificateIT {
             awaitShown(each, renewed);
         }
         assertThat(firstEndInMetrics(node)).isEqualTo(jmapEnds);
+        assertThat(node.run("certificate", "list")).contains(jmapEnds.toString());
     }
 
     /** Returns when that certificate ends. */

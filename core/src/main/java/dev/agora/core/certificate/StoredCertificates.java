@@ -81,7 +81,7 @@ public final class StoredCertificates {
      * @throws IOException when that cannot be decided now, or is not known to be stored; to be tried again
      */
     public boolean offer(KeyedChain file) throws IOException {
-        Instant now = clock.instant();
+        Instant now = clock.confirmed().orElseThrow(() -> new IOException("the cluster's time is not known yet"));
         if (now.isBefore(file.begins())) {
             throw new IOException("it is not valid before " + file.begins());
         }

@@ -115,7 +115,8 @@ public final class AcmeRenewal implements Task.Work {
             Optional<Issued> last = present.flatMap(state::issued)
                     .filter(issued ->
                             issued.directory().equals(settings.directory().toString()))
-                    .filter(issued -> !now.isBefore(issued.suggestion().ask()));
+                    .filter(issued -> !now.isBefore(issued.suggestion().ask())
+                            || issued.suggestion().ask().isAfter(now.plus(ASK_MOST.multipliedBy(2))));
             if (last.isEmpty()) {
                 return;
             }

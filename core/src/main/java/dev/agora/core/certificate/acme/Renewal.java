@@ -55,8 +55,10 @@ record Renewal(List<String> names, String directory) {
         if (state.order().isPresent()) {
             return new Decision.Order("an order had not ended");
         }
-        Instant due =
-                issued.map(last -> last.suggestion().renew()).orElseGet(() -> Suggestion.afterTwoThirds(present.get()));
+        Instant due = issued.map(AcmeState.Issued::suggestion)
+                .filter(last -> !last.isIncredible(present.get(), now))
+                .map(Suggestion::renew)
+                .orElseGet(() -> Suggestion.afterTwoThirds(present.get()));
         return now.isBefore(due)
                 ? new Decision.Rest("the certificate is renewed after " + due)
                 : new Decision.Order("it was time to renew");

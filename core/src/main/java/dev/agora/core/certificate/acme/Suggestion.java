@@ -37,6 +37,11 @@ record Suggestion(Optional<Window> window, Instant renew, Instant ask) {
         return new Suggestion(Optional.empty(), Collections.max(List.of(afterTwoThirds(chain), earliest)), earliest);
     }
 
+    /** Whether its times lie behind the certificate's end, because the clock was far ahead when they were chosen. */
+    boolean isIncredible(KeyedChain chain, Instant now) {
+        return renew.isAfter(chain.ends()) && renew.isAfter(now.plus(REST.multipliedBy(2)));
+    }
+
     static Instant afterTwoThirds(KeyedChain chain) {
         Duration life = Duration.between(chain.begins(), chain.ends());
         return chain.ends().minus(life.dividedBy(SHARES));

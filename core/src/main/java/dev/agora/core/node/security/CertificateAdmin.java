@@ -22,15 +22,18 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /**
  * {@code agora certificate}: stores certificates for all nodes, has one ordered, and lists what there is.
  *
+ * @param jmap the certificates of JMAP; the same as {@code certificates} unless JMAP has files of its own
  * @param nodes what each node shows, as {@link #shownBy} says it
  * @param hasClusterKey whether the nodes share a key, with which private keys are sealed
  */
 record CertificateAdmin(
         ClientCertificates certificates,
+        ClientCertificates jmap,
         StoredCertificates stored,
         CertificateRenewal renewal,
         LastAnswers nodes,
@@ -138,13 +141,22 @@ record CertificateAdmin(
     }
 
     /** What a node tells the others of the certificates that it shows. */
-    static ObjectNode shownBy(ClientCertificates certificates) {
+    static ObjectNode shownBy(ClientCertificates certificates, ClientCertificates jmap) {
         ObjectNode answer = JSON.objectNode();
         ArrayNode list = answer.putArray(SHOWN);
-        certificates
-                .shown()
+        shown(certificates, jmap)
                 .forEach(one -> list.add(row(one.chain(), one.source().word())));
         return answer;
+    }
+
+    /** Each certificate that a listener shows, once; the default comes first. */
+    private static List<Shown> shown(ClientCertificates certificates, ClientCertificates jmap) {
+        List<Shown> common = certificates.shown();
+        List<String> known =
+                common.stream().map(one -> one.chain().fingerprint()).toList();
+        Stream<Shown> own =
+                jmap.shown().stream().filter(one -> !known.contains(one.chain().fingerprint()));
+        return Stream.concat(common.stream(), own).toList();
     }
 
     /** Names in each row the nodes that show its certificate, and adds rows for those that only other nodes have. */
@@ -169,7 +181,7 @@ record CertificateAdmin(
         ObjectNode answer = JSON.objectNode().put("state", stored.state());
         ArrayNode list = answer.putArray("list");
         Outlook outlook = renewal.outlook();
-        List<Shown> shown = certificates.shown();
+        List<Shown> shown = shown(certificates, jmap);
         for (Shown one : shown) {
             list.add(row(one.chain(), one.source().word(), outlook)
                     .put("shownHere", true)
@@ -185,7 +197,9 @@ record CertificateAdmin(
             }
         }
         addNodes(list, nodes.ofLive());
-        certificates.fileProblem().ifPresent(words -> list.add(problem("files", words)));
+        Stream.concat(certificates.fileProblem().stream(), jmap.fileProblem().stream())
+                .distinct()
+                .forEach(words -> list.add(problem("files", words)));
         outlook.problem().ifPresent(words -> list.add(problem("acme", words)));
         return answer;
     }

@@ -271,11 +271,13 @@ public final class ClientCertificates implements BusListener, AutoCloseable {
         });
     }
 
-    /** Replaces the self-signed certificate when it ends soon, or was made while the clock was ahead. */
+    /** Replaces the self-signed certificate when it ends soon, or was made while the clock was ahead. Clients may have pinned it, so this machine's clock alone does not decide. */
     private void renewOwn() {
         KeyedChain own = filed.getFirst();
-        Instant now = clock.instant();
-        if (isOperatorsFiles || (own.isValid(now) && !own.endsSoon(now))) {
+        boolean isDue = clock.confirmed()
+                .filter(now -> !own.isValid(now) || own.endsSoon(now))
+                .isPresent();
+        if (isOperatorsFiles || !isDue) {
             return;
         }
         TlsMaterial made = SelfSigned.certificate(own.names(), clock, random);

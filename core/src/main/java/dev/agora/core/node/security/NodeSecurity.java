@@ -140,11 +140,13 @@ public final class NodeSecurity implements ChangeListener {
         ClientTls.warnOfSelfSigned(config, certificates.shown().getFirst().source());
         AcmeRenewal.Parts orders = new AcmeRenewal.Parts(
                 stored, new AcmeMemory(parts.store, parts.secrets), certificates::announce, sources);
+        ClientCertificates jmap = jmapCertificates(config, closing, shown, certificates);
         CertificateAdmin certificateAdmin = new CertificateAdmin(
                 certificates,
+                jmap,
                 stored,
                 closing.add("orders", new CertificateRenewal(config.acme(), orders, parts.writer, relay::publish)),
-                shownByNodes(certificates, parts, sources),
+                shownByNodes(certificates, jmap, parts, sources),
                 sources.clock(),
                 config.cluster().key().isPresent());
         NodeSecurity security = new NodeSecurity(
@@ -152,7 +154,7 @@ public final class NodeSecurity implements ChangeListener {
                 revocations,
                 new AddressAdmin(blocking, members),
                 certificateAdmin,
-                jmapCertificates(config, closing, shown, certificates),
+                jmap,
                 answers,
                 Ways.of(config, parts, sources.clock()));
         relay.alsoTell(security);
@@ -162,9 +164,14 @@ public final class NodeSecurity implements ChangeListener {
         return security;
     }
 
-    private static LastAnswers shownByNodes(ClientCertificates own, Parts parts, Sources sources) {
+    private static LastAnswers shownByNodes(
+            ClientCertificates own, ClientCertificates jmap, Parts parts, Sources sources) {
         return new LastAnswers(
-                "certificates", () -> CertificateAdmin.shownBy(own), parts.rpc, parts.membership, sources.ticker());
+                "certificates",
+                () -> CertificateAdmin.shownBy(own, jmap),
+                parts.rpc,
+                parts.membership,
+                sources.ticker());
     }
 
     private static FileUse fileUse(AgoraConfig config) {

@@ -138,6 +138,16 @@ class RenewalTest {
         assertThat(renewal.present(List.of(fitting), AcmeState.NONE)).isEmpty();
     }
 
+    @Test
+    void renewsInTimeWhatWasOrderedWhileTheClockWasYearsAhead() {
+        Instant wrong = fitting.ends().plus(DAY.multipliedBy(365));
+        AcmeState state = issued(HERE, Suggestion.first(fitting, wrong));
+
+        assertThat(renewal.decide(Optional.of(fitting), state, 0, wrong)).isInstanceOf(Decision.Rest.class);
+        assertThat(renewal.decide(Optional.of(fitting), state, 0, Suggestion.afterTwoThirds(fitting)))
+                .isInstanceOf(Decision.Order.class);
+    }
+
     private AcmeState issued(String directory, Suggestion suggestion) {
         return AcmeState.NONE.succeeded(new Issued(directory, fitting.fingerprint(), suggestion), 0);
     }

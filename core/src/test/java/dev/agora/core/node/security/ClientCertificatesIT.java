@@ -370,6 +370,27 @@ class ClientCertificatesIT {
                 .hasMessageContaining("no private key in PEM");
     }
 
+    @Test
+    void keepsItsKeyWhileNobodyConfirmsThatTheCertificateHasEnded() throws IOException {
+        String before = Files.readString(files.key());
+        WallClock wrong = new WallClock() {
+            @Override
+            public Instant instant() {
+                return NOW.plus(Duration.ofDays(3650));
+            }
+
+            @Override
+            public Optional<Instant> confirmed() {
+                return Optional.empty();
+            }
+        };
+
+        ClientCertificates.start(sources("secret", wrong), files, FileUse.SELF_SIGNED)
+                .close();
+
+        assertThat(files.key()).hasContent(before);
+    }
+
     private static void awaitShown(ClientCertificates certificates, KeyedChain chain) {
         Awaitility.await()
                 .atMost(LIMIT)
@@ -381,12 +402,12 @@ class ClientCertificatesIT {
     }
 
     private ClientCertificates.Parts sources(String secret) {
+        return sources(secret, () -> Instant.now().plus(ahead.get()));
+    }
+
+    private ClientCertificates.Parts sources(String secret, WallClock clock) {
         return new ClientCertificates.Parts(
-                stored(secret),
-                () -> Instant.now().plus(ahead.get()),
-                RandomSource.secure(),
-                published::add,
-                host -> Optional.empty());
+                stored(secret), clock, RandomSource.secure(), published::add, host -> Optional.empty());
     }
 
     private StoredCertificates stored(String secret) {
