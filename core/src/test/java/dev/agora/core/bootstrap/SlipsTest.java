@@ -2,6 +2,9 @@ package dev.agora.core.bootstrap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import dev.agora.core.admin.AdminServers;
 import dev.agora.core.bootstrap.terminal.Environment;
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import java.io.ByteArrayOutputStream;
@@ -42,6 +45,17 @@ class SlipsTest {
         out.close();
 
         assertThat(run("cluster key generate")).isEqualTo(ExitCode.OUTPUT_CLOSED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"[], 0", "[2], 4"})
+    void failsUntilAllNodesConfirmAKeyRemoval(String nodes, int code) throws Exception {
+        JsonNode answer = new ObjectMapper().readTree("{\"unconfirmed\":" + nodes + "}");
+
+        try (var _ = AdminServers.start(directory, Map.of("x:ClusterKey/remove", _ -> answer))) {
+            assertThat(run("cluster key remove 0123abcd --data.path=" + directory))
+                    .isEqualTo(code);
+        }
     }
 
     private int run(String line) {

@@ -64,7 +64,7 @@ interface Chore {
         });
         scene.nodes().forEach(node -> node.environment("AGORA_CLUSTER_KEY", key));
         addKey(scene, operator, file);
-        operator.insist("cluster", "key", "remove", fingerprint(old));
+        operator.insistUnless("is removed here", "cluster", "key", "remove", fingerprint(old));
     }
 
     private static void addKey(Scene scene, Operator operator, Path file) throws IOException {

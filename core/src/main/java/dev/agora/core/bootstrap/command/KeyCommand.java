@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Command;
@@ -33,6 +34,7 @@ import picocli.CommandLine.Parameters;
         })
 final class KeyCommand extends CommandGroup {
     private static final int MOST_BYTES = 1024;
+    private static final Duration LIMIT = Duration.ofSeconds(30);
 
     private static String nodes(JsonNode nodes) {
         return nodes.isEmpty() ? "-" : StatusText.list(nodes);
@@ -130,9 +132,11 @@ final class KeyCommand extends CommandGroup {
             name = "remove",
             description =
                     "Removes a key that is not in use: nodes that have no other one are shut out, and tokens of that time end. Refused while a node"
-                            + " lacks the key in use.")
-    void remove(@Mixin NodeOptions node, @Mixin OnKey named) {
-        node.call("x:ClusterKey/remove", named.arguments(), key -> removed(key) + notCutOff(key));
+                            + " lacks the key in use. The exit code is 4 when a node has not confirmed.")
+    int remove(@Mixin NodeOptions node, @Mixin OnKey named) {
+        NodeOptions.Request request = new NodeOptions.Request("x:ClusterKey/remove", named.arguments(), LIMIT);
+        JsonNode result = node.call(request, key -> removed(key) + notCutOff(key));
+        return result.path("unconfirmed").isEmpty() ? ExitCode.OK : ExitCode.TROUBLE;
     }
 
     private static String removed(JsonNode key) {
