@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.agora.core.mail.objects.AccountView;
 import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.mail.objects.SmallObject;
+import dev.agora.core.membership.CoordinatorState;
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.Membership;
 import dev.agora.core.model.AccountId;
@@ -16,9 +17,11 @@ import dev.agora.core.model.Position;
 import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Places;
+import dev.agora.core.runtime.Repeats;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Throttle;
 import dev.agora.core.runtime.UncaughtFailures;
+import dev.agora.core.runtime.WallClock;
 import dev.agora.core.security.Authenticator;
 import dev.agora.core.store.ChangeListener;
 import java.io.IOException;
@@ -59,6 +62,7 @@ public final class Pushers implements ChangeListener, AutoCloseable {
     /** Of one account. Addresses that never answer would else take all connections. */
     private static final int POSTS_AT_ONCE = 8;
 
+    private final Repeats failedPosts = new Repeats(Duration.ofSeconds(10));
     private final MailObjects mail;
     private final PushClient client;
     private final Parts parts;
@@ -104,6 +108,8 @@ public final class Pushers implements ChangeListener, AutoCloseable {
         return parts.membership.view().live().stream()
                 .filter(member -> member.metadata().replica() != ReplicaKind.NONE
                         && !member.metadata().isBehind())
+                // A node gossips before it opens its store, and cannot report a lag until then.
+                .filter(member -> member.metadata().coordinator().code() != CoordinatorState.Code.STARTING)
                 .map(Member::id)
                 .collect(Collectors.toSet());
     }
@@ -266,10 +272,14 @@ public final class Pushers implements ChangeListener, AutoCloseable {
         if (subscription.isEmpty()) {
             return Outcome.OVER;
         }
-        boolean isOver =
-                !parts.sources.clock().instant().isBefore(subscription.get().expires())
-                        || !parts.authenticator.isCurrent(
-                                target.account, subscription.get().credential());
+        WallClock clock = parts.sources.clock();
+        boolean isExpired = !clock.instant().isBefore(subscription.get().expires());
+        if (isExpired && clock.confirmed().isEmpty()) {
+            return Outcome.FAILED; // This machine's clock may be wrong.
+        }
+        boolean isOver = isExpired
+                || !parts.authenticator.isCurrent(
+                        target.account, subscription.get().credential());
         if (isOver) {
             end(target, "it expired, or the password that made it is no longer the account's");
             return Outcome.OVER;
@@ -290,9 +300,15 @@ public final class Pushers implements ChangeListener, AutoCloseable {
                 end(target, "the push service says " + status);
                 return Outcome.OVER;
             }
-            log.info("a push to {} failed: the service says {}", host, status);
+            return failed(host, "the service says " + status);
         } catch (IOException | IllegalArgumentException failed) {
-            log.info("a push to {} failed: {}", host, failed.toString());
+            return failed(host, failed.toString());
+        }
+    }
+
+    private Outcome failed(String host, String reason) {
+        if (failedPosts.next() > 0) {
+            log.info("a push to {} failed: {}", host, reason);
         }
         return Outcome.FAILED;
     }

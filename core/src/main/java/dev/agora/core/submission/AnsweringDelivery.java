@@ -48,6 +48,7 @@ public final class AnsweringDelivery implements DeliveryService {
             .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
             .build());
 
+    private final Repeats delays = new Repeats(Duration.ofSeconds(10));
     private final DeliveryService delivery;
     private final MailObjects mail;
     private final Outgoing outgoing;
@@ -154,10 +155,12 @@ public final class AnsweringDelivery implements DeliveryService {
                 Outgoing.Sent sent = outgoing.send(new Outgoing.Letter("", List.of(sender), List.of(message)));
                 log.debug("vacation of account {}: {}", account, sent);
                 if (sent instanceof Outgoing.Sent.Unavailable(String reason)) {
-                    log.info(
-                            "an answer for account {}, who is away, waits for the sender's next mail: {}",
-                            account,
-                            reason);
+                    if (delays.next() > 0) {
+                        log.info(
+                                "an answer for account {}, who is away, waits for the sender's next mail: {}",
+                                account,
+                                reason);
+                    }
                     forget(account, name);
                 } else if (sent instanceof Outgoing.Sent.Refused refused && refusals.next() > 0) {
                     log.warn("an answer for account {}, who is away, was refused: {}", account, refused.text());

@@ -5,6 +5,7 @@ import dev.agora.core.model.AddressLiteral;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.LinearText;
 import dev.agora.core.runtime.Deadline;
+import dev.agora.core.runtime.Repeats;
 import java.io.IOException;
 import java.io.Writer;
 import java.net.InetAddress;
@@ -30,6 +31,7 @@ public final class Smarthost implements Outgoing {
     private static final Duration LETTER_LIMIT = Duration.ofMinutes(10);
     private static final int PIECE = 64 * 1024;
 
+    private final Repeats silences = new Repeats(Duration.ofSeconds(10));
     private final HostPort host;
     private final String ownName;
 
@@ -58,7 +60,9 @@ public final class Smarthost implements Outgoing {
                 return talk.refusal(); // The library throws at this reply.
             }
             String text = "the smarthost " + host + " does not answer: " + broken.getMessage();
-            log.warn("mail of {} was not sent: {}", letter.sender(), text);
+            if (silences.next() > 0) {
+                log.warn("mail of {} was not sent: {}", letter.sender(), text);
+            }
             return talk.isGiven ? new Sent.Unknown(text) : new Sent.Unavailable(text);
         } finally {
             disconnect(client);

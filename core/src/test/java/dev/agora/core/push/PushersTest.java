@@ -411,4 +411,17 @@ class PushersTest {
             assertThat(receiver.await(0).json().path("changed").asText()).isEqualTo("{EMAIL=6}");
         }
     }
+
+    @Test
+    void postsForANodeThatStillOpensItsStore() throws IOException {
+        subscribe(EnumSet.allOf(ChangeType.class), Optional.empty());
+        TestMembers two = withOtherOwner();
+        try (Pushers second = pushers(two)) {
+            second.open();
+            second.changed(anna, Set.of(ChangeType.EMAIL), new Position(6));
+            two.hangOther();
+
+            assertThat(receiver.await(0).json().path("changed").asText()).isEqualTo("{EMAIL=6}");
+        }
+    }
 }

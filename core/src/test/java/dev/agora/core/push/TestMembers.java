@@ -1,5 +1,6 @@
 package dev.agora.core.push;
 
+import dev.agora.core.membership.CoordinatorState;
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.Membership;
 import dev.agora.core.membership.MembershipEvent;
@@ -37,16 +38,26 @@ public final class TestMembers implements Membership {
                 new BootId(1, id),
                 MemberState.ALIVE,
                 new NodeMetadata(
-                        nowhere,
-                        nowhere,
-                        ReplicaKind.VOTER,
-                        Optional.empty(),
-                        new DataId(1, id),
-                        List.of(),
-                        "",
-                        3,
-                        0,
-                        0));
+                                nowhere,
+                                nowhere,
+                                ReplicaKind.VOTER,
+                                Optional.empty(),
+                                new DataId(1, id),
+                                List.of(),
+                                "",
+                                3,
+                                0,
+                                0)
+                        .withCoordinator(CoordinatorState.UNKNOWN));
+    }
+
+    /** The second of two members starts again, and does not get past opening its store. */
+    void hangOther() {
+        Member other = members.getLast();
+        Member hung = new Member(
+                other.id(), other.boot(), other.state(), other.metadata().withCoordinator(CoordinatorState.STARTING));
+        members = List.of(members.getFirst(), hung);
+        listeners.forEach(listener -> listener.accept(new MembershipEvent.Described(hung)));
     }
 
     /** Each member, in order, is of one of these clusters from now on. */

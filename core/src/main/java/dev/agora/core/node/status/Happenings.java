@@ -22,12 +22,15 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Records the cluster's recent events as this node saw them: members that came and went, leaders, blocks and
  * certificates. Keeps the last few hundred. Safe for all threads.
  */
 public final class Happenings implements BusListener, AutoCloseable {
+    private static final Logger log = LoggerFactory.getLogger(Happenings.class);
     private static final int MOST = 300;
     private static final Duration LOOK = Duration.ofSeconds(1);
 
@@ -122,6 +125,7 @@ public final class Happenings implements BusListener, AutoCloseable {
         Optional<NodeId> now = leads.get();
         if (!now.equals(leader)) {
             leader = now;
+            log.info("{} leads from now on", now.map(node -> "node " + node).orElse("no node"));
             now.ifPresentOrElse(
                     node -> add(Optional.of(node), "leads", Optional.empty(), Optional.empty()),
                     () -> add("No node leads: new mail waits."));

@@ -128,6 +128,9 @@ final class Routing {
 
     /** Where the client of another node may come for its answer; empty when it cannot, or has come by the same address already. */
     private String hold(JsonNode request) throws RequestError {
+        if (port == 0) {
+            return ""; // A node may lead before its listener is open.
+        }
         String near = request.path(IS_NEAR).asBoolean() ? "https://" + new HostPort(cluster.host(), port) : "";
         String place = url.map(URI::toString).orElse(near);
         if (place.isEmpty() || place.equals(request.path(URL).asText())) {

@@ -72,6 +72,7 @@ final class JmapNode implements AutoCloseable {
     volatile WallClock tokenClock = WallClock.system();
 
     final Sessions sessions;
+    final JmapService service;
 
     /** Whether the store seems to be away when a session begins. */
     volatile boolean failsNewSessions;
@@ -118,7 +119,7 @@ final class JmapNode implements AutoCloseable {
                 authenticator,
                 () -> tokenClock.instant());
         sessions = new Sessions(node.notifier);
-        JmapService service = new JmapService(
+        service = new JmapService(
                 config(servesOldReads),
                 new JmapService.Services(
                         node.objects,

@@ -186,6 +186,17 @@ final class RoutingTest {
         assertThat(fetch(to(place)).body()).contains("\"created\":{\"x\":", "subParts");
     }
 
+    @Test
+    void answersAWriteItselfUntilTheLeaderListens() throws IOException {
+        leader.service.listens(0);
+        long before = mailboxes(follower);
+
+        HttpResponse<byte[]> answer = follower.post(create("One"));
+
+        assertThat(answer.statusCode()).isEqualTo(200);
+        assertThat(mailboxes(follower)).isEqualTo(before + 1);
+    }
+
     private HttpResponse<String> create(String mailbox, String header, String value) throws IOException {
         return follower.send(
                 follower.request("/jmap/api")

@@ -15,7 +15,9 @@ public final class Results {
             case WriteResult.Refused<T>(var reason, String text) -> throw error(reason, text);
             case WriteResult.Unavailable<T>(String text) -> throw new MethodError("serverUnavailable", text);
             case WriteResult.Unknown<T>(String text) ->
-                throw new MethodError("serverPartialFail", "it is not known whether this was done: " + text);
+                throw new MethodError(
+                        "serverPartialFail",
+                        "it is not known whether this was done: " + text + "; synchronise before you repeat a create");
         };
     }
 
