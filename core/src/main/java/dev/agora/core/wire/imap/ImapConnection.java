@@ -42,6 +42,7 @@ final class ImapConnection implements ConnectionHandler, Transport {
     private @Nullable Semaphore taken;
     private @Nullable String idleTag;
     private Runnable keepalive = () -> {};
+    private boolean isNotified;
     private Runnable loginDeadline = () -> {};
     private boolean isCompressed;
     private int framesOfRead;
@@ -186,6 +187,7 @@ final class ImapConnection implements ConnectionHandler, Transport {
     public void closed() {
         leavePlace();
         loginDeadline.run();
+        isNotified = false;
         stopIdling();
         framer.reset();
         client.closed();
@@ -233,18 +235,31 @@ final class ImapConnection implements ConnectionHandler, Transport {
         scheduleKeepalive();
     }
 
+    @Override
+    public void notifies(boolean now) {
+        isNotified = now;
+        scheduleKeepalive();
+    }
+
     private void scheduleKeepalive() {
-        keepalive = connection.after(settings.idleKeepalive(), () -> {
-            if (idleTag != null && !connection.isClosing()) {
-                client.keepAlive();
-                scheduleKeepalive();
-            }
-        });
+        keepalive.run();
+        if (awaitsNews()) {
+            keepalive = connection.after(settings.idleKeepalive(), () -> {
+                if (awaitsNews()) {
+                    client.keepAlive();
+                    scheduleKeepalive();
+                }
+            });
+        }
+    }
+
+    private boolean awaitsNews() {
+        return (idleTag != null || isNotified) && !connection.isClosing();
     }
 
     private void stopIdling() {
         idleTag = null;
-        keepalive.run();
+        scheduleKeepalive();
         client.idling(false);
     }
 }

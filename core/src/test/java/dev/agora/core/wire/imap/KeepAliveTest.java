@@ -22,7 +22,7 @@ import java.util.zip.InflaterInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What a client in IDLE hears while no mail comes. */
+/** What a client in IDLE, or after NOTIFY, hears while no mail comes. */
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD) // The lines never end, so no read times out.
 final class KeepAliveTest extends OneImapNode {
     private static final String IDLE = "a LOGIN anna secret\r\nb SELECT INBOX\r\nc IDLE";
@@ -94,6 +94,18 @@ final class KeepAliveTest extends OneImapNode {
 
             assertThat(Loopback.readUntil(new InflaterInputStream(new ByteArrayInputStream(second), inflater), "\r\n"))
                     .isEqualTo(STILL_HERE);
+        }
+    }
+
+    @Test
+    void tellsAClientThatWaitsAfterNotify() throws IOException {
+        try (Socket socket = connect()) {
+            ask(socket, "a LOGIN anna secret\r\nb NOTIFY SET (personal (MailboxName))", STILL_HERE);
+            ask(socket, "c IDLE\r\nDONE", "c OK");
+
+            isolation.set(Optional.of("no leader"));
+
+            assertThat(readUntil(socket, "no leader\r\n")).contains("may be old");
         }
     }
 }

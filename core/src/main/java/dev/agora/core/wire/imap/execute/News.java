@@ -240,6 +240,7 @@ final class News {
             notifications.handOverTo(wanted);
         }
         use(wanted);
+        client.transport.notifies(!notify.groups().isEmpty());
         if (notify.status()) {
             wanted.status();
         }
