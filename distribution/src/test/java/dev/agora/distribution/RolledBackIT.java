@@ -39,12 +39,14 @@ class RolledBackIT {
                 node.start();
             }
             deliver(cluster.node(1), 30);
+            String ambiguous = uidValidity(cluster.node(1));
             third.start();
 
             for (NodeProcess node : cluster.nodes()) {
                 await().atMost(Duration.ofMinutes(2))
                         .ignoreExceptionsInstanceOf(IOException.class)
                         .untilAsserted(() -> assertThat(shown(node)).containsExactlyInAnyOrderElementsOf(acknowledged));
+                assertThat(uidValidity(node)).isNotEqualTo(ambiguous);
             }
         }
     }
@@ -69,6 +71,15 @@ class RolledBackIT {
             LedgerMail mail = LedgerMail.of("rolled", acknowledged.size());
             PatientSender.deliver(node, mail);
             acknowledged.add(mail.messageId());
+        }
+    }
+
+    private static String uidValidity(NodeProcess node) throws IOException {
+        try (Imap session = new Imap(node)) {
+            return session.command("STATUS INBOX (UIDVALIDITY)").stream()
+                    .filter(line -> line.startsWith("* STATUS"))
+                    .findFirst()
+                    .orElseThrow();
         }
     }
 

@@ -231,7 +231,12 @@ public record AdminMethod(
                     "Brings back what a data directory on this machine has and the cluster lacks.",
                     "{\"directory\":\"/var/lib/agora/set-aside\"}",
                     "brought back what {directory} had"),
-            local("x:Backup/create", "Gives a backup of the cluster to the command line.", "{}", "made a backup"),
+            local(
+                    "x:Backup/create",
+                    "Gives a backup of the cluster to the command line.",
+                    "{}",
+                    "made a backup",
+                    "former"),
             local(
                     "x:Backup/restore",
                     "Takes a backup from the command line.",

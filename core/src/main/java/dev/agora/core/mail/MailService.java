@@ -36,6 +36,9 @@ public interface MailService {
     /** The epoch of the cluster. A new one begins when it goes on from one replica, and may lack changes that were read before. */
     long epoch();
 
+    /** After which position a client is told of changes: the one that it names, or {@link Position#NONE} when a new epoch may have lost that. */
+    Position resumeFrom(Position named);
+
     /** All mailboxes in ascending order of name, INBOX first. */
     List<MailboxInfo> mailboxes(AccountId account);
 

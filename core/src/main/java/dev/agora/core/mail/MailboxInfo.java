@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param id its id, stable over renames
  * @param name full name in UTF-8, levels parted by {@code /}; the inbox is always {@code INBOX}
- * @param uidValidity RFC 9051 §2.3.1.1, never changes for an id
+ * @param uidValidity RFC 9051 §2.3.1.1; changes for an id only when two histories have given out its UIDs (ADR 101)
  * @param uidNext the UID the next message will get, at least
  * @param highestModSeq position of the last change in it
  * @param role special use without the backslash in lower case ({@code sent}, {@code trash}, …), empty for none (RFC 6154)

@@ -15,6 +15,7 @@ import dev.agora.core.model.Uid;
 import dev.agora.core.model.UidSet;
 import dev.agora.core.runtime.Turns;
 import dev.agora.core.search.FoundEmails;
+import dev.agora.core.store.LostPositions;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.MessageReads;
 import dev.agora.core.store.Store;
@@ -164,6 +165,11 @@ public final class ReplicatedMail implements MailService {
         return store.read(MailReads::epoch);
     }
 
+    @Override
+    public Position resumeFrom(Position named) {
+        return store.read(reads -> LostPositions.include(reads.rows(), named)) ? Position.NONE : named;
+    }
+
     private static Position position(MailReads reads, AccountId account) {
         return reads.account(account).map(StoredAccount::position).orElse(Position.NONE);
     }
@@ -265,7 +271,9 @@ public final class ReplicatedMail implements MailService {
 
     @Override
     public UidSet gone(AccountId account, MailboxId mailbox, Position since, Position upTo) {
-        return store.read(reads -> reads.messages(account).vanished(mailbox, since, upTo));
+        return store.read(reads -> LostPositions.include(reads.rows(), since)
+                ? reads.messages(account).absent(mailbox)
+                : reads.messages(account).vanished(mailbox, since, upTo));
     }
 
     @Override

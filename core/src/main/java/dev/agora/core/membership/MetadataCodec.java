@@ -62,7 +62,8 @@ final class MetadataCodec {
                 .setBusPosition(metadata.busPosition())
                 .setCoordinator(record(metadata.coordinator()))
                 .setShortOfSpace(metadata.isShortOfSpace())
-                .setBehind(metadata.isBehind());
+                .setBehind(metadata.isBehind())
+                .setWithoutAccounts(metadata.isWithoutAccounts());
         metadata.keys().accepted().forEach(key -> description.addClusterKeys(key.value()));
         metadata.keys().removed().ifPresent(key -> description.setRemovedKey(key.value()));
         metadata.cluster().ifPresent(cluster -> description.setCluster(id(cluster.high(), cluster.low())));
@@ -104,6 +105,7 @@ final class MetadataCodec {
                     report(description.getCoordinatorReport()),
                     description.getShortOfSpace(),
                     description.getBehind(),
+                    description.getWithoutAccounts(),
                     new KeyReport(
                             description.getClusterKeysList().stream()
                                     .map(KeyFingerprint::new)

@@ -24,6 +24,7 @@ import java.util.Optional;
  * @param coordinatorReport how far it is with the cluster's coordinator
  * @param isShortOfSpace whether its disk has too little room for new mail
  * @param isBehind whether its replica has for some seconds lacked what others have applied, as while it copies the data
+ * @param isWithoutAccounts whether its replica has never had an account
  * @param keys which cluster keys it has
  */
 public record NodeMetadata(
@@ -41,6 +42,7 @@ public record NodeMetadata(
         CoordinatorReport coordinatorReport,
         boolean isShortOfSpace,
         boolean isBehind,
+        boolean isWithoutAccounts,
         KeyReport keys) {
     /** Copies the list. */
     public NodeMetadata {
@@ -72,6 +74,7 @@ public record NodeMetadata(
                 busPosition,
                 CoordinatorState.STARTING,
                 CoordinatorReport.NONE,
+                false,
                 false,
                 false,
                 KeyReport.NONE);
@@ -109,20 +112,25 @@ public record NodeMetadata(
 
     /** The same with another state of the disk. */
     public NodeMetadata withShortOfSpace(boolean now) {
-        return with(now, isBehind, keys);
+        return with(now, isBehind, isWithoutAccounts, keys);
     }
 
     /** The same with another state of the replica. */
     public NodeMetadata withBehind(boolean now) {
-        return with(isShortOfSpace, now, keys);
+        return with(isShortOfSpace, now, isWithoutAccounts, keys);
+    }
+
+    /** The same with or without accounts. */
+    public NodeMetadata withoutAccounts(boolean now) {
+        return with(isShortOfSpace, isBehind, now, keys);
     }
 
     /** The same with other cluster keys. */
     public NodeMetadata withKeys(KeyReport now) {
-        return with(isShortOfSpace, isBehind, now);
+        return with(isShortOfSpace, isBehind, isWithoutAccounts, now);
     }
 
-    private NodeMetadata with(boolean isShort, boolean lags, KeyReport keyReport) {
+    private NodeMetadata with(boolean isShort, boolean lags, boolean isEmpty, KeyReport keyReport) {
         return new NodeMetadata(
                 rpc,
                 bus,
@@ -138,6 +146,7 @@ public record NodeMetadata(
                 coordinatorReport,
                 isShort,
                 lags,
+                isEmpty,
                 keyReport);
     }
 
@@ -164,6 +173,7 @@ public record NodeMetadata(
                 report,
                 isShortOfSpace,
                 isBehind,
+                isWithoutAccounts,
                 keys);
     }
 }

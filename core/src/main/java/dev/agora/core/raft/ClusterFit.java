@@ -12,7 +12,8 @@ import java.util.Optional;
 
 /**
  * Whether a data directory fits the cluster that a starting node meets. A directory of another cluster is refused only by the node whose own
- * seeds lead to that cluster while nobody of its own is in sight: so a stray node cannot keep a cluster's node from starting.
+ * seeds lead to that cluster while nobody of its own is in sight: so a stray node cannot keep a cluster's node from starting. A cluster without accounts
+ * refuses nobody, for it gives way.
  */
 public final class ClusterFit {
     private final DataDirectory directory;
@@ -44,7 +45,8 @@ public final class ClusterFit {
             return Optional.empty();
         }
         return others.stream()
-                .filter(member -> isSeed(member, view.self()))
+                .filter(member ->
+                        isSeed(member, view.self()) && !member.metadata().isWithoutAccounts())
                 .findFirst()
                 .map(member -> text(own.get(), member));
     }

@@ -35,6 +35,10 @@ final class Joining {
     private volatile @Nullable Function<NodeId, CompletionStage<Void>> preparation;
 
     private boolean isPreparing;
+
+    /** Why the last preparation failed, as the end of a sentence; empty when none did. */
+    private String unprepared = "";
+
     private boolean isPrepared;
     private boolean asking;
     private Optional<NodeId> toldLeader = Optional.empty();
@@ -83,9 +87,13 @@ final class Joining {
                     .whenComplete((_, failure) -> lane.execute(() -> {
                         isPreparing = false;
                         isPrepared = failure == null;
+                        unprepared = failure == null
+                                ? ""
+                                : "; it asked node " + member + ": "
+                                        + Causes.unwrapped(failure).getMessage();
                     }));
         }
-        hears.waits("waits for the large messages of the cluster, fetched before it joins");
+        hears.waits("waits for the large messages of the cluster, fetched before it joins" + unprepared);
     }
 
     /** Asks the leader that was named last, or {@code otherwise}, whether to start a replica, or to admit the one that runs. */

@@ -193,6 +193,7 @@ final class NodeDriver implements Joining.Hears {
             return;
         }
         boolean isSettled = replica.isRunning()
+                && epochBeats == 0
                 && ratis.status().leader().isPresent()
                 && damaged.damage().isEmpty()
                 && ratis.divergence().isEmpty();
@@ -248,10 +249,10 @@ final class NodeDriver implements Joining.Hears {
 
     /** A lone voter needs nobody's vote. But its disk may have gone back to a time before the cluster grew, which only the others can tell. */
     private boolean awaitsFirstAnswer() {
-        boolean isLone =
-                replica.standing().voters().equals(List.of(directory.identity().founder()));
         long patience = EPOCH_BEATS * settings.heartbeat().toNanos();
-        return isLone && standings.isFirstAnswerDue() && ticker.nanos() - startNanos < patience;
+        return replica.standing().isLoneVoter()
+                && standings.isFirstAnswerDue()
+                && ticker.nanos() - startNanos < patience;
     }
 
     private Resolution withoutReplica(String reason) {
@@ -310,10 +311,15 @@ final class NodeDriver implements Joining.Hears {
     private void beginEpoch(long epoch, String reason) {
         // A copy of the directory may be from before the cluster grew.
         MembershipView view = membership.view();
+        Standing self = replica.standing();
+        if (self.stage().isLed() && warning.isEmpty()) {
+            warning = reason + "; both take mail until this node has checked its store and begun a new epoch";
+            log.warn("{}", warning);
+        }
         Optional<String> unmet = standings
                 .silentAhead(view)
                 .map(node -> "node " + node)
-                .or(() -> replica.standing().voters().size() > 1 ? Optional.empty() : formation.unmet(view));
+                .or(() -> self.voters().size() > 1 || self.stage().isLed() ? Optional.empty() : formation.unmet(view));
         if (unmet.isPresent()) {
             waits("waits for " + unmet.get()
                     + ", which may have newer data; go on without it by 'agora cluster recover'");
@@ -450,7 +456,8 @@ final class NodeDriver implements Joining.Hears {
         long applied = applier.lastApplied().index();
         if (applied != describedIndex) {
             describedIndex = applied;
-            membership.describe(metadata -> metadata.withAppliedIndex(applied));
+            boolean isEmpty = applier.contents().isEmpty();
+            membership.describe(metadata -> metadata.withAppliedIndex(applied).withoutAccounts(isEmpty));
         }
     }
 

@@ -4,6 +4,7 @@ import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.directory.Records;
 import dev.agora.core.raft.formation.Founder;
+import dev.agora.core.raft.recovery.Resolver;
 import dev.agora.core.raft.recovery.Standing;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.Lane;
@@ -66,8 +67,7 @@ public final class Recovery {
         if (target.voters().isEmpty()) {
             throw new IOException("node " + chosen + " has only begun to copy the data; choose another one");
         }
-        boolean isLed =
-                standings.stream().anyMatch(standing -> standing.cluster().equals(target.cluster()) && isLed(standing));
+        boolean isLed = hasUndisputedLeader(cluster, standings);
         List<Standing> others = standings.stream()
                 .filter(standing ->
                         standing.cluster().filter(id -> !id.equals(cluster)).isPresent())
@@ -84,8 +84,17 @@ public final class Recovery {
         }
     }
 
-    private static boolean isLed(Standing standing) {
-        return standing.stage() == Standing.Stage.LEADS || standing.stage() == Standing.Stage.FOLLOWS;
+    /** Replicas do not follow a leader that they have outgrown. If they cannot elect their own, the operator has to choose. */
+    private static boolean hasUndisputedLeader(ClusterId cluster, List<Standing> standings) {
+        List<Standing> ours =
+                standings.stream().filter(standing -> standing.isOf(cluster)).toList();
+        List<Standing> leaderless =
+                ours.stream().filter(standing -> !standing.stage().isLed()).toList();
+        return leaderless.size() < ours.size()
+                && ours.stream()
+                        .noneMatch(leader -> leaderless.stream()
+                                .anyMatch(other -> Resolver.isOutgrown(
+                                        leader, other, other.last().index())));
     }
 
     private void order(NodeId node, NodeId chosen, ClusterId cluster) throws IOException, InterruptedException {
@@ -122,7 +131,7 @@ public final class Recovery {
         if (own.isEmpty() || !own.get().equals(cluster)) {
             return "it holds no data of cluster " + cluster;
         }
-        if (isLed(self)) {
+        if (self.stage().isLed() && hasUndisputedLeader(cluster, driver.standings())) {
             return "its cluster has a leader";
         }
         Optional<String> unfit = driver.unfitness();

@@ -270,11 +270,7 @@ public final class MessageReads {
         byte[] forgotten = state.get(Table.VANISHED, Keys.vanished(account, mailbox, Position.NONE, 0));
         if (forgotten != null && Keys.number(forgotten) > since.value()) {
             // RFC 7162 §3.2.6: who asks for more than is remembered is told of all that were expunged.
-            long next = new MailReads(state)
-                    .mailbox(account, mailbox)
-                    .map(found -> found.uids().next())
-                    .orElse(1L);
-            return UidSet.range(1, next - 1).without(uids(mailbox, Bit.PRESENT, 1));
+            return absent(mailbox);
         }
         UidSet.Builder uids = new UidSet.Builder();
         if (upTo.isAfter(since)) {
@@ -285,6 +281,15 @@ public final class MessageReads {
             });
         }
         return uids.build();
+    }
+
+    /** All UIDs below a mailbox's next one that no message has. */
+    public UidSet absent(MailboxId mailbox) {
+        long next = new MailReads(state)
+                .mailbox(account, mailbox)
+                .map(found -> found.uids().next())
+                .orElse(1L);
+        return UidSet.range(1, next - 1).without(uids(mailbox, Bit.PRESENT, 1));
     }
 
     /**

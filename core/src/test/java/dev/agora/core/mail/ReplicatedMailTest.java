@@ -20,7 +20,6 @@ import dev.agora.core.search.FoundEmails;
 import dev.agora.core.search.SearchHits;
 import dev.agora.core.security.Authenticator.LoginOutcome;
 import dev.agora.core.security.ReplicatedAccounts;
-import dev.agora.core.store.MailReads;
 import dev.agora.core.store.rocks.RocksStore;
 import dev.agora.core.store.rocks.StoreException;
 import dev.agora.core.store.row.StoredEmail;
@@ -286,7 +285,10 @@ class ReplicatedMailTest {
     void givesOutNoUidAndNoIdAgainInANewEpoch() {
         MailboxInfo before = node.inbox(ann);
 
-        Instant later = node.store.read(MailReads::time).plusSeconds(500);
+        long floor = node.store
+                .read(reads -> reads.firstPositionAfter(node.store.history(), 0))
+                .value();
+        Instant later = Instant.ofEpochMilli(floor / Position.OPERATIONS_PER_ENTRY + 500_000);
         node.store.beginEpoch(7, later);
         node.store.beginEpoch(7, later);
 

@@ -113,4 +113,13 @@ class ClusterFitTest {
             StrayData.refuse(home.resolve("fresh"));
         }
     }
+
+    @Test
+    void startsBesideASeedThatFormedAClusterWithoutItsDisk() throws IOException {
+        Member seed = member(2, Optional.of(OTHER));
+        Member empty =
+                new Member(seed.id(), seed.boot(), seed.state(), seed.metadata().withoutAccounts(true));
+
+        assertThat(fit(List.of(SEED)).refusal(view(empty))).isEmpty();
+    }
 }

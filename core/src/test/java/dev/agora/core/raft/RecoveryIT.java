@@ -7,7 +7,6 @@ import static org.awaitility.Awaitility.await;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.directory.DataDirectory;
-import dev.agora.core.raft.directory.LogMark;
 import dev.agora.core.raft.formation.Founder;
 import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.raft.recovery.Standing;
@@ -24,8 +23,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Disks that were lost, copied, rolled back and moved under real nodes of one process: no entry that was committed is ever missing. */
 class RecoveryIT {
@@ -357,66 +354,7 @@ class RecoveryIT {
         }
     }
 
-    /** It leads in a term that the others have had too, or in one that they never had. */
-    @ParameterizedTest
-    @ValueSource(ints = {1, 50})
-    void outvotesASnapshotFromBeforeTheClusterGrewThatStartsFirst(int lastTerm) throws IOException {
-        try (TestCluster cluster = new TestCluster(home, 1000)) {
-            cluster.start(1, "n1", List.of());
-            cluster.commit("alone");
-            DataDirectory alone = directory(cluster, 1);
-            Path group = alone.path()
-                    .relativize(alone.group(alone.identity().replica().orElseThrow()));
-            cluster.stop(1);
-            copy(home.resolve("n1"), home.resolve("snapshot"));
-            Files.writeString(
-                    home.resolve("snapshot").resolve(group).resolve("current/raft-meta"),
-                    "votedFor=\nterm=" + lastTerm);
-            Path mark = home.resolve("snapshot").resolve(LogMark.FILE);
-            Files.delete(mark); // Unlike a copy, a snapshot keeps the time at which the mark was made.
-            Files.createLink(mark, home.resolve("n1").resolve(LogMark.FILE));
-            growAndStop(cluster);
-
-            cluster.start(1, "snapshot", List.of());
-            cluster.commit("for the import");
-            cluster.start(2, "n2", SEEDS);
-            cluster.start(3, "n3", SEEDS);
-
-            cluster.awaitEntries("alone", "together");
-        }
-    }
-
-    @Test
-    void beginsNoEpochFromACopyWhileANodeThatIsAheadIsSilent() throws IOException {
-        try (TestCluster cluster = new TestCluster(home, 1000)) {
-            cluster.start(1, "n1", List.of());
-            cluster.commit("alone");
-            cluster.stop(1);
-            copy(home.resolve("n1"), home.resolve("backup"));
-            growAndStop(cluster);
-
-            cluster.start(1, "backup", List.of());
-
-            awaitWords(cluster, 1, "waits for node 2, which may have newer data");
-        }
-    }
-
-    /** Starts the lone node 1 and two more, has them commit, and stops all. */
-    private static void growAndStop(TestCluster cluster) throws IOException {
-        cluster.start(1, "n1", List.of());
-        cluster.start(2, "n2", SEEDS);
-        cluster.start(3, "n3", SEEDS);
-        awaitVoters(cluster, 3);
-        cluster.commit("together");
-        cluster.awaitEntries("alone", "together");
-        long applied = status(cluster, 2).appliedIndex();
-        await().atMost(LONG).until(() -> cluster.said(new NodeId(2)).appliedIndex() >= applied);
-        for (int id = 1; id <= 3; id++) {
-            cluster.stop(id);
-        }
-    }
-
-    private static void awaitWords(TestCluster cluster, int id, String words) {
+    static void awaitWords(TestCluster cluster, int id, String words) {
         await().atMost(LONG)
                 .untilAsserted(() -> assertThat(
                                 node(cluster, id).node().readiness().now().hindrances())
@@ -424,7 +362,7 @@ class RecoveryIT {
     }
 
     /** The choice is refused while any node still knows a leader. */
-    private static void choose(TestCluster cluster, int id) {
+    static void choose(TestCluster cluster, int id) {
         await().atMost(LONG)
                 .ignoreException(IOException.class)
                 .untilAsserted(() -> node(cluster, id).node().recovery().choose(new NodeId(id)));
@@ -443,7 +381,7 @@ class RecoveryIT {
         return cluster.awaitLeader().id().value();
     }
 
-    private static void copy(Path from, Path to) throws IOException {
+    static void copy(Path from, Path to) throws IOException {
         try (Stream<Path> files = Files.walk(from)) {
             files.forEach(file -> {
                 try {
@@ -459,11 +397,11 @@ class RecoveryIT {
         return Objects.requireNonNull(cluster.running().get(new NodeId(id)));
     }
 
-    private static DataDirectory directory(TestCluster cluster, int id) {
+    static DataDirectory directory(TestCluster cluster, int id) {
         return node(cluster, id).directory();
     }
 
-    private static LogStatus status(TestCluster cluster, int id) {
+    static LogStatus status(TestCluster cluster, int id) {
         return node(cluster, id).node().status();
     }
 
@@ -471,7 +409,7 @@ class RecoveryIT {
         return node(cluster, id).node().recovery().standings();
     }
 
-    private static void awaitVoters(TestCluster cluster, int count) {
+    static void awaitVoters(TestCluster cluster, int count) {
         await().atMost(LONG)
                 .until(() -> cluster.running().values().stream()
                         .map(one -> one.node().status())

@@ -13,6 +13,7 @@ import dev.agora.core.model.EmailId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.raft.directory.SetAside;
+import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.store.command.Command;
@@ -43,14 +44,21 @@ final class SearchRecoveryTest {
     private Path data = Path.of("");
 
     /** The second store gives the same ids to other mail, as a cluster does that went on without this node's last entries. */
-    @Test
-    void forgetsTheWordsOfAReplicaThatWasSetAside() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void forgetsTheWordsOfAReplicaThatWasSetAsideOrRemoved(boolean isSetAside) throws IOException {
         openDirectory();
         try (SingleNodeMail node = new SingleNodeMail(data);
                 MailSearch search = search(node, source(node))) {
             assertThat(finds(search, accountWith(node, "former"), "former")).isTrue();
         }
-        SetAside.order(data, RandomSource.secure().clusterId(), "a test", WallClock.system());
+        if (isSetAside) {
+            SetAside.order(data, RandomSource.secure().clusterId(), "a test", WallClock.system());
+        } else {
+            for (Path part : DurableFiles.entries(data, "{identity,store,blobs}")) {
+                DurableFiles.deleteTree(part);
+            }
+        }
         openDirectory();
 
         try (SingleNodeMail node = new SingleNodeMail(data);

@@ -44,6 +44,7 @@ final class Faults {
             new MembersReplaced(),
             new ReplicaChanged(),
             new GroupChanged(),
+            new ClusterLife(),
             new DiskFull(false),
             new DiskFull(true),
             new FilesRefused(),

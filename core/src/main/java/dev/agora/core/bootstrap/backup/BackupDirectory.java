@@ -6,6 +6,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.security.MessageDigest;
@@ -74,6 +75,11 @@ public final class BackupDirectory {
             throw new IOException(root + " holds no whole backup: its file " + SUMS + " names no cluster");
         }
         return label;
+    }
+
+    /** Whether a backup was ever finished here. */
+    public boolean holdsOne() {
+        return Files.isRegularFile(root.resolve(SUMS), LinkOption.NOFOLLOW_LINKS);
     }
 
     /** Visits all files in the order in which they were written. */

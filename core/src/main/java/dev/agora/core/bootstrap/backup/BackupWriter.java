@@ -88,7 +88,7 @@ public final class BackupWriter implements AutoCloseable {
 
     /** A lone node that has lost its disk comes back as a new, empty cluster, whose nightly backup must not remove the one that is needed now. */
     private void requireOwn(BackupDirectory directory, String cluster) throws IOException {
-        if (Files.exists(root.resolve(BackupDirectory.SUMS))) {
+        if (directory.holdsOne()) {
             String former = directory.label().getOrDefault("cluster", "");
             if (!former.equals(cluster)) {
                 throw new IOException(root + " holds a backup of cluster " + former + ", and this is cluster " + cluster
@@ -227,7 +227,20 @@ public final class BackupWriter implements AutoCloseable {
                 StandardCopyOption.ATOMIC_MOVE,
                 StandardCopyOption.REPLACE_EXISTING);
         DurableFiles.sync(root);
-        removeOthers();
+        try {
+            removeOthers();
+        } catch (IOException failed) {
+            throw new LeftoverException(failed);
+        }
+    }
+
+    /** The new backup is in place, and a file of the former one could not be removed. */
+    public static final class LeftoverException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        private LeftoverException(IOException cause) {
+            super(cause.getMessage(), cause);
+        }
     }
 
     private static void syncFolders(Path blobs) throws IOException {

@@ -45,8 +45,12 @@ final class BackupCommand extends NodeCommand implements Runnable {
         }
         Path path = environment().workingDirectory().resolve(directory).normalize();
         ObjectNode outcome;
-        try (PartChannel parts = node.transfer("x:Backup/create", NodeOptions.noArguments())) {
-            outcome = write(parts, new BackupDirectory(path));
+        BackupDirectory backup = new BackupDirectory(path);
+        try (PartChannel parts = node.transfer("x:Backup/create", arguments(backup))) {
+            outcome = write(parts, backup);
+        } catch (BackupWriter.LeftoverException left) {
+            throw new CommandFailure("the new backup in " + path
+                    + " is whole, but files of the former one remain; remove them by hand: " + left.getMessage());
         } catch (IOException | AdminException failed) {
             throw new CommandFailure(
                     NodeOptions.reason(failed) + "; no new backup was made, a former one in " + path + " is as it was");
@@ -63,6 +67,15 @@ final class BackupCommand extends NodeCommand implements Runnable {
                     + " messages are lost or damaged on all nodes, and may not be in the backup;"
                     + " see 'agora cluster verify'");
         }
+    }
+
+    /** Tells the node which backup would be replaced. */
+    private static ObjectNode arguments(BackupDirectory backup) throws IOException {
+        ObjectNode arguments = NodeOptions.noArguments();
+        if (backup.holdsOne()) {
+            backup.label().forEach(arguments.putObject("former")::put);
+        }
+        return arguments;
     }
 
     private ObjectNode write(PartChannel parts, BackupDirectory directory) throws IOException, AdminException {

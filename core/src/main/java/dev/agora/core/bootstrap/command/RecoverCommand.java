@@ -45,6 +45,7 @@ final class RecoverCommand extends NodeCommand implements Runnable {
                     node.path("cluster").asText("none"));
         }
         return table.text()
-                + "\nThe highest INDEX of the highest TERM holds most. Choose by 'agora cluster recover --use NODE'.\n";
+                + "\nThe highest INDEX of the highest TERM holds most; beside a node that leads alone, compare only INDEX."
+                + " Choose by 'agora cluster recover --use NODE'.\n";
     }
 }

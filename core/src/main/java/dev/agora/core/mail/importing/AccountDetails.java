@@ -59,7 +59,9 @@ final class AccountDetails {
             write("the ban on logins", new Command.SetEnabled(source.address(), false));
         }
         for (String alias : source.aliases()) {
-            write("alias " + alias, new Command.SetAlias(source.address(), alias, true));
+            if (!new AddressOwners(target, progress).divertsMail(alias, from)) {
+                write("alias " + alias, new Command.SetAlias(source.address(), alias, true));
+            }
         }
         if (source.storage().quota() > 0) {
             write(

@@ -1,6 +1,7 @@
 package dev.agora.core.mail.importing;
 
 import dev.agora.core.model.AccountId;
+import dev.agora.core.model.DomainSpelling;
 import dev.agora.core.model.Position;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.row.MailboxName;
@@ -21,7 +22,7 @@ record AddressOwners(Store cluster, Progress progress) {
         }
         StoredAccount here = present.get();
         // A restore gives an account another id. It keeps the hash, which has a random salt.
-        if (here.id().equals(account.id()) || here.passwordHash().equals(account.passwordHash())) {
+        if (here.id().equals(account.id()) || here.hasHashOf(account)) {
             return true;
         }
         if (wasCommon) {
@@ -45,6 +46,21 @@ record AddressOwners(Store cluster, Progress progress) {
                         cluster.read(reads -> reads.account(account.address())).map(StoredAccount::id));
     }
 
+    /** Whether an address of {@code source} would take the mail of an account here, whose domain is the same one in another spelling. Names it then. */
+    boolean divertsMail(String address, Store source) {
+        Optional<String> twin = DomainSpelling.other(address)
+                .filter(other -> has(cluster, other) && !has(source, other) && !has(cluster, address));
+        twin.ifPresent(other -> progress.leftOut(
+                "address " + address,
+                "an account here has it as " + other
+                        + "; if that is the same user, add it there as an alias, and run this again"));
+        return twin.isPresent();
+    }
+
+    private static boolean has(Store store, String address) {
+        return store.read(reads -> reads.account(address)).isPresent();
+    }
+
     /** An account is as old as its INBOX. */
     static boolean isOlder(StoredAccount account, Store store, Position than) {
         return store.read(reads -> reads.mailbox(account.id(), MailboxName.INBOX))
@@ -54,8 +70,11 @@ record AddressOwners(Store cluster, Progress progress) {
 
     /** Whether a restore may go on with an account: not when its address has gone to another one meanwhile. */
     boolean mayRestore(StoredAccount account, ImportMark mark) {
+        boolean wasBegun = mark.isUnfinished() || mark.finished().isPresent();
         boolean hasSuccessor = cluster.read(reads -> reads.account(account.address()))
-                .filter(here -> !here.address().equals(account.address()) || wasDeleted(account, mark))
+                .filter(here -> !here.address().equals(account.address())
+                        || wasDeleted(account, mark)
+                        || (!wasBegun && !here.hasHashOf(account)))
                 .isPresent();
         if (hasSuccessor) {
             progress.leftOut(

@@ -38,12 +38,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.LongStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -99,6 +97,9 @@ public final class DirectoryImport {
     public String run(UnusedReplica source, Optional<History> own) throws IOException {
         try (RocksStore store =
                 RocksStore.open(source.folder().resolve(DataDirectory.STORE), (account, types, position) -> {})) {
+            if (own.isPresent() && source.isAsShown()) {
+                new RememberedIds(cluster, store).renewClashing(own.get());
+            }
             if (!source.applyLog(store)) {
                 counts.leftOut(
                         "the log behind entry " + store.history().lastIndex(), "it is damaged, or of another history");
@@ -116,7 +117,7 @@ public final class DirectoryImport {
                     common + 1,
                     store.history().lastIndex());
             if (own.isEmpty()) {
-                skipIds(store);
+                new RememberedIds(cluster, store).skip();
             }
 
             if (common < store.history().lastIndex()) {
@@ -129,19 +130,6 @@ public final class DirectoryImport {
     /** How many things were left out so far. */
     public long leftOut() {
         return counts.lacking.sum();
-    }
-
-    /** Clients remember the ids that the source has given out, so none of them may name something else here. */
-    private void skipIds(Store source) throws IOException {
-        OptionalLong highest = source.read(reads -> reads.accounts()).stream()
-                .flatMapToLong(account -> LongStream.of(
-                        account.id().value(),
-                        account.counters().mailbox(),
-                        account.counters().email()))
-                .max();
-        if (highest.isPresent()) {
-            var _ = write(new Command.SkipIds(highest.getAsLong()));
-        }
     }
 
     private void importFrom(UnusedReplica source, RocksStore store, Optional<History> own, long common)
@@ -157,6 +145,7 @@ public final class DirectoryImport {
             if (!isAsked && owners.wasDeleted(account, mark)) {
                 log.info("account {} is passed over: it was deleted since an earlier import", account.address());
             } else if (owners.belongsHere(account, AddressOwners.isOlder(account, store, since), sinceHere)
+                    && !owners.divertsMail(account.address(), store)
                     && (!isWhole || owners.mayRestore(account, mark))) {
                 taken.put(account, importAccount(store, account, mark));
             }
@@ -192,7 +181,7 @@ public final class DirectoryImport {
     }
 
     /** The first position that a store has given after the two histories parted. */
-    private static Position parting(Store store, History history, long common) {
+    static Position parting(Store store, History history, long common) {
         return common == 0 ? Position.NONE : store.read(reads -> reads.firstPositionAfter(history, common));
     }
 
@@ -216,6 +205,11 @@ public final class DirectoryImport {
             mark.finish(id);
         } else if (!hasDetails) {
             details.tellOfLackingAliases();
+            if (account.isDisabled() && !here.isDisabled()) { // An old copy must not undo a later 'account enable'.
+                log.warn(
+                        "{} is disabled in the imported data, but not here: see 'agora account disable'",
+                        account.address());
+            }
         }
         return id;
     }

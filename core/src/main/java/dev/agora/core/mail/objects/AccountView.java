@@ -13,6 +13,7 @@ import dev.agora.core.model.Position;
 import dev.agora.core.model.ThreadId;
 import dev.agora.core.model.TimeRange;
 import dev.agora.core.runtime.Portions;
+import dev.agora.core.store.LostPositions;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.MessageReads;
 import dev.agora.core.store.row.MailboxName;
@@ -232,6 +233,11 @@ public final class AccountView {
     /** The earliest state of a type from which on {@link #changes} knows all that was destroyed. */
     public Position earliest(ChangeType type) {
         return reads.forgotten(account.id(), type);
+    }
+
+    /** Whether a state may be of changes that the cluster lost when it went on from one replica. */
+    public boolean isLost(Position state) {
+        return LostPositions.include(reads.rows(), state);
     }
 
     /** All that changed after a state; for types of which an account has few objects. */

@@ -15,6 +15,7 @@ import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.RandomId;
 import dev.agora.core.node.keys.StoreSecret;
 import dev.agora.core.raft.directory.DataDirectory;
+import dev.agora.core.raft.recovery.History;
 import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.WallClock;
@@ -83,6 +84,8 @@ final class Backups {
     /** {@code backup}: a part that says what it is a backup of, then each file. */
     JsonNode give(JsonNode arguments, PartChannel client) throws AdminException, IOException {
         ClusterId cluster = own();
+        History history = parts.store.history();
+        requireDispensable(arguments.path("former"), cluster, history);
         begin();
         try {
             Files.createDirectories(scratch);
@@ -91,8 +94,10 @@ final class Backups {
             BackupCheck check = new BackupCheck(parts.store);
             long entry = parts.store.copyTo(scratch.resolve(DataDirectory.STORE));
             link(true);
-            ObjectNode label =
-                    JSON.objectNode().put("cluster", cluster.toString()).put("entry", entry);
+            ObjectNode label = JSON.objectNode()
+                    .put("cluster", cluster.toString())
+                    .put("entry", entry)
+                    .put("tip", history.tip());
             label.put(
                     "accounts",
                     parts.store
@@ -113,6 +118,22 @@ final class Backups {
             throw new AdminException(String.valueOf(failed.getMessage()), failed);
         } finally {
             end();
+        }
+    }
+
+    /** The nightly backup must not replace the one that is needed now. {@code former} is its label. */
+    private void requireDispensable(JsonNode former, ClusterId cluster, History history) throws AdminException {
+        if (!former.path("cluster").asText().equals(cluster.toString())) {
+            return; // There is none, or the command refuses it.
+        }
+        boolean wentBack = former.path("entry").asLong() > history.lastIndex()
+                || history.contradicts(former.path("tip").asText());
+        if (wentBack || (former.path("accounts").asLong() > 0 && parts.imports.mayRestore(cluster))) {
+            throw new AdminException(
+                    (wentBack
+                                    ? "the former backup has changes that this cluster has lost"
+                                    : "this cluster has no accounts, or its restore has not ended")
+                            + ": bring back what you need by 'agora restore', then move the backup away or name another directory");
         }
     }
 
@@ -214,7 +235,9 @@ final class Backups {
                         + ", which has accounts. If a restore of this backup brought them, that has ended. Otherwise restore into an"
                         + " empty cluster, or add --merge to import accounts and mail beside those that are here");
             }
-            if (!isWhole && !theirs.equals(cluster)) {
+            if (isWhole) {
+                parts.imports.expectRestore(theirs);
+            } else if (!theirs.equals(cluster)) {
                 parts.imports.expectMerge(theirs);
             }
             client.send(JSON.objectNode().put("ready", true));

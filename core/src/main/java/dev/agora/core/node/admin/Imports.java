@@ -89,16 +89,20 @@ final class Imports implements AutoCloseable {
     /** Imports what was set aside, the oldest first, if {@code mayImport}; returns why something is left for the next look. */
     private Optional<String> look(BooleanSupplier mayImport) {
         try {
-            List<IOException> unreadable = new ArrayList<>();
-            List<UnusedReplica> waiting = waiting(unreadable::add);
+            List<IOException> failures = new ArrayList<>();
+            List<UnusedReplica> waiting = waiting(failures::add);
             if (!waiting.isEmpty() && !mayImport.getAsBoolean()) {
                 return BY_ITSELF;
             }
             for (UnusedReplica replica : waiting) {
-                importOrPassOver(replica);
+                try {
+                    importOrPassOver(replica);
+                } catch (IOException failed) {
+                    failures.add(failed);
+                }
             }
-            if (!unreadable.isEmpty()) {
-                return failure(unreadable.getFirst());
+            if (!failures.isEmpty()) {
+                return failure(failures.getFirst());
             }
             told = "";
             return Optional.empty();
@@ -182,7 +186,7 @@ final class Imports implements AutoCloseable {
     /** Gives an empty cluster all that a backup in {@code folder} holds; returns what it came to. */
     synchronized String restore(Path folder, ClusterId cluster, Progress progress) throws IOException {
         UnusedReplica replica = new UnusedReplica(folder, cluster, Optional.empty());
-        note(cluster.toString());
+        expectRestore(cluster);
         return run(asked(progress).whole(), replica, Optional.empty());
     }
 
@@ -226,6 +230,11 @@ final class Imports implements AutoCloseable {
         if (!store.read(MailReads::isRestoring)) {
             note(MERGE + cluster);
         }
+    }
+
+    /** The same for a restore: an account that is added while the files arrive must not make all other addresses bounce. */
+    void expectRestore(ClusterId cluster) throws IOException {
+        note(cluster.toString());
     }
 
     /** Imports what a backup in {@code folder} holds and this cluster lacks. */

@@ -51,7 +51,7 @@ public record ServedRows(
             AgoraConfig config, Closing closing, RocksStore own, RaftNode raft, NodeId node, Sources sources) {
         Duration timeout = config.raft().rpcTimeout();
         if (config.cluster().replica() != ReplicaKind.NONE) {
-            closing.add("reads of front ends", new ReadServer(own, raft.rpc(), timeout));
+            closing.add("reads of front ends", new ReadServer(own, own::history, raft.rpc(), timeout));
             Path folder = config.dataPath().resolve(DataDirectory.STORE);
             Erasure erasure = closing.add(
                     "erasure",

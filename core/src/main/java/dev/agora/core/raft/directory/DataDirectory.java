@@ -82,6 +82,7 @@ public final class DataDirectory implements AutoCloseable {
                 }
             } else {
                 refuseOrphanedData(path);
+                DurableFiles.deleteTree(path.resolve(SEARCH)); // Its ids would name other users' mail.
                 identity = Identity.empty(node.orElse(otherwise), random.dataId());
                 write(path, identity);
             }

@@ -23,6 +23,7 @@ import java.util.Optional;
  */
 public record UnusedReplica(Path folder, ClusterId cluster, Optional<Path> log) {
     private static final String IMPORTED = "imported";
+    private static final String REPLAYED = "log-replayed";
 
     /** Looks at a directory. @throws IOException when it holds no cluster's data, or a node uses it; the message names it */
     public static UnusedReplica of(Path folder) throws IOException {
@@ -63,7 +64,16 @@ public record UnusedReplica(Path folder, ClusterId cluster, Optional<Path> log) 
 
     /** Applies what the log holds and the store in {@code applier}, opened from this directory, does not. False when a part of the log cannot be read. */
     public boolean applyLog(LogApplier applier) throws IOException {
-        return log.isEmpty() || LogReplay.run(log.get(), applier);
+        if (log.isEmpty()) {
+            return true;
+        }
+        DurableFiles.replace(folder.resolve(REPLAYED), new byte[0]);
+        return LogReplay.run(log.get(), applier);
+    }
+
+    /** Whether its store is still as clients saw it last. The log may hold entries that were never committed. */
+    public boolean isAsShown() throws IOException {
+        return !DurableFiles.exists(folder.resolve(REPLAYED)) && !DurableFiles.exists(folder.resolve(IMPORTED));
     }
 
     /** Notes that all of it was imported, with a word on what that was. */

@@ -4,8 +4,11 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongSupplier;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Which entries a replica has applied, told by the runs of entries that one leader wrote. Two replicas that share a run share everything before
@@ -21,6 +24,8 @@ public record History(List<Run> runs, long lastIndex) {
 
     /** Stands for the digest of an entry without commands, or of a run that has none. */
     public static final long NO_DIGEST = 0;
+
+    private static final Pattern TIP = Pattern.compile("(\\d+:){4}-?\\d+");
 
     /** Entries of one term of one epoch, from {@code firstIndex} on; {@code digest} is that of the first one with commands. */
     public record Run(long firstIndex, long epoch, long term, long digest) {
@@ -103,12 +108,34 @@ public record History(List<Run> runs, long lastIndex) {
 
     /** The term of an applied entry; empty when it is not applied or its run is forgotten. */
     public OptionalLong termAt(long index) {
-        return index > lastIndex
-                ? OptionalLong.empty()
-                : runs.reversed().stream()
-                        .filter(run -> run.firstIndex <= index)
-                        .mapToLong(Run::term)
-                        .findFirst();
+        return runAt(index).stream().mapToLong(Run::term).findFirst();
+    }
+
+    private Optional<Run> runAt(long index) {
+        return runs.reversed().stream()
+                .filter(run -> run.firstIndex <= index && index <= lastIndex)
+                .findFirst();
+    }
+
+    /** Names the last entry and its run in one word, for those who keep rows of this history: front ends and backups. Empty before the first entry. */
+    public String tip() {
+        if (runs.isEmpty()) {
+            return "";
+        }
+        Run run = runs.getLast();
+        return lastIndex + ":" + run.firstIndex + ":" + run.epoch + ":" + run.term + ":" + run.digest;
+    }
+
+    /** Whether this replica has applied another entry in the place of a {@link #tip}. False for a text that is no tip. */
+    public boolean contradicts(String tip) {
+        if (!TIP.matcher(tip).matches()) {
+            return false;
+        }
+        long[] numbers = Stream.of(tip.split(":")).mapToLong(Long::parseLong).toArray();
+        Run theirs = new Run(numbers[1], numbers[2], numbers[3], numbers[4]);
+        return runAt(numbers[0])
+                .filter(own -> !own.office().equals(theirs.office()) || own.contradicts(theirs))
+                .isPresent();
     }
 
     /** The runs that hold entries after one, ascending. */

@@ -48,16 +48,15 @@ public final class Resolver {
     public static Resolution decide(Standing self, long applied, List<Founder> next, List<Heard> others) {
         ClusterId cluster =
                 self.cluster().orElseThrow(() -> new IllegalArgumentException("node " + self.founder() + " is empty"));
-        List<Heard> same = withoutOutgrown(
-                self,
-                applied,
-                others.stream().filter(heard -> heard.standing().isOf(cluster)).toList());
+        List<Heard> ours =
+                others.stream().filter(heard -> heard.standing().isOf(cluster)).toList();
+        List<Heard> same = withoutOutgrown(self, applied, ours);
         Optional<Resolution> left = leftBehind(self, cluster, applied, same);
         if (left.isPresent()) {
             return left.get();
         }
         if (self.stage().isLed()) {
-            return meets(self, cluster, others);
+            return overrule(self, applied, ours).orElseGet(() -> meets(self, cluster, others));
         }
         List<Heard> led = same.stream()
                 .filter(heard ->
@@ -120,15 +119,30 @@ public final class Resolver {
     }
 
     /**
-     * Whether another node leads by a list of voters from before the cluster grew, as after its disk went back to a snapshot. The signs: it lacks entries that
+     * Whether another node leads by a list of voters from before the cluster grew, as after its disk went back to a snapshot or a copy. The signs: it lacks entries that
      * were applied here, or the larger group has a leader too.
      */
     public static boolean isOutgrown(Standing other, Standing self, long applied) {
-        return other.stage() == Stage.LEADS
-                && other.epoch() == self.epoch()
-                && !self.voters().isEmpty()
-                && !other.namesMajorityOf(self)
-                && (other.last().index() < applied || (self.stage().isLed() && self.namesMajorityOf(other)));
+        if (other.stage() != Stage.LEADS || self.voters().isEmpty() || other.namesMajorityOf(self)) {
+            return false;
+        }
+        boolean isShorter = other.last().index() < applied;
+        return other.epoch() == self.epoch()
+                ? isShorter || (self.stage().isLed() && self.namesMajorityOf(other))
+                : isShorter && other.wentOnAloneFrom(self);
+    }
+
+    /** A leader answers the epoch of an outgrown copy with a higher one: no replica or front end ever goes back to a lower epoch (ADR 101). */
+    private static Optional<Resolution> overrule(Standing self, long applied, List<Heard> ours) {
+        return ours.stream()
+                .map(Heard::standing)
+                .filter(other -> self.stage() == Stage.LEADS && other.epoch() > self.epoch())
+                .filter(other -> isOutgrown(other, self, applied))
+                .findFirst()
+                .map(other -> new BeginEpoch(
+                        Standing.nextEpoch(self.epoch(), node(self)),
+                        "node " + node(other)
+                                + " went on alone from a copy of its directory that is older than the cluster's data"));
     }
 
     /** Whether the cluster went on without entries that this replica has, or without the replica itself. */
@@ -242,7 +256,9 @@ public final class Resolver {
         }
         return self.mayVote()
                 ? new BeginEpoch(
-                        Standing.nextEpoch(self.epoch(), self.founder().node()),
+                        self.isLoneVoter()
+                                ? Standing.nextLoneEpoch(self.epoch(), node(self))
+                                : Standing.nextEpoch(self.epoch(), node(self)),
                         "no majority of the voters "
                                 + names(voters.stream().map(Founder::node).toList())
                                 + " has a sound replica, all were asked, and this log is the longest")

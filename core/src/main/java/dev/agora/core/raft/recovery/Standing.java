@@ -31,6 +31,11 @@ public record Standing(
         Contents contents) {
     private static final int NODE_BITS = 32;
 
+    /** An epoch is, from the highest bits down: its generation, the lone epochs in that generation, whether it is one of those, the node that began it. */
+    private static final int GENERATION_SHIFT = 44;
+
+    private static final long LONE = 1L << 31;
+
     /** Orders replicas by how much of the cluster's log they hold; of two that hold the same, the sound one is the later, and then the one that may vote. */
     static final Comparator<Standing> BY_LOG = Comparator.comparingLong(Standing::epoch)
             .thenComparing(Standing::last)
@@ -64,7 +69,7 @@ public record Standing(
         }
 
         /** Whether the replica belongs to a group that has a leader. */
-        boolean isLed() {
+        public boolean isLed() {
             return this == FOLLOWS || this == LEADS;
         }
     }
@@ -96,7 +101,12 @@ public record Standing(
 
     /** The epoch that {@code node} begins after {@code epoch}: higher than that, and no other node begins the same one. */
     public static long nextEpoch(long epoch, NodeId node) {
-        return ((epoch >>> NODE_BITS) + 1) << NODE_BITS | node.value();
+        return ((epoch >>> GENERATION_SHIFT) + 1) << GENERATION_SHIFT | node.value();
+    }
+
+    /** The same for a lone voter that goes on by itself. Nobody has confirmed that its data is the newest, so {@link #nextEpoch} is higher. */
+    static long nextLoneEpoch(long epoch, NodeId node) {
+        return ((epoch >>> NODE_BITS) + 1) << NODE_BITS | LONE | node.value();
     }
 
     /** Whose it is and what it holds, for an operator who has to choose. */
@@ -120,7 +130,21 @@ public record Standing(
         return 2 * named > other.voters.size();
     }
 
-    boolean isOf(ClusterId other) {
+    /** Whether it is the only voter, and only lone epochs have put it ahead of another replica. */
+    boolean wentOnAloneFrom(Standing other) {
+        return isLoneVoter()
+                && (epoch & LONE) != 0
+                && epoch > other.epoch
+                && epoch >>> GENERATION_SHIFT == other.epoch >>> GENERATION_SHIFT;
+    }
+
+    /** Whether its log names no voter but itself. */
+    public boolean isLoneVoter() {
+        return voters.equals(List.of(founder));
+    }
+
+    /** Whether it holds data of that cluster. */
+    public boolean isOf(ClusterId other) {
         return cluster.filter(other::equals).isPresent();
     }
 }

@@ -182,6 +182,7 @@ public final class EntryApplier {
                     yield run(c.command(), index);
                 }
                 case Command.Continue c -> resume(c, index);
+                case Command.RaiseUidValidity c -> edit(c.account(), edit -> MailboxCommands.raiseValidity(edit, c));
                 case Command.Announced c -> MailboxCommands.announced(writes, c);
                 case Command.Purge c -> Purge.apply(writes, c.graceMillis(), place.now());
                 case Command.ClaimTask c -> TaskCommands.claim(writes, c, place.time());

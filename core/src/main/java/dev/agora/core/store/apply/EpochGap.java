@@ -1,6 +1,8 @@
 package dev.agora.core.store.apply;
 
+import dev.agora.core.model.Position;
 import dev.agora.core.model.Uid;
+import dev.agora.core.store.LostPositions;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.command.CoordinatorCodec;
 import dev.agora.core.store.row.Keys;
@@ -22,10 +24,15 @@ public final class EpochGap {
 
     private EpochGap() {}
 
-    /** Moves the counters of all accounts and mailboxes on, and by one more for each second since the last change: the same copy may be restored again, later. */
-    public static void leave(WriteSet writes, Instant now) {
+    /** Moves the counters of all accounts and mailboxes on, and by one more for each second of the epoch that ends: whichever copy goes on later skips more.
+     * {@code epoch} opens with entry {@code index}. */
+    public static void leave(WriteSet writes, long epoch, long index, Instant now) {
+        writes.put(Table.META, Keys.LOST_POSITIONS, LostPositions.rowWith(writes, epoch, index));
         MailReads reads = new MailReads(writes);
-        long gap = LEAST + Math.max(0, Duration.between(reads.time(), now).toSeconds());
+        long gap = LEAST
+                + Math.max(
+                        0,
+                        Duration.between(epochStart(writes, reads.time()), now).toSeconds());
         long firstId =
                 DeletedAccounts.firstCounters(writes, SkippedIds.read(writes)).email();
         writes.put(Table.META, Keys.SKIPPED_IDS, Keys.number(firstId + gap)); // For accounts that are made later.
@@ -44,6 +51,16 @@ public final class EpochGap {
                     last.mailbox() + gap, last.email() + gap, last.uidValidity(), last.mailboxes());
             writes.put(Table.ACCOUNTS, Keys.account(account.id()), RowCodec.encode(account.withCounters(counters)));
         }
+    }
+
+    /** When the last epoch with an operation had its first one. All its copies agree on that. */
+    private static Instant epochStart(WriteSet writes, Instant lastChange) {
+        long[] millis = {Long.MAX_VALUE};
+        writes.scanPrefix(Table.FLOORS, new byte[0], (_, floor) -> {
+            millis[0] = Keys.number(floor) / Position.OPERATIONS_PER_ENTRY;
+            return true;
+        });
+        return Instant.ofEpochMilli(Math.min(millis[0], lastChange.toEpochMilli()));
     }
 
     /** A node that still holds the coordinator of a lost switch, or of another epoch, takes only a higher revision. */

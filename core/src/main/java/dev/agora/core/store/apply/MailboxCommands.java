@@ -48,7 +48,7 @@ final class MailboxCommands {
             throw new Refusal(Reason.OVER_QUOTA, "an account has at most " + MAX_MAILBOXES + " mailboxes");
         }
         MailboxId id = new MailboxId(counters.mailbox() + 1);
-        long validity = Math.max(counters.uidValidity() + 1, edit.place().seconds() & Uid.MAX);
+        long validity = nextValidity(edit);
         edit.put(edit.account()
                 .withCounters(
                         new StoredAccount.Counters(id.value(), counters.email(), validity, counters.mailboxes() + 1)));
@@ -72,6 +72,29 @@ final class MailboxCommands {
         }
         edit.mailboxes().add(created.withSubscribed(isSubscribed));
         return id;
+    }
+
+    private static long nextValidity(AccountEdit edit) {
+        Place place = edit.place();
+        // Two histories that have parted count the same entries, but seldom at the same time.
+        long time = edit.reads().logFormat() >= LogFormats.RAISED_VALIDITY
+                ? place.time().getEpochSecond()
+                : 0;
+        return Math.max(edit.account().counters().uidValidity() + 1, Math.max(place.seconds(), time) & Uid.MAX);
+    }
+
+    static OperationResult raiseValidity(AccountEdit edit, Command.RaiseUidValidity command) {
+        StoredMailbox mailbox = edit.mailboxes().require(command.mailbox());
+        StoredMailbox.Uids uids = mailbox.uids();
+        if (uids.validity() == command.former()) {
+            long validity = nextValidity(edit);
+            StoredAccount.Counters last = edit.account().counters();
+            edit.put(edit.account()
+                    .withCounters(
+                            new StoredAccount.Counters(last.mailbox(), last.email(), validity, last.mailboxes())));
+            edit.mailboxes().put(mailbox.withUids(new StoredMailbox.Uids(validity, uids.next(), uids.firstRecent())));
+        }
+        return new OperationResult.Done();
     }
 
     static OperationResult announced(WriteSet writes, Command.Announced command) {

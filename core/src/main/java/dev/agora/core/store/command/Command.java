@@ -214,6 +214,9 @@ public sealed interface Command {
     /** Lets new ids of accounts, mailboxes and messages begin beyond all that another cluster can have given out; {@code highest} is the highest that is known of it. */
     record SkipIds(long highest) implements Command {}
 
+    /** Gives a mailbox a new UIDVALIDITY if it still has the {@code former} one, because clients may know other mail by its UIDs. The UIDs stay. */
+    record RaiseUidValidity(AccountId account, MailboxId mailbox, long former) implements Command {}
+
     /** Switches on a format of the log. */
     record FormatVersion(int version) implements Command {}
 

@@ -104,6 +104,7 @@ public final class CommandCodec {
             case Command.SkipIds c ->
                 record.setSkipIds(SkipIdsRecord.newBuilder().setHighest(c.highest()));
             case Command.Purge c -> record.setPurge(PurgeRecord.newBuilder().setGraceMillis(c.graceMillis()));
+            case Command.RaiseUidValidity c -> record.setRaiseUidValidity(MailboxCodec.record(c));
             case Command.Announced c ->
                 record.setAnnounced(AnnouncedRecord.newBuilder()
                         .setAccount(c.account().value())
@@ -166,6 +167,7 @@ public final class CommandCodec {
             case CONTINUE -> continueJob(r.getContinue());
             case SKIP_IDS -> new Command.SkipIds(r.getSkipIds().getHighest());
             case PURGE -> new Command.Purge(r.getPurge().getGraceMillis());
+            case RAISE_UID_VALIDITY -> MailboxCodec.raiseValidity(r.getRaiseUidValidity());
             case ANNOUNCED ->
                 new Command.Announced(
                         new AccountId(r.getAnnounced().getAccount()),

@@ -72,9 +72,12 @@ public record LogFormats(int highest, Map<Class<? extends Command>, Integer> sin
     /** From this format on, the removal of a mailbox and a long purge of uploads note how far they are (ADR 99). */
     public static final int NOTED_PROGRESS = 18;
 
+    /** From this format on, a mailbox gets a new UIDVALIDITY when two histories have given out its UIDs, and no new one is below command time (ADR 101). */
+    public static final int RAISED_VALIDITY = 19;
+
     /** The formats of this version. */
     public static final LogFormats CURRENT = new LogFormats(
-            NOTED_PROGRESS,
+            RAISED_VALIDITY,
             Map.ofEntries(
                     Map.entry(Command.ChangeEmails.class, 3),
                     Map.entry(Command.ChangeMailbox.class, 3),
@@ -88,7 +91,8 @@ public record LogFormats(int highest, Map<Class<? extends Command>, Integer> sin
                     Map.entry(Command.RemoveTombstones.class, 4),
                     Map.entry(Command.IfAccountInState.class, ACCOUNT_STATES),
                     Map.entry(Command.SkipIds.class, SKIPPED_IDS),
-                    Map.entry(Command.SwapSettings.class, SETTINGS_STATES)));
+                    Map.entry(Command.SwapSettings.class, SETTINGS_STATES),
+                    Map.entry(Command.RaiseUidValidity.class, RAISED_VALIDITY)));
 
     /** Copies the map. */
     public LogFormats {

@@ -5,6 +5,7 @@ import dev.agora.core.model.MailboxId;
 import dev.agora.core.wireformat.store.CreateMailboxRecord;
 import dev.agora.core.wireformat.store.DeleteMailboxRecord;
 import dev.agora.core.wireformat.store.DropMailboxByIdRecord;
+import dev.agora.core.wireformat.store.RaiseUidValidityRecord;
 import dev.agora.core.wireformat.store.RenameMailboxRecord;
 import dev.agora.core.wireformat.store.SubscribeRecord;
 
@@ -70,5 +71,18 @@ final class MailboxCodec {
     static Command drop(DropMailboxByIdRecord record) {
         return new Command.DropMailbox(
                 new AccountId(record.getAccount()), new MailboxId(record.getMailbox()), record.getRemovesEmails());
+    }
+
+    static RaiseUidValidityRecord record(Command.RaiseUidValidity command) {
+        return RaiseUidValidityRecord.newBuilder()
+                .setAccount(command.account().value())
+                .setMailbox(command.mailbox().value())
+                .setFormer(command.former())
+                .build();
+    }
+
+    static Command raiseValidity(RaiseUidValidityRecord record) {
+        return new Command.RaiseUidValidity(
+                new AccountId(record.getAccount()), new MailboxId(record.getMailbox()), record.getFormer());
     }
 }

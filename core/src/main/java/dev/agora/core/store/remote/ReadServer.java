@@ -3,6 +3,7 @@ package dev.agora.core.store.remote;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.Position;
+import dev.agora.core.raft.recovery.History;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.Deadline;
 import dev.agora.core.store.Store;
@@ -16,6 +17,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.Supplier;
 
 /**
  * Lends this replica's rows to nodes that have none. Each of their reads sees one snapshot, which is held while calls of it come; at most
@@ -28,14 +30,16 @@ public final class ReadServer implements AutoCloseable {
     private static final int MOST_READS = 4096;
 
     private final Store store;
+    private final Supplier<History> history;
     private final Duration patience;
     private final Map<Name, Held> reads = new ConcurrentHashMap<>();
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("read-", 0).factory());
 
     /** Serves the rows of {@code store} to other nodes, which get an answer within {@code patience}. */
-    public ReadServer(Store store, NodeRpc rpc, Duration patience) {
+    public ReadServer(Store store, Supplier<History> history, NodeRpc rpc, Duration patience) {
         this.store = store;
+        this.history = history;
         this.patience = patience;
         rpc.serveRecords(READ, ReadRequest.parser(), this::read);
         rpc.serveRecords(AWAIT, AwaitRequest.parser(), (_, request) -> await(request));
@@ -55,7 +59,11 @@ public final class ReadServer implements AutoCloseable {
             end(name);
             return only(ReadAnswer.Kind.BEHIND);
         }
-        return first;
+        History own = history.get();
+        return first.toBuilder()
+                .setTip(own.tip())
+                .setForked(own.contradicts(request.getTip()))
+                .build();
     }
 
     private static ReadAnswer only(ReadAnswer.Kind kind) {

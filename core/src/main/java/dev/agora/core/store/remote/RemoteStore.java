@@ -55,6 +55,9 @@ public final class RemoteStore implements Store, AutoCloseable {
     /** The epoch of the first answer; -1 before it. */
     private final AtomicLong firstEpoch = new AtomicLong(-1);
 
+    /** The last entry of the replica that answered last; any reader sets it. */
+    private volatile String tip = "";
+
     private final Set<Snapshot> open = ConcurrentHashMap.newKeySet();
     private final Lane keepalive = new Lane("replica-reads");
     private final RowCache cache = new RowCache();
@@ -258,7 +261,7 @@ public final class RemoteStore implements Store, AutoCloseable {
         ReadAnswer call(ReadRequest.Builder request) {
             request.setRead(name);
             if (open.add(this)) {
-                request.setLeast(least.get().toRecord());
+                request.setLeast(least.get().toRecord()).setTip(tip);
             }
             Queue<Long> over = ended.getOrDefault(node, new ConcurrentLinkedQueue<>());
             for (Long next = over.poll();
@@ -272,6 +275,13 @@ public final class RemoteStore implements Store, AutoCloseable {
                     RemoteStore.this.call(node, ReadServer.READ, request.build().toByteArray(), timeout));
             if (answer.getKind() == ReadAnswer.Kind.OVER && askedNanos - before > timeout.toNanos() / 2) {
                 throw new SnapshotExpiredException();
+            }
+            if (answer.getForked()) {
+                cache.clear();
+                wentBack.complete("node " + node + " has other entries than this node has seen: was a disk restored?");
+            }
+            if (!answer.getTip().isEmpty()) {
+                tip = answer.getTip();
             }
             if (answer.getKind() == ReadAnswer.Kind.BEHIND) {
                 compareWithCluster();

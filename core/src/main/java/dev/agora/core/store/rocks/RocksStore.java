@@ -306,8 +306,8 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
         repairFrom(copies); // The others are about to set their copies aside.
         readState(state -> {
             WriteSet writes = new WriteSet(state);
-            if (epochOf(state) != epoch) {
-                EpochGap.leave(writes, now); // Once, however often the opening is tried.
+            if (epochOf(state) != epoch) { // Once, however often the opening is tried.
+                EpochGap.leave(writes, epoch, lastApplied().index() + 1, now);
             }
             writes.writes(Table.META).put(Keys.EPOCH, Optional.of(Keys.number(epoch)));
             database.write(writes);

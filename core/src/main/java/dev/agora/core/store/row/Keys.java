@@ -91,6 +91,9 @@ public final class Keys {
     /** New ids of accounts, mailboxes and messages are higher than this number; absent until a restore or a new epoch has set it. */
     public static final byte[] SKIPPED_IDS = text("skipped-ids");
 
+    /** What each epoch may have lost; absent in the first one. */
+    public static final byte[] LOST_POSITIONS = text("lost-positions");
+
     /** The highest id of a mailbox or message that a deleted account gave out; absent until an account is deleted. */
     public static final byte[] DELETED_ID = text("deleted-id");
 

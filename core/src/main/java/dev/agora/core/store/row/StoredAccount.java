@@ -76,6 +76,11 @@ public record StoredAccount(
         return withStoredHash(isDisabled() ? DISABLED + hash : hash);
     }
 
+    /** Whether another account has the same salted hash, whichever of the two is disabled. */
+    public boolean hasHashOf(StoredAccount other) {
+        return withEnabled(true).passwordHash.equals(other.withEnabled(true).passwordHash);
+    }
+
     /** Whether it may not log in. */
     public boolean isDisabled() {
         return passwordHash.startsWith(DISABLED);

@@ -91,6 +91,7 @@ public record StoredMailbox(
         return parent.equals(other.parent)
                 && name.equals(other.name)
                 && role.equals(other.role)
+                && uids.validity == other.uids.validity
                 && sortOrder == other.sortOrder
                 && isSubscribed == other.isSubscribed;
     }

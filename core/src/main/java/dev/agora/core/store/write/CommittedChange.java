@@ -45,6 +45,7 @@ public record CommittedChange(
         }
         return switch (command) {
             case Command.CreateMailbox create -> moved(create.account(), applied);
+            case Command.RaiseUidValidity raise -> moved(raise.account(), applied);
             case Command.Subscribe subscribe -> moved(subscribe.account(), applied);
             case Command.DeleteMailbox delete -> moved(delete.account(), applied);
             case Command.RenameMailbox rename -> moved(rename.account(), applied);

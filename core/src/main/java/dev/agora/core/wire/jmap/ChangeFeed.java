@@ -117,7 +117,11 @@ final class ChangeFeed implements AutoCloseable {
         Followed(AccountId account, Sessions.Watch watch, @Nullable Position known) {
             this.account = account;
             this.watch = watch;
-            states().forEach((type, position) -> told.put(type, known == null ? position : known));
+            // A client whose state a new epoch has lost is told of all types.
+            if (known == null
+                    || !parts.mail.read(account, view -> view.isLost(known)).orElse(false)) {
+                states().forEach((type, position) -> told.put(type, known == null ? position : known));
+            }
         }
 
         /** What changed since the last time. */

@@ -134,6 +134,13 @@ class RepeatedImportTest {
         assertThat(unasked().again().run(source, own)).contains("1 accounts made, 1 messages stored");
     }
 
+    @Test
+    void givesNothingToAnAccountThatWasAddedWhileTheBackupArrived() throws IOException {
+        kept.write(new Command.CreateAccount(ANN, "another hash"));
+
+        assertThat(run(unasked().again().whole())).contains(" 0 messages stored", "1 left out");
+    }
+
     private DirectoryImport unasked() {
         return new DirectoryImport(kept.importTarget(), Progress.NONE);
     }

@@ -73,6 +73,22 @@ class ReusedAddressTest {
         }
     }
 
+    @Test
+    void divertsNoMailByTheOtherSpellingOfADomain() throws IOException {
+        try (SingleNodeMail old = open("old")) {
+            old.write(new Command.CreateAccount("eve@xn--bcher-kva.example", "another hash"));
+            old.deliver("eve@xn--bcher-kva.example", "for Eve");
+        }
+        try (SingleNodeMail kept = open("kept")) {
+            kept.store.beginEpoch(7, Instant.EPOCH);
+            kept.write(new Command.CreateAccount("eve@bücher.example", "hash"));
+
+            assertThat(run(kept)).contains(" 0 messages stored", "1 left out");
+            kept.write(new Command.SetAlias("eve@bücher.example", "eve@xn--bcher-kva.example", true));
+            assertThat(run(kept)).contains(" 1 messages stored");
+        }
+    }
+
     private SingleNodeMail open(String name) {
         return new SingleNodeMail(home.resolve(name));
     }

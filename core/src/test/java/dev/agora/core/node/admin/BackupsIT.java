@@ -16,12 +16,14 @@ import dev.agora.core.node.keys.StoreSecret;
 import dev.agora.core.runtime.WallClock;
 import dev.agora.core.security.AccessTokens.Use;
 import dev.agora.core.security.Authenticator.LoginOutcome;
+import dev.agora.core.store.MailReads;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.LogFormats;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -248,6 +250,7 @@ class BackupsIT {
             assertThat(run("backup", "saved")).isZero();
             for (int round = 0; round < 2; round++) {
                 node.mail.write(new Command.DeleteAccount(ANN));
+                assertThat(run("backup", "saved")).isEqualTo(ExitCode.FAILURE);
 
                 assertThat(run("restore", "saved")).as(command.err()).isZero();
 
@@ -403,6 +406,27 @@ class BackupsIT {
             assertThat(run("restore", "saved", "--data.path=data/target")).isEqualTo(ExitCode.FAILURE);
 
             assertThat(command.err()).contains("short of space", "Make room");
+            assertThat(target.mail.store.read(MailReads::isRestoring)).isTrue();
+        }
+    }
+
+    @Test
+    void keepsABackupThatHasWhatTheClusterHasLost() throws Exception {
+        try (BackupNode source = new BackupNode(home, "source", 1, KEY);
+                BackupNode old = new BackupNode(home, "old", 1, KEY)) {
+            fill(source);
+            assertThat(run("backup", "saved", "--data.path=data/source")).isZero();
+            old.mail.store.beginEpoch(7, Instant.EPOCH);
+            old.mail.write(new Command.CreateAccount(ANN, "hash"));
+            assertThat(run("backup", "saved", "--data.path=data/old")).isEqualTo(ExitCode.FAILURE);
+            while (old.mail.store.appliedIndex() <= source.mail.store.appliedIndex()) {
+                old.mail.write(new Command.SetQuota(ANN, 0));
+            }
+
+            assertThat(run("backup", "saved", "--data.path=data/old")).isEqualTo(ExitCode.FAILURE);
+
+            assertThat(command.err()).contains("changes that this cluster has lost");
+            assertThat(blobs()).hasSize(1);
         }
     }
 }

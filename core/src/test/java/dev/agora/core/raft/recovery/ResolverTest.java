@@ -332,6 +332,34 @@ class ResolverTest {
                 .isInstanceOf(SetAside.class);
     }
 
+    @Test
+    void overrulesALoneEpochWithAShorterLog() {
+        Standing copy = alone(Standing.nextLoneEpoch(Standing.nextLoneEpoch(0, new NodeId(1)), new NodeId(1)), 12);
+
+        assertThat(decide(standing(2, Stage.CLOSED, 90), copy, standing(3, Stage.CLOSED, 90)))
+                .isEqualTo(new Use());
+        assertThat(decide(standing(2, Stage.FOLLOWS, 90), copy)).isEqualTo(new Use());
+        assertThat(decide(standing(2, Stage.LEADS, 90), copy))
+                .isInstanceOfSatisfying(
+                        BeginEpoch.class, begin -> assertThat(begin.epoch()).isGreaterThan(copy.epoch()));
+    }
+
+    @Test
+    void givesWayToALoneNodeThatWasChosenOrHasTheLongerLog() {
+        NodeId node = new NodeId(1);
+        long chosen = Standing.nextEpoch(0, node);
+        List<Standing> winners = List.of(
+                alone(chosen, 12),
+                alone(Standing.nextLoneEpoch(chosen, node), 12),
+                alone(Standing.nextLoneEpoch(0, node), 500));
+
+        assertThat(winners).allMatch(winner -> decide(standing(2, Stage.LEADS, 90), winner) instanceof SetAside);
+    }
+
+    private static Standing alone(long epoch, long last) {
+        return standing(founder(1), CLUSTER, epoch, Stage.LEADS, last, List.of(founder(1)));
+    }
+
     private static Heard heard(Standing standing, long common) {
         return new Heard(standing, common, false, false);
     }

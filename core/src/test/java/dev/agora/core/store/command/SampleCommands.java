@@ -79,6 +79,7 @@ public final class SampleCommands {
         all.put("set-metadata-of-account", new Command.SetMetadata(ACCOUNT, Optional.empty(), List.of(comment)));
         all.putAll(byIds());
         all.put("continue", new Command.Continue(ACCOUNT, new OperationId(3, -4)));
+        all.put("raise-uid-validity", new Command.RaiseUidValidity(ACCOUNT, MAILBOX, 4_000_000_000L));
         all.put("skip-ids", new Command.SkipIds(5_000_000_000L));
         all.put("purge", new Command.Purge(3_600_000));
         all.putAll(ofTheCluster());

@@ -15,6 +15,7 @@ import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.command.Command;
+import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.rocks.RocksStore;
 import dev.agora.core.store.row.StoredAccount;
 import dev.agora.core.store.row.StoredMailbox;
@@ -67,8 +68,8 @@ class RemoteStoreTest {
 
     private void connect(Duration timeout) {
         servers = List.of(
-                new ReadServer(first.store, wire.of(new NodeId(1)), timeout),
-                new ReadServer(second.store, wire.of(new NodeId(2)), timeout));
+                new ReadServer(first.store, first.store::history, wire.of(new NodeId(1)), timeout),
+                new ReadServer(second.store, second.store::history, wire.of(new NodeId(2)), timeout));
         remote = new RemoteStore(own, choice, wire.of(SELF), timeout, Ticker.system(), 7);
     }
 
@@ -311,6 +312,24 @@ class RemoteStoreTest {
         assertThatThrownBy(() -> remote.read(MailReads::hasAccounts))
                 .isInstanceOf(StoreUnreachableException.class)
                 .hasMessageContaining("no replica");
+    }
+
+    @Test
+    void asksToStartAgainWhenALongerLogHasOtherEntriesThanItSaw() {
+        reconnect(ROOMY);
+        for (SingleNodeMail replica : List.of(first, second)) {
+            replica.write(new Command.FormatVersion(LogFormats.RUN_DIGESTS));
+            replica.write(new Command.CreateAccount(replica == first ? "ada@example.org" : "eve@example.org", "hash"));
+        }
+        second.write(new Command.CreateAccount("bob@example.org", "hash"));
+        var _ = remote.read(MailReads::hasAccounts);
+        var _ = remote.read(MailReads::hasAccounts);
+        assertThat(remote.wentBack()).isNotDone();
+        choice.now = new NodeId(2);
+
+        var _ = remote.read(MailReads::hasAccounts);
+
+        assertThat(remote.wentBack()).succeedsWithin(LONG).asString().contains("other entries");
     }
 
     /** Takes the other one of two when one fails. */

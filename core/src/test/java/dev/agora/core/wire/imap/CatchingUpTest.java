@@ -12,6 +12,7 @@ import dev.agora.core.model.UidSet;
 import dev.agora.core.store.command.Command;
 import java.io.IOException;
 import java.net.Socket;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -67,6 +68,38 @@ final class CatchingUpTest extends OneImapNode {
                     .contains(
                             "\\Flagged",
                             "[HIGHESTMODSEQ " + before.highestModSeq().value() + "]");
+        }
+    }
+
+    @Test
+    void endsTheSessionWhenItsMailboxGetsANewUidValidity() throws IOException {
+        node.useLatestFormat();
+        try (Socket socket = connect()) {
+            ask(socket, "a LOGIN anna secret\r\nb SELECT INBOX\r\nc IDLE", "\n+ ");
+
+            node.write(new Command.RaiseUidValidity(
+                    account, inbox, node.inbox(account).uidValidity()));
+
+            assertThat(readUntil(socket, "UIDVALIDITY")).contains("* BYE ");
+        }
+    }
+
+    @Test
+    void tellsAllToAClientWhoseLastChangeANewEpochHasLost() throws IOException {
+        long kept = node.store.applied(account).value();
+        node.store.beginEpoch(7, Instant.EPOCH);
+        flag(UidSet.of(1), "\\Flagged");
+        String select = "c SELECT INBOX (QRESYNC (" + node.inbox(account).uidValidity() + " %d 1:2,4001))";
+        String fetch = "d UID FETCH 1:2,4001 FLAGS (CHANGEDSINCE %d VANISHED)";
+        try (Socket socket = connect()) {
+            ask(socket, "a LOGIN anna secret\r\nb ENABLE QRESYNC", "b OK");
+
+            assertThat(ask(socket, select.formatted(kept), "c OK"))
+                    .contains("* 1 FETCH")
+                    .doesNotContain("* 2 FETCH", "VANISHED");
+            assertThat(ask(socket, select.formatted(kept + 1), "c OK"))
+                    .contains("* 2 FETCH", "VANISHED (EARLIER) 4001");
+            assertThat(ask(socket, fetch.formatted(kept + 1), "d OK")).contains("* 2 FETCH", "VANISHED (EARLIER) 4001");
         }
     }
 

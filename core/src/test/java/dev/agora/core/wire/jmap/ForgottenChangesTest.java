@@ -7,9 +7,12 @@ import dev.agora.core.model.Position;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.row.Tombstone;
 import java.io.IOException;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A client whose state is older than what the server remembers is told so (RFC 8620 §5.2). */
@@ -43,6 +46,36 @@ class ForgottenChangesTest {
             // A restore makes the account anew, at positions above all that its clients know.
             assertThat(changes(node, "1").path("type").asText()).isEqualTo("cannotCalculateChanges");
             assertThat(changes(node, "0").path("created")).isNotEmpty();
+        }
+    }
+
+    @Test
+    @Timeout(120)
+    void pushesAtOnceToAClientWhoseStateANewEpochHasLost() throws IOException {
+        try (JmapNode node = new JmapNode(folder)) {
+            long lost = node.node.store.applied(node.account).value() + 1;
+            node.node.store.beginEpoch(7, Instant.EPOCH);
+            var request = node.request("/jmap/eventsource/?closeafter=state&ping=0&types=*")
+                    .header("Last-Event-ID", "a1." + lost);
+
+            assertThat(node.send(request, BodyHandlers.ofString()).body()).contains("Mailbox");
+        }
+    }
+
+    @Test
+    void cannotCalculateChangesFromAStateThatANewEpochHasLost() throws IOException {
+        try (JmapNode node = new JmapNode(folder)) {
+            long kept = node.node.store.applied(node.account).value();
+            node.node.store.beginEpoch(7, Instant.EPOCH);
+            node.node.store.beginEpoch(8, Instant.EPOCH);
+            String later = node.call("Mailbox/set", "{\"create\":{\"m\":{\"name\":\"later\"}}}")
+                    .path("newState")
+                    .asText();
+
+            assertThat(changes(node, Long.toString(kept + 1)).path("type").asText())
+                    .isEqualTo("cannotCalculateChanges");
+            assertThat(changes(node, Long.toString(kept)).path("created")).hasSize(1);
+            assertThat(changes(node, later).path("newState").asText()).isEqualTo(later);
         }
     }
 

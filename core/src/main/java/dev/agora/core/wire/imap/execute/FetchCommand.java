@@ -28,6 +28,9 @@ final class FetchCommand {
     private final MessageTelling telling;
     private final ImapCommand.Fetch fetch;
 
+    /** Only messages that changed after it are fetched. */
+    private final Position since;
+
     /** Whether messages get {@code \Seen}. It ends with a write that fails, so that reading waits for one timeout only. */
     private boolean setsSeen;
 
@@ -39,6 +42,9 @@ final class FetchCommand {
         this.mailbox = client.selected();
         this.telling = new MessageTelling(client, mailbox);
         this.fetch = fetch;
+        this.since = fetch.changedSince().isPresent()
+                ? client.mail.resumeFrom(new Position(fetch.changedSince().getAsLong()))
+                : Position.NONE;
         this.setsSeen = !mailbox.view().isReadOnly() && fetch.items().stream().anyMatch(FetchItem::setsSeen);
     }
 
@@ -67,7 +73,7 @@ final class FetchCommand {
     }
 
     private void readAndTell(UidSet wanted) {
-        UidSet left = mailbox.changedAmong(wanted, fetch.changedSince().orElse(0));
+        UidSet left = mailbox.changedAmong(wanted, since.value());
         while (!left.isEmpty() && !client.connection.isClosing()) {
             UidSet portion = setsSeen ? left.first(MARKED_AHEAD) : left;
             markAndTell(portion);
@@ -117,7 +123,7 @@ final class FetchCommand {
     }
 
     private boolean isChanged(MessageRow row) {
-        return row.modSeq().value() > fetch.changedSince().orElse(-1);
+        return row.modSeq().isAfter(since);
     }
 
     private boolean tell(LazyMessage message, boolean isNewlySeen) {

@@ -229,7 +229,9 @@ final class Notifications {
             return;
         }
         List<StatusItem> items = new ArrayList<>();
-        boolean hasOthers = old.uidNext() != info.uidNext() || old.messages() != info.messages();
+        boolean hasOthers = old.uidNext() != info.uidNext()
+                || old.messages() != info.messages()
+                || old.uidValidity() != info.uidValidity();
         if (hasOthers && wants(info, MailEvent.MESSAGE_NEW)) {
             items.addAll(List.of(StatusItem.MESSAGES, StatusItem.UIDNEXT));
         }

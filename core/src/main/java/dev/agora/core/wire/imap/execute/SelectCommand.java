@@ -87,9 +87,10 @@ final class SelectCommand {
     }
 
     private void tellSince(SelectedMailbox mailbox, QuickResync resync) {
-        Position since = new Position(resync.modSeq());
+        Position named = new Position(resync.modSeq());
+        Position since = client.mail.resumeFrom(named);
         SequenceSet known = resync.known().orElseGet(SequenceSet::all);
-        mailbox.updates().vanishedSince(known, since);
+        mailbox.updates().vanishedSince(known, named);
         List<FetchItem> items = mailbox.updates().flagItems(true, false);
         mailbox.messages(mailbox.changedAmong(known.ofUids(mailbox.uids()), since.value()), row -> {
             if (row.modSeq().isAfter(since)) {

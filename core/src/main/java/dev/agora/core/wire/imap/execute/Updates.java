@@ -96,6 +96,10 @@ final class Updates {
                 client.bye(DELETED);
                 return;
             }
+            if (changes.get().info().uidValidity() != view.info().uidValidity()) {
+                client.bye("The selected mailbox has a new UIDVALIDITY"); // RFC 9051 §2.3.1.1: never within a session.
+                return;
+            }
             if (!changes.get().arrived().isEmpty()) {
                 // This reads the store, so it comes before the view moves on.
                 mailbox.claimRecent(

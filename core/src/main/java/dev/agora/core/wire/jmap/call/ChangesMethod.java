@@ -93,7 +93,7 @@ public record ChangesMethod(ChangeType type, Ids ids) implements JmapMethod.Answ
                         position.equals(Position.NONE) || !view.created().isAfter(position);
                 if (position.isAfter(view.position())) {
                     context.requireConfirmed(); // Else the client drops its cache for this node's older mail.
-                } else if (isOwn) {
+                } else if (isOwn && !view.isLost(position)) {
                     return position;
                 }
             }
