@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.directory.DataDirectory;
+import dev.agora.core.raft.directory.LogMark;
 import dev.agora.core.raft.formation.Founder;
 import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.raft.recovery.Standing;
@@ -351,6 +352,32 @@ class RecoveryIT {
             awaitVoters(cluster, 2);
             cluster.awaitEntries("one", "two");
             assertThat(node(cluster, 2).applier().epoch()).isPositive();
+        }
+    }
+
+    @Test
+    void sendsEntriesAgainThatAFollowerLostBeforeGossipToldOfThem() throws IOException {
+        try (TestCluster cluster = three()) {
+            cluster.commit("one");
+            cluster.awaitEntries("one");
+            int follower = leader(cluster) == 1 ? 2 : 1;
+            DataDirectory data = directory(cluster, follower);
+            Path snapshot = home.resolve("snapshot");
+            cluster.isGossipLate = true;
+            await().atMost(LONG).ignoreException(UncheckedIOException.class).untilAsserted(() -> {
+                DurableFiles.deleteTree(snapshot);
+                copy(data.path(), snapshot); // The node may replace a file meanwhile.
+            });
+            Files.deleteIfExists(snapshot.resolve(LogMark.FILE));
+            Files.createLink(snapshot.resolve(LogMark.FILE), data.path().resolve(LogMark.FILE));
+            cluster.commit("two", "three");
+            cluster.awaitEntries("one", "two", "three");
+            cluster.stop(follower);
+
+            cluster.start(follower, "snapshot", SEEDS);
+            cluster.isGossipLate = false;
+
+            cluster.awaitEntries("one", "two", "three"); // No new entry comes that would show the gap.
         }
     }
 

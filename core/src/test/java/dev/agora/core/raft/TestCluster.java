@@ -69,6 +69,9 @@ final class TestCluster implements AutoCloseable {
     /** For nodes that start from now on. */
     volatile ReplicaKind kind = ReplicaKind.VOTER;
 
+    /** While it is set, nobody hears what the nodes say of themselves. */
+    volatile boolean isGossipLate;
+
     /** For nodes that start from now on; zero for none. */
     volatile Duration deadVoterTimeout = Duration.ZERO;
 
@@ -287,6 +290,9 @@ final class TestCluster implements AutoCloseable {
 
         @Override
         public void describe(UnaryOperator<NodeMetadata> change) {
+            if (isGossipLate) {
+                return;
+            }
             members.computeIfPresent(
                     self,
                     (node, member) -> new Member(node, member.boot(), member.state(), change.apply(member.metadata())));

@@ -38,7 +38,8 @@ public final class RatisThreads {
     public static void endListenersTimer(RaftServer.Division division) {
         if (division.getInfo().isListener()) {
             named(division.getMemberId() + "-FollowerState")
-                    .filter(_ -> division.getInfo().isListener()) // Else it may be the voter's already.
+                    .filter(_ -> division.getInfo().isListener()
+                            && division.getInfo().isAlive()) // Else it may be the voter's already.
                     .forEach(RatisThreads::end);
         }
     }

@@ -154,6 +154,20 @@ public final class PromptAppenders implements RpcType {
             return super.newInstallSnapshotRequests(id, offers.remainder(follower, id, snapshot));
         }
 
+        /**
+         * A follower whose disk went back lacks entries that it has acknowledged. Ratis believes that only when it refuses the next entry. In a quiet cluster none
+         * comes, so a refused heartbeat stands in for it.
+         */
+        @Override
+        protected long getNextIndexForInconsistency(long requestFirstIndex, long replyNextIndex) {
+            long match = getFollower().getMatchIndex();
+            boolean isQuiet = match + 1 == getRaftLog().getNextIndex()
+                    && match > getFollower().getSnapshotIndex();
+            return isQuiet && requestFirstIndex < 0 && replyNextIndex <= match
+                    ? replyNextIndex
+                    : super.getNextIndexForInconsistency(requestFirstIndex, replyNextIndex);
+        }
+
         /** The last entry of which the follower can be told that it is committed: it takes that only of what it has written. */
         private long news() {
             return Math.min(getRaftLog().getLastCommittedIndex(), getFollower().getMatchIndex());
