@@ -227,8 +227,12 @@ public final class NodeAssembly {
         replication.raft().keepRemovalsIn(new StoredRemovals(replication.store(), writer));
         closing.add("former keys", FormerKeys.start(replication, writer));
         PositionNotifier notifier = notifier(replication);
-        ReplicatedAccounts accounts =
-                new ReplicatedAccounts(replication.served(), writer, random, NodeSecurity.policy(config));
+        ReplicatedAccounts accounts = new ReplicatedAccounts(
+                replication.served(),
+                writer,
+                random,
+                NodeSecurity.policy(config),
+                replication.raft().dataLoss()::isImportDue);
         relay.connect(notifier, bus, accounts);
         bus.listen(relay);
         closing.add("untold changes", UntoldChanges.start(replication, writer, bus));

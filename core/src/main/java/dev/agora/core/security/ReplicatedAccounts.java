@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -63,6 +64,7 @@ public final class ReplicatedAccounts implements Authenticator {
     private final OperationWriter writer;
     private final RandomSource random;
     private final Policy policy;
+    private final BooleanSupplier isImportDue;
     private final HashingGate gate = new HashingGate();
     private final LoginHistory history = new LoginHistory();
     private final byte[] secret;
@@ -101,6 +103,13 @@ public final class ReplicatedAccounts implements Authenticator {
 
     /** Reads from {@code store}, writes by {@code writer}; salts and the process's secret come from {@code random}. */
     public ReplicatedAccounts(Store store, OperationWriter writer, RandomSource random, Policy policy) {
+        this(store, writer, random, policy, () -> false);
+    }
+
+    /** The same for a node that may have set data aside: while {@code isImportDue}, accounts may be missing. */
+    public ReplicatedAccounts(
+            Store store, OperationWriter writer, RandomSource random, Policy policy, BooleanSupplier isImportDue) {
+        this.isImportDue = isImportDue;
         this.store = store;
         this.writer = writer;
         this.random = random;
@@ -264,10 +273,11 @@ public final class ReplicatedAccounts implements Authenticator {
         return usable.get().login;
     }
 
-    /** Devices go on logging in while their accounts wait for a restore. That must not block their address. */
+    /** Devices go on logging in while their accounts wait for a restore or an import. That must not block their address. */
     LoginOutcome denied(String name) {
-        return new LoginOutcome.Denied(store.read(reads -> (reads.isRestoring() || !reads.hasAccounts())
-                && reads.account(lower(name)).isEmpty()));
+        return new LoginOutcome.Denied(
+                store.read(reads -> (isImportDue.getAsBoolean() || reads.isRestoring() || !reads.hasAccounts())
+                        && reads.account(lower(name)).isEmpty()));
     }
 
     /** Waits, as long as a login may, until this node shows what the cluster had acknowledged. */

@@ -156,7 +156,8 @@ public final class SingleNodeMail implements AutoCloseable {
                         .read(new MessageRow.Source(
                                 email.content().blob(), email.content().header()))
                         .found());
-        accounts = new ReplicatedAccounts(counted, writer, RandomSource.secure(), ReplicatedAccounts.Policy.STANDARD);
+        accounts = new ReplicatedAccounts(
+                counted, writer, RandomSource.secure(), ReplicatedAccounts.Policy.STANDARD, loss::isImportDue);
         jobs = new JobKeeper(log, store, writer);
     }
 

@@ -188,6 +188,14 @@ class UnfinishedRestoreIT {
         assertThat(node.delivery.resolve("nobody@example.org")).isInstanceOf(Resolution.Unavailable.class);
     }
 
+    @Test
+    void countsNoLoginOfAnAccountThatMayStillBeSetAside() {
+        node.write(new Command.CreateAccount(ANN, "hash"));
+        node.loss.importWaits(Optional.of("the folder cannot be read"));
+
+        assertThat(node.accounts.verify(BOB, "of his phone")).isEqualTo(new LoginOutcome.Denied(true));
+    }
+
     private void setBobAside() throws IOException {
         Path aside = home.resolve("data/aside/former");
         try (DataDirectory directory =
