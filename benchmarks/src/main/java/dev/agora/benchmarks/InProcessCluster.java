@@ -157,6 +157,7 @@ public final class InProcessCluster implements AutoCloseable {
                     metadata.coordinatorReport(),
                     metadata.isShortOfSpace(),
                     metadata.isBehind(),
+                    metadata.isWithoutAccounts(),
                     metadata.keys());
             return new Member(member.id(), member.boot(), member.state(), shown);
         }

@@ -82,7 +82,7 @@ public final class DataDirectory implements AutoCloseable {
                 }
             } else {
                 refuseOrphanedData(path);
-                DurableFiles.deleteTree(path.resolve(SEARCH)); // Its ids would name other users' mail.
+                forgetIndex(path.resolve(SEARCH));
                 identity = Identity.empty(node.orElse(otherwise), random.dataId());
                 write(path, identity);
             }
@@ -227,5 +227,14 @@ public final class DataDirectory implements AutoCloseable {
     @Override
     public void close() throws IOException {
         lockFile.close(); // This releases the lock.
+    }
+
+    /** The ids in an earlier search index would name other users' mail. Only Lucene's commit points go, for a new directory may hold files that are not ours. */
+    private static void forgetIndex(Path search) throws IOException {
+        if (Files.isDirectory(search)) {
+            for (Path commit : DurableFiles.entries(search, "segments_*")) {
+                Files.delete(commit);
+            }
+        }
     }
 }

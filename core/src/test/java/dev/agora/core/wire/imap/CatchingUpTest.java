@@ -90,7 +90,7 @@ final class CatchingUpTest extends OneImapNode {
         node.store.beginEpoch(7, Instant.EPOCH);
         flag(UidSet.of(1), "\\Flagged");
         String select = "c SELECT INBOX (QRESYNC (" + node.inbox(account).uidValidity() + " %d 1:2,4001))";
-        String fetch = "d UID FETCH 1:2,4001 FLAGS (CHANGEDSINCE %d VANISHED)";
+        String fetch = "d UID FETCH 1:2,4001 FLAGS (CHANGEDSINCE " + (kept + 1) + " VANISHED)";
         try (Socket socket = connect()) {
             ask(socket, "a LOGIN anna secret\r\nb ENABLE QRESYNC", "b OK");
 
@@ -99,7 +99,7 @@ final class CatchingUpTest extends OneImapNode {
                     .doesNotContain("* 2 FETCH", "VANISHED");
             assertThat(ask(socket, select.formatted(kept + 1), "c OK"))
                     .contains("* 2 FETCH", "VANISHED (EARLIER) 4001");
-            assertThat(ask(socket, fetch.formatted(kept + 1), "d OK")).contains("* 2 FETCH", "VANISHED (EARLIER) 4001");
+            assertThat(ask(socket, fetch, "d OK")).contains("* 2 FETCH", "VANISHED (EARLIER) 4001");
         }
     }
 
