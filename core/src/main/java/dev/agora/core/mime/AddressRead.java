@@ -10,10 +10,14 @@ final class AddressRead {
     static final int MOST = 4096;
 
     /**
-     * Some senders leave the comma of "Doe, Jane" in an encoded word, against RFC 2047 §5. It is taken as a part of the name only where a strict reader would
+     * Some senders leave the comma of "Doe, Jane" or a colon in an encoded word, against RFC 2047 §5. It is taken as a part of the name only where a strict reader would
      * find no address before it.
      */
-    private static final Pattern ENCODED_COMMA = Pattern.compile("=\\?[\\w-]++\\?[qQ]\\?[\\w=.-]*+,[\\w=.-]*+\\?=");
+    private static final Pattern ENCODED_NAME =
+            Pattern.compile("=\\?[\\w-]++\\?[qQ]\\?[\\w=.!&'-]*+[,:][\\w=.!&'-]*+\\?=");
+
+    /** A blank in place of the comma before another address in angle brackets. */
+    private static final Pattern BEFORE_NEXT = Pattern.compile("[ \\t]++(?=(?:\"[^\"\\\\]*+\")?[^,;:<(\"]*+<)");
 
     private final FieldReader reader;
     private final List<Address> addresses = new ArrayList<>();
@@ -86,7 +90,7 @@ final class AddressRead {
         hasQuotes |= next == '"';
         String word = switch (next) {
             case '"' -> reader.quoted();
-            case '=' -> words.isEmpty() ? reader.matching(ENCODED_COMMA).orElseGet(this::atom) : atom();
+            case '=' -> words.isEmpty() ? reader.matching(ENCODED_NAME).orElseGet(this::atom) : atom();
             default -> atom();
         };
         if (!word.isEmpty()) {
@@ -108,6 +112,7 @@ final class AddressRead {
     }
 
     private void angle(String name) {
+        reader.skip('<'); // Some programs put brackets around an address that has them.
         StringBuilder path = new StringBuilder();
         while (!reader.atEnd() && reader.peek() != '>') {
             reader.blanks();
@@ -121,9 +126,9 @@ final class AddressRead {
         String text = path.toString();
         int route = text.startsWith("@") ? text.indexOf(':') : -1;
         add(text.substring(0, Math.max(0, route)), text.substring(route + 1), name);
-        reader.untilAny(",;");
-        if (reader.peek() == ',') {
-            reader.take();
+        if (reader.matching(BEFORE_NEXT).isEmpty()) {
+            reader.untilAny(",;");
+            reader.skip(',');
         }
     }
 

@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Removes Base64 or quoted-printable from a body, leniently and piece by piece (RFC 2045 §6.7, §6.8). Confined to its reader. */
 final class Decoder {
+    private static final int LONGEST_BASE64_LINE = 76;
     private static final int[] BASE64 = alphabet();
 
     /** How many bits each octet of Base64 carries. */
@@ -28,7 +29,34 @@ final class Decoder {
 
     /** The size of a body in Base64 once it is decoded. */
     static int base64Octets(Slice body) {
-        return (int) (new Window(body).sumBefore((byte) '=', BITS) / Byte.SIZE);
+        Window all = new Window(body);
+        long octets = 0;
+        int chunk = 0;
+        while (chunk < all.size()) {
+            int padding = all.indexOf((byte) '=', chunk);
+            octets += all.sum(chunk, padding, BITS) / Byte.SIZE;
+            chunk = nextChunk(all, padding);
+        }
+        return (int) octets;
+    }
+
+    /**
+     * Where Base64 goes on behind its padding; the end of the body when it does not. Some programs encode each line or each part of a text by itself. Others add a
+     * footer in plain text, so the rest of the line or the next one must be nothing but Base64.
+     */
+    private static int nextChunk(Window in, int padding) {
+        int start = padding;
+        while (start < in.size() && in.at(start) == '=') {
+            start++;
+        }
+        start = Math.max(start, endOfSoftBreak(in, start - 1));
+        int end = start;
+        while (end < in.size()
+                && end - start < LONGEST_BASE64_LINE
+                && (in.at(end) == '=' || BASE64[in.at(end) & 0xFF] >= 0)) {
+            end++;
+        }
+        return end > start && (end - start) % 4 == 0 && isLineEnd(in, end) ? start : in.size();
     }
 
     /** Decodes the next octets, at most {@code most}, into {@code out}, or passes over them when that is null; returns how many there were. */
@@ -41,7 +69,8 @@ final class Decoder {
         for (; next < body.size() && size < most; next++) {
             byte letter = body.at(next);
             if (letter == '=') {
-                break;
+                next = nextChunk(body, next) - 1;
+                bits = 0;
             }
             int value = BASE64[letter & 0xFF];
             if (value >= 0) {

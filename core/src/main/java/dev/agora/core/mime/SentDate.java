@@ -25,9 +25,13 @@ public final class SentDate {
             "(?<hour>[0-9]{1,2})\\s*+:\\s*+(?<minute>[0-9]{2})(?:\\s*+:\\s*+(?<second>[0-9]{2}))?\\s*+"
                     + "(?:(?<half>[AaPp])[Mm]\\b\\s*+)?(?:(?:GMT|UTC)?(?<offset>[+-][0-9]{2}:?[0-9]{2})|(?<zone>[A-Za-z]+))?");
 
-    /** As C's {@code asctime} writes it, and old archives of mailing lists have it: month, day, time, year. */
+    /** As C's {@code asctime} writes it, and old archives of mailing lists have it: month, day, time, year. The program {@code date} adds a zone. */
     private static final Pattern ASCTIME =
-            Pattern.compile("^\\s*+[A-Za-z]{3} ([A-Za-z]{3}) ++([0-9]{1,2}) ([0-9:]{8}) ([0-9]{4})");
+            Pattern.compile("^\\s*+[A-Za-z]{3} ([A-Za-z]{3}) ++([0-9]{1,2}) ([0-9:]{8}(?: [A-Z]{3,4})?) ([0-9]{4})");
+
+    /** As JavaScript writes it: month, day, year, time. */
+    private static final Pattern MONTH_FIRST =
+            Pattern.compile("^\\s*+[A-Za-z]{3} ([A-Za-z]{3}) ([0-9]{2}) (?=[0-9]{4} )");
 
     /** Hours behind Greenwich. */
     private static final Map<String, Integer> ZONES =
@@ -127,7 +131,9 @@ public final class SentDate {
     /** Without comments, and with the day first. */
     private static String plain(String field) {
         String text = field.contains("(") ? new FieldReader(field).untilAny("") : field;
-        return ASCTIME.matcher(text).replaceFirst("$2 $1 $4 $3");
+        return MONTH_FIRST
+                .matcher(ASCTIME.matcher(text).replaceFirst("$2 $1 $4 $3"))
+                .replaceFirst("$2 $1 ");
     }
 
     private static LocalTime clock(Matcher time) {

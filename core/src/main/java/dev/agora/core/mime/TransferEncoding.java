@@ -32,7 +32,7 @@ final class TransferEncoding {
         boolean isBase64 = encoding.equals("BASE64");
         return body.size() > MOST_IN_MEMORY && changesOctets(encoding)
                 ? Optional.of(Slice.of(new DecodedBytes(body, isBase64, octets), 0, octets))
-                : decode(encoding, body, Integer.MAX_VALUE);
+                : decode(encoding, body, isBase64 ? octets : Integer.MAX_VALUE);
     }
 
     /** Size of the whole body without its encoding; with it when that is not known. Holds nothing of it. */

@@ -68,16 +68,12 @@ final class Window {
         System.arraycopy(held, from - start, target, offset, count);
     }
 
-    /** The sum of what a table of 256 entries gives for each octet before the first {@code stop}. */
-    long sumBefore(byte stop, int[] table) {
+    /** The sum of what a table of 256 entries gives for each octet from one index to before another. */
+    long sum(int from, int to, int[] table) {
         long sum = 0;
-        for (int index = 0; index < size(); index = end) {
+        for (int index = from; index < to; index = end) {
             hold(index);
-            int to = indexOf(held, stop, index - start, end - start);
-            sum += sum(held, index - start, to, table);
-            if (start + to < end) {
-                break;
-            }
+            sum += sum(held, index - start, Math.min(to, end) - start, table);
         }
         return sum;
     }

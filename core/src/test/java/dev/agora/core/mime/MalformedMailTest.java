@@ -13,6 +13,7 @@ class MalformedMailTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             =?iso-8859-1?Q?Br\u00fccke?=                 | Br\u00fccke
+            =?unknown-8bit?q?=C3=B6?=                    | \u00f6
             =?koi8-r?q?\u00e4\u00c1?=                    | \u0414\u0430
             =?utf-8?q?\u00c3\u00a4?= \u00c3\u00b6        | \u00e4 \u00f6
             \u00e4 =?utf-8?q?=C3=B6?= \u00fc             | \u00e4 \u00f6 \u00fc
@@ -43,6 +44,10 @@ class MalformedMailTest {
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             ann@x.org bob@y.org   | ann@x.org,bob@y.org
             ann @ x.org           | ann@x.org
+            A <a@x> B <b@y> <c@z> | a@x,b@y,c@z
+            A <a@x> (not <b@y>)   | a@x
+            A <a@x> "<b@y>"       | a@x
+            A <<a@x>>             | a@x
             ann . lee @ x . org   | ann.lee@x.org
             "a. lee"@x.org        | "a. lee"@x.org
             ann lee@x.org         | "ann lee"@x.org
@@ -65,6 +70,8 @@ class MalformedMailTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             =?utf-8?Q?M=C3=BCller,_Jo?= <jo@x.org> | 1
+            =?utf-8?Q?a(?= <boss@x>) <jo@x.org>    | 1
+            =?utf-8?Q?Shop:_Books?= <jo@x.org>     | 1
             =?utf-8?Q?boss@x.org,_Jo?= <jo@x.org>  | 2
             boss@x.org =?utf-8?Q?,Jo?= <jo@x.org>  | 2
             =?utf-8?Q?a,boss,Jo?= <jo@x.org>       | 3
@@ -88,6 +95,8 @@ class MalformedMailTest {
     @CsvSource(delimiter = '|', textBlock = """
             Mon 4 May 2020 06:07:08 PM EDT           | 2020-05-04T18:07:08-04:00
             4 May 2020 12:07 am +0200                | 2020-05-04T00:07:00+02:00
+            Mon May  4 06:07:08 EDT 2020             | 2020-05-04T06:07:08-04:00
+            Mon May 04 2020 06:07:08 GMT+0200 (CEST) | 2020-05-04T06:07:08+02:00
             4 May 2020 18:07 PM                      | 2020-05-04T18:07:00Z
             4 May 2020 06:07 AMT                     | 2020-05-04T06:07:00Z
             31 Dec 2016 23:59:60 +0000               | 2016-12-31T23:59:59Z
@@ -204,6 +213,20 @@ class MalformedMailTest {
         Summary reply = Summary.of(SampleMessages.bytes("References: <a\r\n b@x> <no id> <c@(d)\r\n\tx>\r\n\r\n"));
 
         assertThat(reply.references()).containsExactly("ab@x", "c@x");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'SGk=\r\nIHlvdQ==\r\nIQ==\r\n', Hi you!",
+        "SGk=IQ==, Hi!",
+        "'SGk=\r\nList info', Hi",
+        "'SGk=\r\n\r\nBest\r\n', Hi"
+    })
+    void readsBase64BehindItsPaddingButNoFooter(String body, String text) {
+        MimePart part = of("Content-Transfer-Encoding: base64\r\n\r\n" + body);
+
+        assertThat(part.decoded().orElseThrow()).hasToString(text);
+        assertThat(part.structure().decodedOctets()).isEqualTo(text.length());
     }
 
     private static MimePart of(String message) {
