@@ -50,6 +50,9 @@ public interface Outgoing {
             }
         }
 
+        /** The message is larger than the {@code mostOctets} that the next server takes (RFC 1870). */
+        record TooLarge(long mostOctets) implements Sent {}
+
         /** The message was not accepted; a later try may succeed. */
         record Unavailable(String text) implements Sent {}
 

@@ -14,6 +14,8 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.apache.commons.net.smtp.SMTPReply;
 import org.apache.commons.net.smtp.SMTPSClient;
 import org.apache.commons.net.util.TrustManagerUtils;
@@ -30,6 +32,9 @@ public final class Smarthost implements Outgoing {
     private static final Duration REPLY_LIMIT = Duration.ofSeconds(60);
     private static final Duration LETTER_LIMIT = Duration.ofMinutes(10);
     private static final int PIECE = 64 * 1024;
+
+    /** RFC 1870 §4: without a number, or with 0, there is no limit. */
+    private static final Pattern SIZE = Pattern.compile("(?im)^250[ -]SIZE ([1-9][0-9]{0,17})$");
 
     private final Repeats silences = new Repeats(Duration.ofSeconds(10));
     private final HostPort host;
@@ -116,6 +121,11 @@ public final class Smarthost implements Outgoing {
             }
             if (offers("STARTTLS") && (!client.execTLS() || !greet())) {
                 return refusal();
+            }
+            Matcher size = SIZE.matcher(client.getReplyString());
+            long most = size.find() ? Long.parseLong(size.group(1)) : Long.MAX_VALUE;
+            if (letter.message().stream().mapToLong(Slice::size).sum() > most) {
+                return new Sent.TooLarge(most);
             }
             boolean isAscii = letter.sender().chars().allMatch(Talk::isAscii)
                     && letter.recipients().stream()

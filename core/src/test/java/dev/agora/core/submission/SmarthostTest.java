@@ -200,4 +200,13 @@ class SmarthostTest {
                         Sent.Unavailable.class,
                         silent -> assertThat(silent.text()).contains("127.0.0.1:" + port));
     }
+
+    @Test
+    void sendsNothingAboveTheSizeThatIsAnnounced() {
+        assertThat(send(letter("bob@example.com"), Map.of("EHLO", "250-mta\r\n250-SIZE 20\r\n250 8BITMIME")))
+                .isEqualTo(new Sent.TooLarge(20));
+        assertThat(heard).doesNotContain("DATA");
+        assertThat(send(letter("bob@example.com"), Map.of("EHLO", "250-mta\r\n250 SIZE 0")))
+                .isInstanceOf(Sent.Accepted.class);
+    }
 }

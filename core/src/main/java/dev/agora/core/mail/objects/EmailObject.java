@@ -4,6 +4,7 @@ import dev.agora.core.mail.MessageRow;
 import dev.agora.core.model.EmailId;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.ThreadId;
+import dev.agora.core.store.row.Flags;
 import dev.agora.core.store.row.StoredEmail;
 import java.time.Instant;
 import java.util.Collections;
@@ -29,6 +30,9 @@ public record EmailObject(
         SortedSet<MailboxId> mailboxes) {
     /** Most mailboxes that a client can put one message into. */
     public static final int MOST_MAILBOXES = StoredEmail.MOST_MAILBOXES;
+
+    /** Keywords that a message has at most. */
+    public static final int MOST_KEYWORDS = Flags.MAX_FLAGS;
 
     /** Copies the mailboxes. */
     public EmailObject {

@@ -136,14 +136,11 @@ public final class JmapService implements HttpService {
         String[] path = exchange.request().path().split("/", 6);
         String place = path.length > 2 ? path[1] + "/" + path[2] : "";
         switch (place) {
-            case ".well-known/jmap", "jmap/session" -> {
-                User user = user(exchange, "GET");
-                Replies.json(exchange, 200, session.of(user, exchange.request()));
-            }
+            case ".well-known/jmap", "jmap/session" -> session(exchange);
             case "jmap/api" -> {
                 if (!exchange.request().method().equals("POST")) {
                     // Some clients know this address alone.
-                    Replies.json(exchange, 200, session.of(user(exchange, "GET"), exchange.request()));
+                    session(exchange);
                     return HttpBody.IGNORED;
                 }
                 User user = login.user(exchange, Use.PROGRAM);
@@ -186,6 +183,15 @@ public final class JmapService implements HttpService {
         return HttpBody.IGNORED;
     }
 
+    /** A token must not buy URLs that outlive it. */
+    private void session(HttpExchange exchange) throws RequestError {
+        User user = user(exchange, "GET");
+        Duration validity = login.validity(exchange, Use.PROGRAM)
+                .filter(left -> left.compareTo(SessionResource.LINK_VALIDITY) < 0)
+                .orElse(SessionResource.LINK_VALIDITY);
+        Replies.json(exchange, 200, session.of(user, exchange.request(), validity));
+    }
+
     private static JsonBody body(HttpExchange exchange, Allowance held, JsonBody.Taker taker) {
         return new JsonBody(JmapLimits.MOST_REQUEST_OCTETS, held, error -> Replies.problem(exchange, error), taker);
     }
@@ -196,6 +202,7 @@ public final class JmapService implements HttpService {
         if (owner.isEmpty()) {
             return HttpBody.unread(() -> Replies.answer(exchange, routing.fetch(place, MissingNode.getInstance())));
         }
+        exchange.loggedIn(owner.get().account());
         Allowance held = Room.USERS.of(owner.get().account());
         return body(
                 exchange, held, repeated -> send(exchange, owner.get(), () -> routing.fetch(place, repeated), held));

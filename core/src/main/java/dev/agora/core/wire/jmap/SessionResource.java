@@ -24,10 +24,10 @@ import java.util.Arrays;
 /** Builds the JMAP Session object: a user's accounts, capabilities and URLs (RFC 8620 §2). Immutable. */
 record SessionResource(JmapConfig settings, MailObjects mail, WebPushKey pushKey, AccessTokens tokens) {
     /** How long browsers can come back to the URLs that know who the user is. */
-    private static final Duration LINK_VALIDITY = Duration.ofDays(1);
+    static final Duration LINK_VALIDITY = Duration.ofDays(1);
 
-    /** The session object. Its state does not depend on URLs, so a client that is led to another node need not fetch it anew. */
-    ObjectNode of(User user, HttpRequest request) {
+    /** The session object. Its state does not depend on URLs, so a client that is led to another node need not fetch it anew. The tokens in its URLs end after {@code validity}. */
+    ObjectNode of(User user, HttpRequest request, Duration validity) {
         ObjectNode session = contents(user);
         String state = state(session);
         String place = settings.url()
@@ -35,20 +35,20 @@ record SessionResource(JmapConfig settings, MailObjects mail, WebPushKey pushKey
                 .orElseGet(() -> "https://" + request.field("Host").orElse(""));
         String url = place.replaceAll("/$", "") + "/jmap/";
         ((ObjectNode) session.path("capabilities").path(Capability.WEB_SOCKET.uri()))
-                .put("url", url.replaceFirst("^http", "ws") + "ws?" + token(user, AccessTokens.Use.SOCKET));
+                .put("url", url.replaceFirst("^http", "ws") + "ws?" + token(user, AccessTokens.Use.SOCKET, validity));
         return session.put("apiUrl", url + "api")
                 .put("downloadUrl", url + "download/{accountId}/{blobId}/{name}?type={type}")
                 .put("uploadUrl", url + "upload/{accountId}/")
                 .put(
                         "eventSourceUrl",
                         url + "eventsource/?types={types}&closeafter={closeafter}&ping={ping}&"
-                                + token(user, AccessTokens.Use.LINK))
+                                + token(user, AccessTokens.Use.LINK, validity))
                 .put("state", state);
     }
 
     /** Browsers cannot say who asks when they open a WebSocket or an event source, so the URL does. */
-    private String token(User user, AccessTokens.Use use) {
-        return Login.PARAMETER + "=" + tokens.issue(user.account(), user.credential(), use, LINK_VALIDITY);
+    private String token(User user, AccessTokens.Use use, Duration validity) {
+        return Login.PARAMETER + "=" + tokens.issue(user.account(), user.credential(), use, validity);
     }
 
     /** The session's state, which every response names. */

@@ -279,4 +279,17 @@ final class JmapSocketTest extends OnJmapNode {
                 .asString()
                 .doesNotContain("state");
     }
+
+    @Test
+    void givesNoUrlThatOutlivesTheToken() throws IOException {
+        node.tokenClock = () -> Instant.EPOCH;
+        String token = node.tokens.issue(node.account, "first", AccessTokens.Use.PROGRAM, Duration.ofMinutes(1));
+
+        HttpResponse<byte[]> session = node.send(
+                node.request("/jmap/session").setHeader("Authorization", "Bearer " + token),
+                HttpResponse.BodyHandlers.ofByteArray());
+
+        String linked = Json.read(session.body()).at(SOCKET_URL).asText().split("=", 2)[1];
+        assertThat(node.tokens.validity(linked, AccessTokens.Use.SOCKET)).hasMinutes(1);
+    }
 }

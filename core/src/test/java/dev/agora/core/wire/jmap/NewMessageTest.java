@@ -5,7 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.agora.core.wire.jmap.call.Json;
 import java.io.IOException;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Messages that clients write (RFC 8621 §4.6). Backticks stand for the quotes of JSON. */
@@ -69,6 +73,38 @@ final class NewMessageTest extends OnJmapNode {
 
         assertThat(email.at("/bodyStructure/type").asText()).isEqualTo("multipart/related");
         assertThat(email.at("/bodyStructure/subParts/1/disposition").isNull()).isTrue();
+    }
+
+    @Test
+    void namesTooManyKeywordsByTheirOwnError() throws IOException {
+        String most =
+                IntStream.range(0, 128).mapToObj(at -> "`k" + at + "`: true").collect(Collectors.joining(","));
+
+        JsonNode created = last(create("`keywords`: {" + most + ", `more`: true}"));
+        JsonNode updated = last(
+                create("`keywords`: {" + most + "}"),
+                "[`Email/set`, {`update`: {`#e`: {`keywords/more`: true}}}, `2`]");
+
+        assertThat(created.at("/notCreated/e/type").asText()).isEqualTo("tooManyKeywords");
+        assertThat(updated.path("notUpdated").findValuesAsText("type")).containsExactly("tooManyKeywords");
+    }
+
+    @Test
+    void takesAnAttachmentOfTheAnnouncedSize() throws IOException {
+        JsonNode session = fetch(node.request("/jmap/session"));
+        byte[] file = new byte[session.findValue("maxSizeAttachmentsPerEmail").asInt()];
+        String account = session.path("accounts").fieldNames().next();
+        JsonNode upload =
+                fetch(node.request("/jmap/upload/" + account + "/").POST(HttpRequest.BodyPublishers.ofByteArray(file)));
+
+        JsonNode response = last(create("`attachments`: [{`blobId`: " + upload.path("blobId") + "}]"));
+
+        assertThat(response.path("created")).as("%s", response).hasSize(1);
+    }
+
+    private JsonNode fetch(HttpRequest.Builder request) throws IOException {
+        return Json.read(
+                node.send(request, HttpResponse.BodyHandlers.ofByteArray()).body());
     }
 
     /** The response to the last of these calls. */

@@ -60,9 +60,14 @@ public final class EmailMethods {
                 .put("maxMailboxesPerEmail", EmailObject.MOST_MAILBOXES)
                 .put("maxMailboxDepth", MailboxObject.MOST_LEVELS)
                 .put("maxSizeMailboxName", MailboxObject.MOST_NAME_OCTETS)
-                .put("maxSizeAttachmentsPerEmail", mostOctets / 4 * 3)
+                .put("maxSizeAttachmentsPerEmail", attachmentOctets(mostOctets))
                 .put("mayCreateTopLevelMailbox", true);
         limits.set("emailQuerySortOptions", Json.array(FilterReader.SORTED_BY, property -> property));
         return limits;
+    }
+
+    /** Base64 writes a line of 78 octets for each 57. A hundredth of the message is left for header fields and text. */
+    private static long attachmentOctets(long mostOctets) {
+        return (mostOctets - mostOctets / 100) / 78 * 57;
     }
 }

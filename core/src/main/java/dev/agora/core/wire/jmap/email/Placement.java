@@ -80,7 +80,16 @@ final class Placement {
     static Set<String> flags(JsonNode keywords) {
         Set<String> flags = new HashSet<>();
         names(keywords, KEYWORDS).forEach(keyword -> flags.add(Keywords.flag(keyword)));
+        requireFewKeywords(flags.size());
         return flags;
+    }
+
+    /** Refuses so many keywords on one message, if they are too many (RFC 8621 §4.6). */
+    static void requireFewKeywords(int keywords) {
+        if (keywords > EmailObject.MOST_KEYWORDS) {
+            throw new MethodError(
+                    "tooManyKeywords", "a message has at most " + EmailObject.MOST_KEYWORDS + " keywords");
+        }
     }
 
     private static List<String> names(JsonNode set, String property) {

@@ -177,6 +177,9 @@ record SubmissionSet(Outgoing outgoing, WallClock clock, JmapMethod emailSet) {
             case Sent.Refused(Map<String, String> recipients, String text) ->
                 throw new MethodError("invalidRecipients", text)
                         .with("invalidRecipients", Json.array(recipients.keySet(), address -> address));
+            case Sent.TooLarge(long most) ->
+                throw new MethodError("tooLarge", "the smarthost takes at most " + most + " octets")
+                        .with("maxSize", Json.object().numberNode(most));
             case Sent.Unavailable(String text) -> throw OutgoingMessage.deferred(call, text);
             case Sent.Unknown(String text) ->
                 throw new MethodError("serverPartialFail", "the message may have been sent: " + text);
