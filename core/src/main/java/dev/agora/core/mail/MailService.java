@@ -48,8 +48,8 @@ public interface MailService {
     /** One mailbox by name. */
     Optional<MailboxInfo> mailbox(AccountId account, String name);
 
-    /** Whether a mailbox is still there, under whatever name. */
-    boolean exists(AccountId account, MailboxId mailbox);
+    /** Whether a mailbox is still there, under whatever name, and its UIDs still hold. */
+    boolean exists(AccountId account, MailboxInfo mailbox);
 
     /** Whether a mailbox has others below it. */
     boolean hasChildren(AccountId account, MailboxId mailbox);

@@ -108,8 +108,10 @@ public final class ReplicatedMail implements MailService {
     }
 
     @Override
-    public boolean exists(AccountId account, MailboxId mailbox) {
-        return store.read(reads -> reads.mailbox(account, mailbox).isPresent());
+    public boolean exists(AccountId account, MailboxInfo mailbox) {
+        return store.read(reads -> reads.mailbox(account, mailbox.id()))
+                .filter(now -> now.uids().validity() == mailbox.uidValidity())
+                .isPresent();
     }
 
     @Override

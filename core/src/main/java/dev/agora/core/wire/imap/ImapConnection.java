@@ -42,7 +42,7 @@ final class ImapConnection implements ConnectionHandler, Transport {
     private @Nullable Semaphore taken;
     private @Nullable String idleTag;
     private Runnable keepalive = () -> {};
-    private boolean isNotified;
+
     private Runnable loginDeadline = () -> {};
     private boolean isCompressed;
     private int framesOfRead;
@@ -187,8 +187,8 @@ final class ImapConnection implements ConnectionHandler, Transport {
     public void closed() {
         leavePlace();
         loginDeadline.run();
-        isNotified = false;
-        stopIdling();
+        keepalive.run();
+        client.idling(false);
         framer.reset();
         client.closed();
     }
@@ -236,12 +236,7 @@ final class ImapConnection implements ConnectionHandler, Transport {
     }
 
     @Override
-    public void notifies(boolean now) {
-        isNotified = now;
-        scheduleKeepalive();
-    }
-
-    private void scheduleKeepalive() {
+    public void scheduleKeepalive() {
         keepalive.run();
         if (awaitsNews()) {
             keepalive = connection.after(settings.idleKeepalive(), () -> {
@@ -254,12 +249,12 @@ final class ImapConnection implements ConnectionHandler, Transport {
     }
 
     private boolean awaitsNews() {
-        return (idleTag != null || isNotified) && !connection.isClosing();
+        return client.awaitsNews() && !connection.isClosing();
     }
 
     private void stopIdling() {
         idleTag = null;
-        scheduleKeepalive();
         client.idling(false);
+        scheduleKeepalive();
     }
 }

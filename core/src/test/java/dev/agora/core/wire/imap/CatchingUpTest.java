@@ -103,6 +103,21 @@ final class CatchingUpTest extends OneImapNode {
         }
     }
 
+    @Test
+    void deletesNothingByOldUidsAfterNotifyNone() throws IOException {
+        node.useLatestFormat();
+        try (Socket socket = connect()) {
+            ask(socket, "a LOGIN anna secret\r\nb SELECT INBOX\r\nc NOTIFY NONE", "c OK");
+
+            node.write(new Command.RaiseUidValidity(
+                    account, inbox, node.inbox(account).uidValidity()));
+
+            assertThat(ask(socket, "d UID STORE 1 +FLAGS (\\Deleted)", "UIDVALIDITY"))
+                    .contains("* BYE ")
+                    .doesNotContain("FETCH");
+        }
+    }
+
     private void flag(UidSet uids, String flag) {
         assertThat(node.mail.store(account, inbox, uids, new FlagChange(FlagMode.ADD, Set.of(flag)), Optional.empty()))
                 .isInstanceOf(WriteResult.Done.class);

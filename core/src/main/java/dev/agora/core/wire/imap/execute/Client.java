@@ -103,6 +103,11 @@ public final class Client {
         news.keepAlive();
     }
 
+    /** Whether the client waits to be told of changes: in IDLE, or after NOTIFY. */
+    public boolean awaitsNews() {
+        return news.isAwaited();
+    }
+
     /** Says why the connection ends, and ends it. */
     public void bye(String text) {
         if (session != null) {
@@ -377,7 +382,7 @@ public final class Client {
 
     /** The code for a write from one mailbox into {@code target} that does not find the one or the other. */
     String absent(WriteResult<?> result, MailboxInfo target) {
-        return result instanceof WriteResult.Refused<?> && mail.exists(account(), target.id())
+        return result instanceof WriteResult.Refused<?> && mail.exists(account(), target)
                 ? "EXPUNGEISSUED"
                 : "TRYCREATE";
     }

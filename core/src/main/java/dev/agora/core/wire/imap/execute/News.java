@@ -95,6 +95,10 @@ final class News {
         }
     }
 
+    boolean isAwaited() {
+        return isIdling || (notifications != null && !notifications.isNone());
+    }
+
     /** Keeps an idle connection open. No mail reaches a node that is cut off, so its client hears of that here. */
     void keepAlive() {
         Optional<String> doubt = client.services.isolation().get();
@@ -150,8 +154,10 @@ final class News {
             awaited = freshness == Freshness.NEWEST ? heard : awaited;
         }
         if (!wantsMessages()
-                && !client.mail.exists(client.account(), client.selected().id())) {
-            client.bye(Updates.DELETED);
+                && !client.mail.exists(
+                        client.account(), client.selected().view().info())) {
+            tellAll(false); // Ends the session, and says why.
+
             return false;
         }
         client.selected().beginCommand();
@@ -240,7 +246,7 @@ final class News {
             notifications.handOverTo(wanted);
         }
         use(wanted);
-        client.transport.notifies(!notify.groups().isEmpty());
+        client.transport.scheduleKeepalive();
         if (notify.status()) {
             wanted.status();
         }

@@ -110,6 +110,11 @@ final class Notifications {
         return ofSelected.filter(group -> !group.events().isEmpty());
     }
 
+    /** Whether the client has said NOTIFY NONE. */
+    boolean isNone() {
+        return groups.isEmpty();
+    }
+
     void own(Own write) {
         own.add(write);
         if (own.size() > MOST_OWN) {

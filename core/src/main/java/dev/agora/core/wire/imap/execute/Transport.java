@@ -23,8 +23,8 @@ public interface Transport {
     /** Waits for the line that ends IDLE, and tells the client meanwhile that the server is there. */
     void idle(String tag);
 
-    /** Says whether the client waits for news outside IDLE too, so that it is told that the server is there. */
-    void notifies(boolean now);
+    /** Tells the client now and then that the server is there, for as long as {@link Client#awaitsNews}. */
+    void scheduleKeepalive();
 
     /** The client is this account's: it may do more now, and be silent for longer. */
     void loggedIn(AccountId account);
