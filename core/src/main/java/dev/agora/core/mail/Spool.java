@@ -5,6 +5,7 @@ import dev.agora.core.mime.Slice;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.LinearText;
 import dev.agora.core.model.Sha256;
+import dev.agora.core.runtime.Repeats;
 import dev.agora.core.store.command.Body;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -15,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -28,6 +30,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class Spool implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Spool.class);
+    private static final Repeats failures = new Repeats(Duration.ofSeconds(10));
+
     /** Most bytes of a message that are in memory. */
     public static final int MOST_IN_MEMORY = Body.MOST_INLINE_BYTES;
 
@@ -252,7 +256,11 @@ public final class Spool implements AutoCloseable {
             }
         } catch (IOException failed) {
             failure = "the message cannot be kept: " + failed;
-            log.warn("a message on its way in cannot be kept: {}; check free space and permissions", failed.toString());
+            if (failures.next() > 0) {
+                log.warn(
+                        "a message on its way in cannot be kept: {}; check free space and permissions",
+                        failed.toString());
+            }
         }
     }
 }

@@ -31,6 +31,10 @@ final class HttpConnection implements ConnectionHandler, HttpReader.Taker {
     private static final int MOST_KEPT = 64 * 1024;
 
     private static final Duration BODY_TIME = Duration.ofMinutes(15);
+
+    /** For a request without a password or token, as IMAP has for a login. */
+    private static final Duration STRANGERS_BODY_TIME = Duration.ofMinutes(1);
+
     /** Bytes that are read and dropped after an early answer, so that the client gets to see it. */
     private static final long MOST_DROPPED = 64L << 20;
 
@@ -134,7 +138,7 @@ final class HttpConnection implements ConnectionHandler, HttpReader.Taker {
 
     @Override
     public void head(HttpRequest request, boolean isOldClient) {
-        expect(BODY_TIME);
+        settle();
         HttpExchange begun = new HttpExchange(connection, request, clock, isOldClient);
         exchange = begun;
         dropped = 0;
@@ -153,6 +157,7 @@ final class HttpConnection implements ConnectionHandler, HttpReader.Taker {
             counted = FREE_OCTETS;
             room.giveBack();
         }
+        expect(begun.user().isPresent() ? BODY_TIME : STRANGERS_BODY_TIME);
         begun.askForBody();
     }
 

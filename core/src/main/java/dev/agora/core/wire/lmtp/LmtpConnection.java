@@ -25,6 +25,9 @@ final class LmtpConnection implements ConnectionHandler {
 
     private static final Repeats strangers = new Repeats(Duration.ofSeconds(10));
 
+    /** A transaction holds memory that all deliveries share. It may take this long, and ends within twice that. */
+    private static final Duration BETWEEN_LOOKS = Duration.ofMinutes(15);
+
     private final Connection connection;
     private final DeliveryService delivery;
     private final String hostName;
@@ -70,6 +73,19 @@ final class LmtpConnection implements ConnectionHandler {
         }
         connection.known();
         send(session.greeting());
+        limit(0);
+    }
+
+    /** Ends the connection if that transaction is still open at the next look. A timer for each transaction would slow down each delivery. */
+    private void limit(long transaction) {
+        var _ = connection.after(BETWEEN_LOOKS, () -> {
+            if (transaction != 0 && transaction == session.transaction()) {
+                send("421 4.4.2 " + hostName + " The transaction takes too long\r\n");
+                connection.close();
+            } else {
+                limit(session.transaction());
+            }
+        });
     }
 
     @Override

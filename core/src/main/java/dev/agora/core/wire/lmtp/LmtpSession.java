@@ -61,6 +61,7 @@ final class LmtpSession {
     private boolean isLastChunk;
     private boolean dropsChunk;
     private int badCommands;
+    private long transactions;
 
     /** {@code refusal} says why there is no space for new mail, if so; {@code room} bounds the memory of a transaction. */
     LmtpSession(
@@ -85,6 +86,11 @@ final class LmtpSession {
     /** What the client called itself in LHLO, unchecked; empty before that. */
     String clientName() {
         return clientName;
+    }
+
+    /** The number of the open transaction, from 1 on; 0 between transactions. */
+    long transaction() {
+        return sender == null ? 0 : transactions;
     }
 
     /** The next action, or empty when the input was used up without one. Takes no byte beyond what the action needs. */
@@ -236,6 +242,7 @@ final class LmtpSession {
             return new Reply(NO_ROOM);
         }
         sender = path.address();
+        transactions++;
         return new Reply("250 2.1.0 OK\r\n");
     }
 
