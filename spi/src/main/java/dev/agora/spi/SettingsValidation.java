@@ -85,10 +85,11 @@ final class SettingsValidation {
         return wrong.isEmpty();
     }
 
-    /** The problem of an entry that is not host and port. It hides the text before an @, which may be a password. */
+    /** The problem of an entry that is not host and port. It hides the text before an @ and after a ?, which may be a password. */
     static String noAddress(PropertySpec spec, String entry) {
         return "property '" + spec.key() + "' must be " + (entry.contains("@") ? "without user and password, as " : "")
-                + "host:port, was " + shown(spec, entry.replaceFirst(".*@", "***@"))
+                + "host:port, was "
+                + shown(spec, entry.replaceFirst(".*@", "***@").replaceFirst("\\?.+", "?***"))
                 + (entry.contains(",") ? "; separate addresses by ';'" : "");
     }
 

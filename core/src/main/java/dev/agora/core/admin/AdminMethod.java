@@ -274,6 +274,9 @@ public record AdminMethod(
                         choice -> choice.group(arguments.path(choice.group(1)).asBoolean() ? 2 : 3));
         String filled = ARGUMENT.matcher(chosen).replaceAll(name -> {
             String given = arguments.path(name.group(1)).asText("");
+            if (wireName.startsWith("x:ClusterKey/") && !given.matches("\\p{XDigit}{0,8}")) {
+                return "***"; // No fingerprint, so perhaps the key itself.
+            }
             return Matcher.quoteReplacement(given.isEmpty() ? name.group(2) : given);
         });
         String except =

@@ -35,11 +35,13 @@ public final class CoordinatorLoader {
     private final Map<String, Plugin> byType;
     private final List<Plugin> providers;
     private final List<String> broken;
+    private final boolean mayHideType;
     private final String searched;
 
     private CoordinatorLoader(PluginJars jars, String searched) {
         this.providers = List.copyOf(jars.found());
         this.broken = List.copyOf(jars.broken());
+        this.mayHideType = jars.mayHideType();
         this.searched = searched;
         this.byType = index(this.providers);
         this.providers.stream()
@@ -135,16 +137,16 @@ public final class CoordinatorLoader {
      * @throws CoordinatorException of kind CONFIG that lists what was found and where
      */
     public void require(String type) {
-        if (!type.equals(DEFAULT) && !type.equals(DISABLED) && !byType.containsKey(type) && broken.isEmpty()) {
+        if (!type.equals(DEFAULT) && !type.equals(DISABLED) && !byType.containsKey(type) && !mayHideType) {
             throw absent(type);
         }
     }
 
     /** A fault when there is a plug-in that cannot be used, for it may be of that type. */
     private CoordinatorException absent(String type) {
-        return broken.isEmpty()
-                ? new CoordinatorException(Kind.CONFIG, "NO_SUCH_COORDINATOR", absence(type))
-                : new CoordinatorException(Kind.BUG, PluginCalls.FAULT, absence(type));
+        return mayHideType
+                ? new CoordinatorException(Kind.BUG, PluginCalls.FAULT, absence(type))
+                : new CoordinatorException(Kind.CONFIG, "NO_SUCH_COORDINATOR", absence(type));
     }
 
     /** Stands in for a coordinator that cannot be opened: degraded for that reason, the bus runs on node calls alone. */

@@ -22,6 +22,8 @@ final class PluginJars {
     private final List<Plugin> found = new ArrayList<>();
     private final List<String> broken = new ArrayList<>();
 
+    private int libraries;
+
     PluginJars(ClassLoader node) {
         this.node = node;
     }
@@ -33,6 +35,11 @@ final class PluginJars {
     /** What cannot be used: the jar or class, with why. */
     List<String> broken() {
         return broken;
+    }
+
+    /** Whether a jar that cannot be used may hold a coordinator. A plain library holds none. */
+    boolean mayHideType() {
+        return broken.size() > libraries;
     }
 
     /** Takes providers that are there already. */
@@ -64,6 +71,7 @@ final class PluginJars {
     private void open(Path jar) {
         try (JarFile opened = new JarFile(jar.toFile())) {
             if (opened.getEntry(SERVICE) == null) {
+                libraries++;
                 broken.add(
                         jar + " has no " + SERVICE
                                 + ", which names a coordinator's provider; libraries belong into the jar of the coordinator that uses them");

@@ -26,9 +26,9 @@ public record CoordinatorConfig(
         Map<String, String> shown = new TreeMap<>();
         fields.forEach((name, value) -> shown.put(
                 name,
-                secretKeys.contains(name) || Secrets.looksSecret(name) || value.contains("PRIVATE KEY-----")
+                secretKeys.contains(name) || Secrets.looksSecret(name)
                         ? Secrets.HIDDEN
-                        : Secrets.withoutUserInfo(value)));
+                        : Secrets.withoutCredentials(value)));
         return shown;
     }
 

@@ -106,9 +106,11 @@ public final class Secrets {
                 || (lower.contains("key") && !lower.contains("path"));
     }
 
-    /** The text without user names and passwords inside addresses. */
-    public static String withoutUserInfo(String text) {
-        return USER_INFO.matcher(text).replaceAll("://" + HIDDEN + "@");
+    /** The text without user names and passwords inside addresses; all of it is hidden when it holds a private key. */
+    public static String withoutCredentials(String text) {
+        return text.contains("PRIVATE KEY-----")
+                ? HIDDEN
+                : USER_INFO.matcher(text).replaceAll("://" + HIDDEN + "@");
     }
 
     /** A URL without its query, which may hold a token. */

@@ -6,7 +6,7 @@ import java.util.HexFormat;
 public record KeyFingerprint(int value) {
     private static final int DIGITS = 8;
 
-    /** Reads what an operator typed. @throws IllegalArgumentException when it is no fingerprint */
+    /** Reads what an operator typed. @throws IllegalArgumentException when it is no fingerprint; it does not quote the text, which may be the key itself */
     public static KeyFingerprint parse(String text) {
         try {
             if (text.length() == DIGITS) {
@@ -15,8 +15,9 @@ public record KeyFingerprint(int value) {
         } catch (IllegalArgumentException malformed) {
             // The message below holds for it too.
         }
-        throw new IllegalArgumentException("'" + text + "' names no key: a key is named by its fingerprint of " + DIGITS
-                + " digits, which 'agora cluster key list' shows");
+        throw new IllegalArgumentException(
+                "a text of " + text.length() + " characters names no key: a key is named by its fingerprint of "
+                        + DIGITS + " digits, which 'agora cluster key list' shows");
     }
 
     @Override

@@ -222,4 +222,12 @@ class PluginJarsTest {
         assertThatThrownBy(() -> made.start(Duration.ofMillis(10)))
                 .hasMessageContaining("the plug-in " + jar + " did not end its start");
     }
+
+    @Test
+    void refusesAnUnknownTypeBesideAPlainLibrary() throws IOException {
+        TestJars.strange(folder.resolve("library.jar"));
+
+        assertThatThrownBy(() -> CoordinatorLoader.find(folder).require("Typo"))
+                .hasMessageContainingAll("'Typo'", "library.jar");
+    }
 }

@@ -183,7 +183,7 @@ final class KeyCommand extends CommandGroup {
             return force ? arguments.put("force", true) : arguments;
         }
 
-        /** Before it is sent: a node records what it is asked, and somebody may have pasted the key itself. */
+        /** Before it is sent, so that a slip is an error of usage. */
         private KeyFingerprint parsed() {
             try {
                 return KeyFingerprint.parse(fingerprint);

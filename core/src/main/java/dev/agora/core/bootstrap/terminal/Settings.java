@@ -8,6 +8,7 @@ import dev.agora.core.config.load.LoadResult;
 import dev.agora.core.node.StartChecks;
 import dev.agora.core.node.coordinator.CoordinatorCheck;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Loads the settings for a command and tells the operator what is wrong with them. */
 public final class Settings {
@@ -56,7 +57,9 @@ public final class Settings {
         List<ConfigProblem> problems = StartChecks.problems(config).stream()
                 .map(ConfigProblem::general)
                 .toList();
-        return problems.isEmpty() ? result : new LoadResult.Problems(problems, warnings);
+        List<ConfigProblem> doubts = Stream.concat(warnings.stream(), CoordinatorCheck.ofPlugins().faults().stream())
+                .toList();
+        return problems.isEmpty() ? new LoadResult.Loaded(config, doubts) : new LoadResult.Problems(problems, doubts);
     }
 
     private static LoadResult read(List<String> arguments, Environment environment, CoordinatorRules coordinatorRules) {

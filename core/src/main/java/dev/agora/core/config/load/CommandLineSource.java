@@ -15,7 +15,8 @@ final class CommandLineSource {
         SourceReading reading = new SourceReading();
         for (int index = 0; index < arguments.size(); index++) {
             String argument = arguments.get(index);
-            if (!argument.startsWith("--") || argument.length() == 2) {
+            // With a blank in its name, the name would be shown together with a value that may be secret.
+            if (!argument.matches("(?s)--[^=\\s]++(=.*)?")) {
                 reading.problems.add(ConfigProblem.general("command line: an argument in place " + (index + 1)
                         + " is no setting; settings are given as --key=value or --key value"));
                 continue;

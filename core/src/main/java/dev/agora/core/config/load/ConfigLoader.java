@@ -320,7 +320,7 @@ public final class ConfigLoader {
                     ? values.text(key.name())
                     : derived.getOrDefault(key.name(), values.text(key.name()));
             boolean hide = key.secret() && !value.isEmpty();
-            String shown = Secrets.withoutUserInfo(key.type() == KeyType.URL ? Secrets.withoutQuery(value) : value);
+            String shown = Secrets.withoutCredentials(key.type() == KeyType.URL ? Secrets.withoutQuery(value) : value);
             effective.add(new EffectiveSetting(key.name(), hide ? Secrets.HIDDEN : shown, origin));
         }
         if (!given.containsKey(ConfigKeys.COORDINATOR_TYPE)) {
@@ -332,7 +332,7 @@ public final class ConfigLoader {
                         raw.name(),
                         Secrets.looksSecret(raw.name()) || Secrets.isReference(raw.value())
                                 ? Secrets.HIDDEN
-                                : Secrets.withoutUserInfo(raw.value()),
+                                : Secrets.withoutCredentials(raw.value()),
                         raw.origin())));
         return effective;
     }

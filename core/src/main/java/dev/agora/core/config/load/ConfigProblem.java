@@ -21,12 +21,14 @@ public record ConfigProblem(String where, String key, String value, String messa
         String shown = Secrets.looksSecret(given.name())
                         || ConfigKeys.find(given.name()).map(ConfigKey::secret).orElse(false)
                 ? Secrets.HIDDEN
-                : LOGIN.matcher(Secrets.withoutUserInfo(given.value())).replaceFirst("$1" + Secrets.HIDDEN + "@");
-        return new ConfigProblem(
-                given.origin().toString(),
-                given.name(),
-                shown.contains("://") ? Secrets.withoutQuery(shown) : shown,
-                message);
+                : withoutLogin(given.value());
+        return new ConfigProblem(given.origin().toString(), given.name(), shown, message);
+    }
+
+    /** A refused value as it may be shown: without what could be a password in an address. */
+    public static String withoutLogin(String value) {
+        String shown = LOGIN.matcher(Secrets.withoutCredentials(value)).replaceFirst("$1" + Secrets.HIDDEN + "@");
+        return shown.contains("://") ? Secrets.withoutQuery(shown) : shown;
     }
 
     /** A problem of no single setting. */

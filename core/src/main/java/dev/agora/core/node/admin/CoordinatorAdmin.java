@@ -159,8 +159,8 @@ public final class CoordinatorAdmin {
         }
         Map<String, String> given = new TreeMap<>();
         for (var field : arguments.path("fields").properties()) {
-            if (!field.getValue().isTextual()) {
-                throw new AdminException("the field '" + field.getKey() + "' is no text");
+            if (!field.getValue().isValueNode() || field.getValue().isNull()) {
+                throw new AdminException("the field '" + field.getKey() + "' must be a text, a number, true or false");
             }
             given.put(field.getKey(), field.getValue().asText());
         }

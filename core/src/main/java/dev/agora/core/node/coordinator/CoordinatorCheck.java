@@ -22,6 +22,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Validates a node's coordinator settings against the plug-ins found. It checks the type and each field, then creates a
@@ -66,11 +67,32 @@ public final class CoordinatorCheck implements CoordinatorRules {
         return problems(config, true);
     }
 
+    /** The faults of all plug-ins. The cluster may have been switched to one that no setting of this node names. */
+    public List<ConfigProblem> faults() {
+        CoordinatorLoader loader = plugins.get();
+        return Stream.concat(
+                        loader.broken().stream(),
+                        loader.providers().stream().flatMap(provider -> lack(provider.type(), loader).stream()))
+                .map(ConfigProblem::general)
+                .toList();
+    }
+
+    /** Names the classes that the jar of a type lacks. Such a plug-in may fail only when it connects. */
+    private static Optional<String> lack(String type, CoordinatorLoader loader) {
+        List<String> lacking = loader.lacking(type);
+        return loader.find(type)
+                .filter(_ -> !lacking.isEmpty())
+                .map(provider -> CoordinatorLoader.jarOf(provider) + " lacks classes that it needs: "
+                        + lacking.getFirst() + (lacking.size() == 1 ? "" : ", and " + (lacking.size() - 1) + " more")
+                        + "; put a jar in its place that holds its libraries");
+    }
+
     private List<ConfigProblem> problems(AgoraConfig config, boolean withFaults) {
         try (DryLoan dry = new DryLoan()) {
             CoordinatorLoader loader = plugins.get();
+            Given given = new Given(CoordinatorListing.withoutSecrets(config.effective(), loader));
             return values(config.coordinator(), loader).stream()
-                    .flatMap(value -> problems(value, loader, dry, new Given(config.effective()), withFaults).stream())
+                    .flatMap(value -> problems(value, loader, dry, given, withFaults).stream())
                     .distinct()
                     .toList();
         } catch (CoordinatorException wrong) {
@@ -106,14 +128,9 @@ public final class CoordinatorCheck implements CoordinatorRules {
 
     private static List<ConfigProblem> problems(
             Value value, CoordinatorLoader loader, DryLoan dry, Given given, boolean withFaults) {
-        List<String> lacking = withFaults ? loader.lacking(value.type) : List.of();
-        if (!lacking.isEmpty()) { // It may fail only when it connects.
-            String jar = loader.find(value.type).map(CoordinatorLoader::jarOf).orElse("");
-            return List.of(given.problem(
-                    value.key,
-                    jar + " lacks classes that it needs: " + lacking.getFirst()
-                            + (lacking.size() == 1 ? "" : ", and " + (lacking.size() - 1) + " more")
-                            + "; put a jar in its place that holds its libraries"));
+        Optional<String> lack = withFaults ? lack(value.type, loader) : Optional.empty();
+        if (lack.isPresent()) {
+            return List.of(given.problem(value.key, lack.get()));
         }
         Optional<CoordinatorException> refusal = dry.refusal(loader, value.type, value.fields);
         if (refusal.isEmpty() || (!withFaults && CoordinatorLoader.isFault(refusal.get()))) {
@@ -136,7 +153,12 @@ public final class CoordinatorCheck implements CoordinatorRules {
             List<PropertySpec> table = provider.properties().stream()
                     .map(spec -> optional(spec, spec.secret() || given.isHidden(PREFIX + key)))
                     .toList();
-            refusal(table, Map.of(key, text)).ifPresent(why -> problems.add(given.problem(PREFIX + key, why)));
+            // An unknown name may be that of a secret, misspelt.
+            boolean isKnown = table.stream().anyMatch(spec -> spec.key().equals(key));
+            refusal(table, Map.of(key, text))
+                    .map(why -> given.problem(PREFIX + key, why))
+                    .map(found -> isKnown ? found : new ConfigProblem(found.where(), found.key(), "", found.message()))
+                    .ifPresent(problems::add);
         });
         provider.properties().stream()
                 .filter(spec -> spec.required() && !value.fields.containsKey(spec.key()))
@@ -193,7 +215,12 @@ public final class CoordinatorCheck implements CoordinatorRules {
                     .map(Origin::toString)
                     .orElse("");
             return new ConfigProblem(
-                    where, key, setting.map(EffectiveSetting::value).orElse(""), message);
+                    where,
+                    key,
+                    setting.map(EffectiveSetting::value)
+                            .map(ConfigProblem::withoutLogin)
+                            .orElse(""),
+                    message);
         }
 
         boolean isHidden(String key) {

@@ -27,6 +27,7 @@ import org.slf4j.LoggerFactory;
 final class OtlpOutlet implements OtlpMetricsSender {
     private static final Logger log = LoggerFactory.getLogger(OtlpOutlet.class);
     private static final String METRICS = "/v1/metrics";
+    private static final String MALFORMED = "OTEL_EXPORTER_OTLP_HEADERS must be name=value,name=value on one line";
     private static final int LONGEST_REASON = 200;
 
     /** A node that stops posts once more, and waits for it. */
@@ -89,6 +90,9 @@ final class OtlpOutlet implements OtlpMetricsSender {
     /** Answers of web servers may be pages. */
     private static String firstLine(Exception failed) {
         String line = String.valueOf(failed.getMessage()).lines().findFirst().orElse("");
+        if (line.contains("message header")) { // The JDK quotes the field, which may be a login.
+            return MALFORMED;
+        }
         return line.substring(0, Math.min(line.length(), LONGEST_REASON));
     }
 

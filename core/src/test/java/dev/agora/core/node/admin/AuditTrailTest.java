@@ -1,12 +1,14 @@
 package dev.agora.core.node.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.admin.AdminMethod;
+import dev.agora.core.crypto.KeyFingerprint;
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.model.NodeId;
 import dev.agora.spi.tck.LogLines;
@@ -111,5 +113,16 @@ final class AuditTrailTest {
 
         assertThat(AdminMethod.of("x:ClusterKey/use").flatMap(method -> method.deed(arguments)))
                 .contains("had all nodes use the cluster key 3f9a11c2, except 412, 7");
+    }
+
+    @Test
+    void keepsNoKeyThatWasGivenAsItsFingerprint() {
+        String key = "the cluster key itself";
+        Optional<String> refusal = Optional.ofNullable(
+                catchThrowable(() -> KeyFingerprint.parse(key)).getMessage());
+
+        trail.called("ada", "x:ClusterKey/use", NOTHING.deepCopy().put("fingerprint", key), refusal);
+
+        assertThat(rows(1).toString()).contains("names no key").doesNotContain(key);
     }
 }

@@ -26,6 +26,8 @@ import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is said of a coordinator's settings before a node opens anything. */
 class CoordinatorCheckTest {
@@ -97,7 +99,7 @@ class CoordinatorCheckTest {
 
         assertThat(problems).hasSize(3);
         assertThat(problems.get(0))
-                .startsWith("node.toml:3: coordinator.adresses = a:1: ")
+                .startsWith("node.toml:3: coordinator.adresses: ")
                 .contains("did you mean 'addresses'?");
         assertThat(problems.get(1))
                 .startsWith("node.toml:4: coordinator.pingInterval = 5ms: ")
@@ -187,7 +189,8 @@ class CoordinatorCheckTest {
         assertThat(problems("--coordinator.@type=Post", "--coordinator.addresses=a", "--coordinator.code=4711"))
                 .singleElement()
                 .asString()
-                .contains("property 'code' is out of range: ***");
+                .contains("property 'code' is out of range: ***")
+                .doesNotContain("4711");
         assertThat(problems(
                         "--coordinator.@type=Post", "--coordinator.addresses=a", "--coordinator.timeout=env:THE_CODE"))
                 .singleElement()
@@ -258,5 +261,29 @@ class CoordinatorCheckTest {
                 .hasMessageContaining("coordinator.lease")
                 .hasMessageContaining("takes no fields");
         assertThat(data).doesNotExist();
+    }
+
+    @Test
+    void warnsOfABrokenJarThatNoSettingNames(@TempDir Path plugins) throws IOException {
+        Files.writeString(plugins.resolve("half.jar"), "half a downl");
+
+        assertThat(new CoordinatorCheck(() -> CoordinatorLoader.find(plugins)).faults())
+                .singleElement()
+                .asString()
+                .contains("half.jar is no readable jar");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "--coordinator.pass=sesame",
+                "--cluster.key sesame",
+                "--tls.key-path=-----BEGIN PRIVATE KEY-----sesame"
+            })
+    void showsNoSecretThatIsInTheWrongPlace(String slip) {
+        assertThat(problems("--coordinator.@type=Post", "--coordinator.addresses=a", slip))
+                .isNotEmpty()
+                .asString()
+                .doesNotContain("sesame");
     }
 }
