@@ -97,10 +97,7 @@ class NodeRpcSilenceIT {
     /** One test for the three limits, because each takes 14 s or more. */
     @Test
     void closesBothEndsOfAConnectionThatIsNotHeard() {
-        ManagedChannel asRatisOpensIt = NettyChannelBuilder.forAddress("127.0.0.1", entrance.getLocalPort())
-                .overrideAuthority(ClusterAuthority.serverName(ONE))
-                .sslContext(new PeerTls(material).client())
-                .build();
+        ManagedChannel asRatisOpensIt = dialAsRatis(new PeerTls(material));
         try {
             await().atMost(LONG).until(() -> asRatisOpensIt.getState(true) == ConnectivityState.READY);
             List<Socket> serverEnds = List.copyOf(servers);
@@ -116,6 +113,29 @@ class NodeRpcSilenceIT {
         } finally {
             asRatisOpensIt.shutdownNow();
         }
+    }
+
+    @Test
+    void closesADialledConnectionOnceItsPeerIsNotTrusted() {
+        PeerTls tls = new PeerTls(material);
+        ManagedChannel dialled = dialAsRatis(tls);
+        try {
+            await().atMost(LONG).until(() -> dialled.getState(true) == ConnectivityState.READY);
+
+            tls.renew(new ClusterAuthority(KeyRing.of(TestKeys.named("the next key")), RandomSource.secure())
+                    .issue(SEVEN, List.of()));
+
+            await().atMost(LONG).until(() -> dialled.getState(false) != ConnectivityState.READY);
+        } finally {
+            dialled.shutdownNow();
+        }
+    }
+
+    private ManagedChannel dialAsRatis(PeerTls tls) {
+        return NettyChannelBuilder.forAddress("127.0.0.1", entrance.getLocalPort())
+                .overrideAuthority(ClusterAuthority.serverName(ONE))
+                .sslContext(tls.client())
+                .build();
     }
 
     private CompletableFuture<byte[]> echo(Duration limit) {

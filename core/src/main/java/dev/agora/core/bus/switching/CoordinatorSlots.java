@@ -22,8 +22,8 @@ final class CoordinatorSlots {
     private static final Logger log = LoggerFactory.getLogger(CoordinatorSlots.class);
     private static final Open NOTHING = new Open("", Map.of());
     private static final String FOREIGN_KEY =
-            "its fields were sealed with a cluster key that this node does not have: give the node that key, or set"
-                    + " the coordinator again with 'agora coordinator set'";
+            "its fields were sealed with a cluster key that this node does not have: set the coordinator again"
+                    + " with 'agora coordinator set'";
 
     private final ClusterBus bus;
     private final CoordinatorMaker maker;

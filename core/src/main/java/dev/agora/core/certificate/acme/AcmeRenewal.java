@@ -88,7 +88,8 @@ public final class AcmeRenewal implements Task.Work {
                 present, run.state, wish, parts.sources.clock().instant())) {
             case Decision.Rest(String words) -> words;
             case Decision.Order(String reason) -> {
-                KeyedChain chain = run.order(present, wish);
+                KeyedChain first = run.order(present, wish);
+                KeyedChain chain = run.state.wish() == wish ? first : run.order(Optional.of(first), wish);
                 yield "there is a new certificate for " + String.join(", ", settings.names()) + ", valid until "
                         + chain.ends() + ": " + reason;
             }
@@ -153,6 +154,8 @@ public final class AcmeRenewal implements Task.Work {
                     String.join(", ", settings.names()),
                     settings.directory());
             state = state.beforeOrder(wish, parts.sources.clock().instant());
+            // An open order may be older than the wish, and its key may be what is to be replaced.
+            long granted = state.order().isPresent() ? state.wish() : wish;
             try (AcmeServer server = new AcmeServer(settings)) {
                 KeyedChain chain = issue(server, present);
                 for (Command command : parts.stored.placing(chain)) {
@@ -162,7 +165,7 @@ public final class AcmeRenewal implements Task.Work {
                         settings.directory().toString(),
                         chain.fingerprint(),
                         Suggestion.first(chain, parts.sources.clock().instant()));
-                note(state.succeeded(issued, wish));
+                note(state.succeeded(issued, granted));
                 parts.renewed.accept(chain);
                 return chain;
             } catch (AcmeFailure failed) {
@@ -172,7 +175,7 @@ public final class AcmeRenewal implements Task.Work {
                         String.valueOf(failed.getMessage()),
                         failed.notBefore(),
                         parts.sources.random().fraction());
-                note(state.failed(setback, wish));
+                note(state.failed(setback, granted));
                 throw new IOException(failed.getMessage() + "; the next order is made after " + setback.next(), failed);
             }
         }

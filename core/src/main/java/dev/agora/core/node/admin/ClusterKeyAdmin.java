@@ -20,6 +20,7 @@ import dev.agora.core.model.NodeId;
 import dev.agora.core.node.keys.KeyRemoval;
 import dev.agora.core.node.keys.StoreSecret;
 import dev.agora.core.runtime.Ticker;
+import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.command.Applied;
 import dev.agora.core.store.command.Command;
@@ -92,8 +93,21 @@ record ClusterKeyAdmin(
                     + ": 'agora cluster key generate' makes a good one");
         }
         ClusterKey key = ClusterKey.ofSecret(given);
+        if (isFormer(key)) {
+            throw new AdminException(
+                    "the key " + key.fingerprint()
+                            + " was in use before, and a cluster never goes back: 'agora cluster key generate' makes a new one");
+        }
         change(ring -> ring.add(key));
         return row(key.fingerprint());
+    }
+
+    private boolean isFormer(ClusterKey key) {
+        try {
+            return secret.isFormer(key, store);
+        } catch (UnavailableException shutOut) {
+            return false; // A front end that lacks the key in use reads nothing until it is given that key.
+        }
     }
 
     private JsonNode use(JsonNode arguments) throws AdminException {

@@ -98,6 +98,13 @@ public final class StoreSecret {
         return hasClusterKey() ? history(store).getFirst() : kept.getFirst();
     }
 
+    /** Whether the cluster used a key before the one that this node uses. The node itself may never have had it. */
+    public boolean isFormer(ClusterKey key, Store store) {
+        return history(store).stream()
+                .takeWhile(earlier -> !earlier.equals(ring().primary()))
+                .anyMatch(key::equals);
+    }
+
     /** What {@link #FORMER} must hold before {@code next} is in use. */
     public byte[] sealFormer(Store store, ClusterKey next) {
         return seal(upTo(next, store), next);

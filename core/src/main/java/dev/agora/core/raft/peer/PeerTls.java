@@ -25,14 +25,17 @@ import org.apache.ratis.thirdparty.io.netty.channel.Channel;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandler;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerAdapter;
 import org.apache.ratis.thirdparty.io.netty.channel.ChannelHandlerContext;
+import org.apache.ratis.thirdparty.io.netty.channel.SingleThreadEventLoop;
+import org.apache.ratis.thirdparty.io.netty.channel.socket.SocketChannel;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.ApplicationProtocolNegotiator;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslContext;
 import org.apache.ratis.thirdparty.io.netty.handler.ssl.SslHandler;
 import org.apache.ratis.thirdparty.io.netty.util.AsciiString;
+import org.apache.ratis.thirdparty.io.netty.util.internal.ThreadExecutorMap;
 
 /**
  * Mutual TLS on both ends of Ratis' connections, whose certificate and authorities change while the node runs: each handshake takes those of its moment. Keeps the
- * connections that others opened in sight, to end those of nodes that are trusted no more. Safe for all threads.
+ * connections in sight, to end those of nodes that are trusted no more. Safe for all threads.
  */
 public final class PeerTls {
     /** Whoever has no certificate can only begin them, and each takes a descriptor for ten seconds. */
@@ -44,6 +47,7 @@ public final class PeerTls {
     private final Present server;
     private final Present client;
     private final Set<Channel> incoming = ConcurrentHashMap.newKeySet();
+    private final Set<Channel> dialled = ConcurrentHashMap.newKeySet();
     private final Handshakes handshakes = new Handshakes();
 
     private volatile X509ExtendedTrustManager trust;
@@ -68,6 +72,8 @@ public final class PeerTls {
         client.now = NodeTrust.client(tls);
         X500Principal before = issuer;
         issuer = NodeTrust.issuer(tls);
+        // Ratis keeps its connection to a former member, and uses it again when that one comes back.
+        dialled.forEach(channel -> channel.eventLoop().execute(() -> endUnless(channel, this::isTrusted)));
         for (Channel channel : incoming) {
             channel.eventLoop().execute(() -> endUnless(channel, this::isTrusted));
             if (!issuer.equals(before)) {
@@ -75,6 +81,25 @@ public final class PeerTls {
                         channel, chain -> chain[0].getIssuerX500Principal().equals(issuer));
                 var _ = channel.eventLoop().schedule(late, GRACE.toMillis(), TimeUnit.MILLISECONDS);
             }
+        }
+    }
+
+    /**
+     * Notes the connection that Ratis is opening on this event loop, and gives it a {@link SilenceLimit}. Ratis lets nobody configure its connections; it only asks
+     * us for a TLS engine, and the connection is then the one that has none yet.
+     */
+    private void watchDialled() {
+        if (ThreadExecutorMap.currentExecutor() instanceof SingleThreadEventLoop loop) {
+            loop.registeredChannelsIterator().forEachRemaining(channel -> {
+                if (channel instanceof SocketChannel
+                        && channel.isActive()
+                        && channel.parent() == null
+                        && channel.pipeline().get(SslHandler.class) == null) {
+                    channel.pipeline().addFirst(new SilenceLimit());
+                    dialled.add(channel);
+                    var _ = channel.closeFuture().addListener(_ -> dialled.remove(channel));
+                }
+            });
         }
     }
 
@@ -129,7 +154,7 @@ public final class PeerTls {
     }
 
     /** Another context each time: sessions of the one before cannot be resumed, so nobody returns by one who is trusted no more. */
-    private static final class Present extends SslContext {
+    private final class Present extends SslContext {
         private volatile SslContext now;
 
         Present(SslContext first) {
@@ -160,7 +185,7 @@ public final class PeerTls {
         @Override
         public SSLEngine newEngine(ByteBufAllocator allocator, String host, int port) {
             if (isClient()) {
-                SilenceLimit.addToDialled();
+                watchDialled();
             }
             return now.newEngine(allocator, host, port);
         }

@@ -169,15 +169,7 @@ class AcmeRenewalIT {
 
     @Test
     void goesOnWithAnOrderWhoseNodeDied() throws Exception {
-        UnaryOperator<Command> dying = command -> {
-            if (command instanceof Command.PutSetting(String key, var _) && key.startsWith("Certificate")) {
-                throw new IllegalStateException("the node dies before it has stored the certificate");
-            }
-            return command;
-        };
-        assertThatThrownBy(() -> run(Challenge.TLS_ALPN_01, dying, "mail.example.org"))
-                .hasMessageContaining("dies");
-        AcmeKey key = memory.read().order().orElseThrow().key();
+        AcmeKey key = keyOfAnOrderWhoseNodeDies();
 
         run(Challenge.TLS_ALPN_01, UnaryOperator.identity(), "mail.example.org");
 
@@ -225,6 +217,29 @@ class AcmeRenewalIT {
 
         assertThat(memory.read().order()).isEmpty();
         assertThat(told).containsExactly(certificate());
+    }
+
+    @Test
+    void grantsNoWishByAnOrderThatWasOpenBefore() throws Exception {
+        AcmeKey stolen = keyOfAnOrderWhoseNodeDies();
+        node.write(AcmeMemory.wish(1));
+
+        run(Challenge.TLS_ALPN_01, UnaryOperator.identity(), "mail.example.org");
+
+        assertThat(certificate().own().getPublicKey())
+                .isNotEqualTo(stolen.pair().getPublic());
+    }
+
+    private AcmeKey keyOfAnOrderWhoseNodeDies() throws IOException {
+        UnaryOperator<Command> dying = command -> {
+            if (command instanceof Command.PutSetting(String key, var _) && key.startsWith("Certificate")) {
+                throw new IllegalStateException("the node dies before it has stored the certificate");
+            }
+            return command;
+        };
+        assertThatThrownBy(() -> run(Challenge.TLS_ALPN_01, dying, "mail.example.org"))
+                .hasMessageContaining("dies");
+        return memory.read().order().orElseThrow().key();
     }
 
     private KeyedChain certificate() {

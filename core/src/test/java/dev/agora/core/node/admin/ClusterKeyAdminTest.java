@@ -276,6 +276,19 @@ class ClusterKeyAdminTest {
         assertThat(keychain.ring().all()).containsExactly(NEW);
     }
 
+    @Test
+    void refusesAFormerKeyThatThisNodeNeverHad() throws Exception {
+        try (SingleNodeMail node = new SingleNodeMail(directory.resolve("node"))) {
+            store = node.store;
+            ClusterKey stolen = ClusterKey.ofSecret(SECRET);
+            node.write(new Command.PutSetting(
+                    StoreSecret.FORMER, secret(KeyRing.of(stolen).add(OLD)).sealFormer(store, OLD)));
+
+            assertThatThrownBy(() -> ask("add", "key", SECRET)).hasMessageContaining("never goes back");
+            assertThat(keychain.ring().all()).containsExactly(OLD);
+        }
+    }
+
     private JsonNode ask(String verb, String name, String value, int... except) throws Exception {
         StoreSecret stored =
                 StoreSecret.open(new ClusterSecret(keychain, Optional.of(OLD)), directory, RandomSource.secure());
