@@ -68,20 +68,23 @@ public final class ReadIndex {
         List<RaftPeerId> enough = asked.get().voters.stream()
                 .filter(voter -> alone.contains(voter.toString()))
                 .toList();
-        return ask(asked.get().id, enough)
-                .index()
+        CompletableFuture<OptionalLong> ofFew = ask(asked.get().id, enough).index();
+        return ofFew.copy()
                 .completeOnTimeout(OptionalLong.empty(), timeout.toNanos() / PATIENCE_PART, TimeUnit.NANOSECONDS)
-                .thenCompose(
-                        index -> index.isPresent() ? CompletableFuture.completedFuture(index) : askAll(asked.get()));
+                .thenCompose(index -> index.isPresent() ? ofFew : askAll(asked.get(), ofFew));
     }
 
-    /** Late answers of those who were asked alone change nothing: they are not to be waited for again. */
-    private CompletableFuture<OptionalLong> askAll(Group asked) {
+    /** Those who were asked alone may still prove the read first, as they always do over a long link. Who is asked alone next time does not depend on that. */
+    private CompletableFuture<OptionalLong> askAll(Group asked, CompletableFuture<OptionalLong> ofFew) {
         ReadCount count = ask(asked.id, asked.voters);
-        return count.index().thenApply(index -> {
-            first = index.isPresent() ? count.proof() : Set.of();
-            return index;
-        });
+        CompletableFuture<OptionalLong> proven = count.index()
+                .thenApply(index -> {
+                    first = index.isPresent() ? count.proof() : Set.of();
+                    return index;
+                })
+                .copy();
+        var _ = ofFew.thenAccept(late -> late.ifPresent(_ -> proven.complete(late)));
+        return proven;
     }
 
     private ReadCount ask(ByteString id, Collection<RaftPeerId> voters) {

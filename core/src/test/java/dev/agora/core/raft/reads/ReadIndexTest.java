@@ -59,6 +59,21 @@ class ReadIndexTest {
         assertThat(calls.open).containsOnlyKeys(new NodeId(1), new NodeId(3));
     }
 
+    @Test
+    void takesTheLateAnswersOfThoseAskedAlone() {
+        var _ = reads.ask();
+        calls.answer(1);
+        calls.answer(2);
+        CompletableFuture<OptionalLong> read = reads.ask();
+        List<CompletableFuture<byte[]>> far = List.of(calls.last(1), calls.last(2));
+        calls.awaitInAll(3 + 2 + 3);
+
+        far.getFirst().complete(Calls.term(1));
+        far.getLast().complete(Calls.term(2));
+
+        assertThat(read).succeedsWithin(PATIENCE).isEqualTo(OptionalLong.of(40));
+    }
+
     /** The last call of each node, open until it is answered. */
     private static final class Calls implements NodeRpc {
         private final Map<NodeId, CompletableFuture<byte[]>> open = new ConcurrentHashMap<>();
