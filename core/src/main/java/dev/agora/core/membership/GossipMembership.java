@@ -9,6 +9,7 @@ import dev.agora.core.gossip.engine.GossipEvent;
 import dev.agora.core.gossip.engine.PeerChange;
 import dev.agora.core.gossip.engine.PeerFact;
 import dev.agora.core.gossip.engine.Silence;
+import dev.agora.core.model.HostPort;
 import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.ReplicaKind;
@@ -86,6 +87,16 @@ public final class GossipMembership implements Membership, AutoCloseable {
     /** Convicts a member at whose port nobody listens any more, unless it answers the next ping. */
     public void processDied(NodeId id) {
         gossip.tell(new GossipEvent.ProcessDied(id));
+    }
+
+    /** Notes that this node serves clients. A lone node is in nobody's view, and must still keep its node id against a newcomer. */
+    public void serves() {
+        gossip.tell(new GossipEvent.Serve());
+    }
+
+    /** Pings these addresses once, as it pings its seeds. */
+    public void contact(List<HostPort> addresses) {
+        gossip.tell(new GossipEvent.SeedsResolved(addresses));
     }
 
     /** Declares a member as removed for good. */

@@ -67,7 +67,7 @@ public final class AgoraNode implements RunningNode {
         stopped.countDown();
     }
 
-    /** Stops the node: says so to the others, hands leadership over, closes all parts. Idempotent. */
+    /** Stops the node: hands leadership over, tells the others, closes all parts. Idempotent. */
     @Override
     public void close() {
         if (isClosed.compareAndSet(false, true)) {

@@ -153,6 +153,7 @@ public final class NodeAssembly {
         tls.listen(first, raft::renew);
         raft.restart().thenAccept(node::startsAgain);
         raft.watch(membership::suspectHint, membership::processDied);
+        closing.add("last voters", LastVoters.start(directory.path(), membership, raft));
         DiskGuard.Parts guarded = new DiskGuard.Parts(disk.gauge(), disk.ballast(), membership, raft, store);
         DiskGuard guard = closing.add("disk guard", DiskGuard.start(guarded, config.minFreeBytes(), ticker));
         StoreSecret stored = StoreSecret.open(secret, directory.path(), random);
@@ -160,20 +161,13 @@ public final class NodeAssembly {
         Replication replication = new Replication(
                 identity.node(), membership, store, rows, raft, stored, clusterClock(membership, raft), guard);
         closing.add("coordinator threads", threads);
-        ClusterBus bus = closing.add(
-                "bus",
-                new ClusterBus(
-                        new BusSettings(identity.node(), boot, cluster.heartbeat()),
-                        new PlaneSealer(secret.keychain(), Plane.BUS, identity.node(), boot),
-                        membership,
-                        raft.rpc(),
-                        sources,
-                        new EpochFile(directory.path())));
+        ClusterBus bus = closing.add("bus", bus(replication, boot, directory));
         HostPort listening = BusPort.listening(busAddress, cluster.bindAddr());
-        Reception reception = new Reception(identity.node(), serve(replication, bus, tls, listening, node), node);
+        Reception reception = new Reception(membership, serve(replication, bus, tls, listening, node), node);
         HostPort bound = raft.address(cluster.advertiseAddr());
         membership.describe(now -> now.withRpc(bound));
         closing.add("membership announcement", membership::stop);
+        closing.add("leadership", () -> raft.handOver(_ -> true)); // First, while it still takes the others' writes.
         alarms.started().ifPresent(reason -> {
             throw new IllegalStateException(reason);
         });
@@ -182,6 +176,16 @@ public final class NodeAssembly {
         rows.remote().ifPresent(remote -> remote.wentBack().thenAccept(node::startsAgain));
         raft.readiness().listen(reception::changed);
         return node;
+    }
+
+    private ClusterBus bus(Replication replication, BootId boot, DataDirectory directory) {
+        return new ClusterBus(
+                new BusSettings(replication.node(), boot, config.cluster().heartbeat()),
+                new PlaneSealer(replication.secret().cluster().keychain(), Plane.BUS, replication.node(), boot),
+                replication.membership(),
+                replication.raft().rpc(),
+                sources,
+                new EpochFile(directory.path()));
     }
 
     private RocksStore openStore(DataDisk disk, DataDirectory directory) throws IOException {

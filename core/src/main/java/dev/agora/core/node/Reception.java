@@ -1,5 +1,6 @@
 package dev.agora.core.node;
 
+import dev.agora.core.membership.GossipMembership;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.Release;
 import dev.agora.core.node.clients.Listeners;
@@ -18,13 +19,15 @@ import org.slf4j.LoggerFactory;
 final class Reception {
     private static final Logger log = LoggerFactory.getLogger(Reception.class);
 
+    private final GossipMembership membership;
     private final NodeId self;
     private final Listeners listeners;
     private final AgoraNode node;
     private final AtomicBoolean isOpen = new AtomicBoolean();
 
-    Reception(NodeId self, Listeners listeners, AgoraNode node) {
-        this.self = self;
+    Reception(GossipMembership membership, Listeners listeners, AgoraNode node) {
+        this.membership = membership;
+        this.self = membership.view().self().id();
         this.listeners = listeners;
         this.node = node;
     }
@@ -43,6 +46,7 @@ final class Reception {
     private void open() {
         try {
             listeners.open();
+            membership.serves();
             log.info("node {} of Agora {} is ready", self, Release.VERSION);
         } catch (ListenException taken) {
             log.error("{}", taken.getMessage());

@@ -237,10 +237,22 @@ final class GroupKeeper {
         GroupPlan.Applicant applicant = new GroupPlan.Applicant(joiner, !request.getReadOnly(), caughtUp);
         Set<NodeId> live = live(present);
         live.add(joiner.node());
-        present.next(applicant, live, settings.maxVoters()).ifPresent(plan -> change(replica, present, plan));
+        present.next(applicant, live, settings.maxVoters())
+                .map(plan -> present.withSameMajority(plan, this::mayLoseSeat, live))
+                .ifPresent(plan -> change(replica, present, plan));
         return present.contains(joiner)
                 ? reply(JoinAnswer.Kind.MEMBER, "")
                 : reply(JoinAnswer.Kind.WAIT, "node " + directory.identity().node() + " changes the group");
+    }
+
+    /** A node that is only suspect, or runs with other settings, may still be needed for its files. */
+    private boolean mayLoseSeat(NodeId node) {
+        return settings.deadVoterTimeout().isPositive()
+                && membership
+                        .view()
+                        .member(node)
+                        .filter(member -> member.state().isLive())
+                        .isEmpty();
     }
 
     private JoinAnswer removeNow(NodeId node) {

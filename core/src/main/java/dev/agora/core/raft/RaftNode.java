@@ -8,12 +8,14 @@ import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.raft.directory.ClusterEpoch;
 import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.raft.directory.DataLoss;
+import dev.agora.core.raft.directory.DiskProbe;
 import dev.agora.core.raft.formation.Founder;
 import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.raft.log.RatisGroup;
 import dev.agora.core.raft.log.RatisLog;
 import dev.agora.core.raft.log.ReplicatedLog;
 import dev.agora.core.raft.peer.PeerTls;
+import dev.agora.core.raft.progress.DeadlockWatch;
 import dev.agora.core.raft.progress.ProgressWatch;
 import dev.agora.core.raft.readiness.LeaderChurn;
 import dev.agora.core.raft.readiness.ReadinessBoard;
@@ -23,6 +25,7 @@ import dev.agora.core.raft.reads.ServingReplica;
 import dev.agora.core.raft.replication.LogCompaction;
 import dev.agora.core.rpc.GrpcNodeRpc;
 import dev.agora.core.rpc.NodeRpc;
+import dev.agora.core.runtime.FatalFailures;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.wireformat.raft.JoinRequest;
@@ -76,6 +79,7 @@ public final class RaftNode implements AutoCloseable {
     private final Recovery recovery;
     private final LogCompaction compaction;
     private final ProgressWatch progress;
+    private final DeadlockWatch deadlocks;
     private volatile Membership.Registration heardAgain = () -> {}; // Ended by whoever closes the node.
 
     private RaftNode(RaftConfig settings, RaftSurroundings around, RaftParts parts) {
@@ -117,6 +121,10 @@ public final class RaftNode implements AutoCloseable {
                 parts.outgoing(),
                 () -> membership.view().self().metadata().isShortOfSpace());
         this.progress = new ProgressWatch(ratis, group, readiness, membership, ticker);
+        this.deadlocks = new DeadlockWatch(
+                () -> Optional.ofNullable(ratis.division()),
+                () -> DiskProbe.trouble(directory.path()).isEmpty(),
+                FatalFailures::end);
     }
 
     /**
@@ -147,6 +155,7 @@ public final class RaftNode implements AutoCloseable {
             ServingReplica.serve(rpc, ratis);
             compaction.start();
             progress.start();
+            deadlocks.start();
         }
         try {
             ratis.server().start();
@@ -350,6 +359,7 @@ public final class RaftNode implements AutoCloseable {
         lane.close();
         compaction.close();
         progress.close();
+        deadlocks.close();
         try {
             driver.markLast();
         } finally {

@@ -262,7 +262,7 @@ final class Replica {
         RaftServer.Division division = ratis.division();
         boolean closed = division == null || division.getInfo().getLifeCycleState() == LifeCycle.State.CLOSED;
         lastVoters = voters(division);
-        lack = closed ? DiskProbe.lack(directory.path()).or(() -> DiskProbe.error(directory.path())) : Optional.empty();
+        lack = closed ? DiskProbe.trouble(directory.path()) : Optional.empty();
         if (lack.isPresent()) {
             unfit = REOPEN_BEATS; // Open at once when the disk lets it.
             reopened = 0;

@@ -24,11 +24,16 @@ public final class FatalFailures {
     public static void endOn(Throwable failure) {
         Optional<String> reason = reason(failure);
         if (reason.isPresent()) {
-            try {
-                log.error("the node ends, for {}", reason.get());
-            } finally {
-                Runtime.getRuntime().halt(EXIT_CODE);
-            }
+            end(reason.get());
+        }
+    }
+
+    /** Ends the process. The reason completes "the node ends, for". */
+    public static void end(String reason) {
+        try {
+            log.error("the node ends, for {}", reason);
+        } finally {
+            Runtime.getRuntime().halt(EXIT_CODE);
         }
     }
 

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -160,6 +161,38 @@ class GossipMembershipTest {
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessageContaining("127.0.0.1:" + one.boundPort())
                 .hasMessageContaining("cluster.bind-port");
+    }
+
+    @Test
+    void keepsTheIdOfALoneNodeThatServes() {
+        GossipMembership lone = start(1, KEY, List.of());
+        lone.serves();
+
+        assertOutlivesNamesakes(lone, _ -> {});
+    }
+
+    @Test
+    void keepsTheIdOfAMemberAgainstANodeThatServedAlone() {
+        GossipMembership member = start(1, KEY, List.of());
+        start(2, KEY, seedOf(member));
+        await().atMost(LIMIT).until(member::isEstablished);
+
+        assertOutlivesNamesakes(member, GossipMembership::serves);
+    }
+
+    /** Between equal claims the random boot id decides, so eight try. */
+    private void assertOutlivesNamesakes(GossipMembership first, Consumer<GossipMembership> prepare) {
+        for (int tries = 1; tries <= 8; tries++) {
+            int verdicts = 2 * tries;
+            GossipMembership namesake = start(1, KEY, List.of());
+            prepare.accept(namesake);
+            await().atMost(LIMIT).until(() -> {
+                namesake.contact(seedOf(first));
+                return clashes.size() >= verdicts;
+            });
+        }
+        start(3, KEY, seedOf(first));
+        awaitState(first, 3, MemberState.ALIVE);
     }
 
     private void awaitState(GossipMembership viewer, int id, MemberState state) {

@@ -45,6 +45,8 @@ final class Faults {
             new ReplicaChanged(),
             new GroupChanged(),
             new ClusterLife(),
+            new SuccessorsDie(),
+            new SeedsGone(),
             new DiskFull(false),
             new DiskFull(true),
             new FilesRefused(),

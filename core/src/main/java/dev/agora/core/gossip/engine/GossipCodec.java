@@ -70,10 +70,10 @@ public final class GossipCodec {
                         .setNonce(ack.nonce())
                         .setChallenge(ack.challenge())
                         .setKnowsYou(ack.knowsYou())
-                        .setEstablished(ack.established()));
+                        .setClaim(ack.claim().number));
             case GossipMessage.Echo echo ->
                 packet.setEcho(
-                        EchoBody.newBuilder().setChallenge(echo.challenge()).setEstablished(echo.established()));
+                        EchoBody.newBuilder().setChallenge(echo.challenge()).setClaim(echo.claim().number));
             case GossipMessage.PingRequest request ->
                 packet.setPingRequest(PingRequestBody.newBuilder()
                         .setNonce(request.nonce())
@@ -101,11 +101,12 @@ public final class GossipCodec {
             case ACK -> {
                 AckBody ack = packet.getAck();
                 yield Optional.of(new GossipMessage.Ack(
-                        ack.getNonce(), ack.getChallenge(), ack.getKnowsYou(), ack.getEstablished()));
+                        ack.getNonce(), ack.getChallenge(), ack.getKnowsYou(), Claim.of(ack.getClaim())));
             }
             case ECHO ->
                 Optional.of(new GossipMessage.Echo(
-                        packet.getEcho().getChallenge(), packet.getEcho().getEstablished()));
+                        packet.getEcho().getChallenge(),
+                        Claim.of(packet.getEcho().getClaim())));
             case PING_REQUEST -> {
                 PingRequestBody request = packet.getPingRequest();
                 yield Optional.of(new GossipMessage.PingRequest(

@@ -105,6 +105,7 @@ public final class GossipEngine {
                         table.suspectDead(peer.start(), nowNanos);
                         prober.probe(peer, nowNanos);
                     });
+                case GossipEvent.Serve serve -> self.earn(Claim.SERVING);
                 case GossipEvent.Stop stop -> end(MemberState.STOPPED);
                 case GossipEvent.Leave leave -> end(MemberState.LEFT);
                 case GossipEvent.Remove remove -> table.remove(remove.id(), nowNanos);
@@ -126,7 +127,7 @@ public final class GossipEngine {
 
     /** Whether another node holds this start for the one of its node id. */
     public boolean isEstablished() {
-        return self.isEstablished();
+        return self.claim() == Claim.KNOWN;
     }
 
     /** How silent each peer is that this node watches: its neighbours on the ring and those that missed a probe. */
@@ -280,7 +281,7 @@ public final class GossipEngine {
         boolean knowsYou = table.find(datagram.origin())
                 .filter(peer -> peer.start().boot().equals(datagram.boot()))
                 .isPresent();
-        return new GossipMessage.Ack(nonce, challenge, knowsYou, self.isEstablished());
+        return new GossipMessage.Ack(nonce, challenge, knowsYou, self.claim());
     }
 
     private void acknowledged(GossipEvent.Received datagram, GossipMessage.Ack ack, boolean proven, long nowNanos) {
@@ -296,18 +297,18 @@ public final class GossipEngine {
         if (ack.challenge() != 0) {
             outbox.send(
                     datagram.from(),
-                    new GossipMessage.Echo(ack.challenge(), self.isEstablished()),
+                    new GossipMessage.Echo(ack.challenge(), self.claim()),
                     isClone(datagram) ? List.of() : List.of(self.fact()));
         }
         if (isClone(datagram)) {
-            metClone(datagram, ack.established());
+            metClone(datagram, ack.claim());
             return;
         }
         if (ack.challenge() != 0 && !proven) {
             prober.contact(datagram.from(), List.of(), nowNanos); // Its answer tells whether the proof arrived.
         }
         if (ack.knowsYou()) {
-            self.established();
+            self.earn(Claim.KNOWN);
         }
         mergeFacts(datagram, nowNanos);
         switch (sent) {
@@ -332,15 +333,15 @@ public final class GossipEngine {
             proofs.prove(datagram.boot(), datagram.counter());
         }
         if (isClone(datagram)) {
-            metClone(datagram, echo.established());
+            metClone(datagram, echo.claim());
             return;
         }
         mergeFacts(datagram, nowNanos);
         reconciliation.compareWith(datagram.from());
     }
 
-    private void metClone(GossipEvent.Received datagram, boolean established) {
-        if (!clash.met(datagram.boot(), datagram.from(), established)) {
+    private void metClone(GossipEvent.Received datagram, Claim claim) {
+        if (!clash.met(datagram.boot(), datagram.from(), claim)) {
             ended = true;
         }
     }
@@ -391,7 +392,7 @@ public final class GossipEngine {
             clash.told(fact, prober, nowNanos);
             return;
         }
-        self.established();
+        self.earn(Claim.KNOWN);
         switch (fact.status()) {
             case SUSPECT, DOWN -> refutation.accused(fact, teller, from, nowNanos);
             case LEFT -> {

@@ -31,6 +31,9 @@ public sealed interface GossipEvent {
     /** A peer's machine refuses connections to a port at which the peer listens. */
     record ProcessDied(NodeId id) implements GossipEvent {}
 
+    /** This node serves clients, so a newcomer with its node id must give way. */
+    record Serve() implements GossipEvent {}
+
     /** This node stops. */
     record Stop() implements GossipEvent {}
 

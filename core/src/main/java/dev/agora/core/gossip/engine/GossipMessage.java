@@ -13,12 +13,12 @@ public sealed interface GossipMessage {
      * Answers a ping. A challenge other than 0 asks the pinger to prove its boot id.
      *
      * @param knowsYou whether the pinger's start is in the answerer's view
-     * @param established whether the answerer is in the view of others
+     * @param claim the answerer's claim to its node id
      */
-    record Ack(long nonce, long challenge, boolean knowsYou, boolean established) implements GossipMessage {}
+    record Ack(long nonce, long challenge, boolean knowsYou, Claim claim) implements GossipMessage {}
 
     /** Proves the sender's boot id by its challenge. */
-    record Echo(long challenge, boolean established) implements GossipMessage {}
+    record Echo(long challenge, Claim claim) implements GossipMessage {}
 
     /** Asks the receiver to ping the target on the sender's behalf. */
     record PingRequest(long nonce, HostPort target) implements GossipMessage {}

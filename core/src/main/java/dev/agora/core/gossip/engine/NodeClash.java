@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Settles who bears this node's id when another start of it is in the views: the other is pinged where it was last; when it is silent it
- * was an earlier start and this one claims the next epoch, when it answers the one in the views stays, else the smaller boot id.
+ * was an earlier start and this one claims the next epoch, when it answers the one with the better {@link Claim} stays, else the smaller boot id.
  * Confined to the gossip lane.
  */
 final class NodeClash {
@@ -66,11 +66,11 @@ final class NodeClash {
     }
 
     /** The other proved that it runs now. Returns whether this one stays. */
-    boolean met(BootId other, HostPort address, boolean otherIsEstablished) {
+    boolean met(BootId other, HostPort address, Claim otherClaim) {
         Check check = running;
-        boolean stays = self.isEstablished() == otherIsEstablished
+        boolean stays = self.claim() == otherClaim
                 ? self.fact().start().boot().compareTo(other) < 0
-                : self.isEstablished();
+                : self.claim().compareTo(otherClaim) > 0;
         running = null;
         if (settled.size() < MAX_REPORTED && settled.add(other)) {
             outbox.report(new PeerChange.DuplicateNodeId(other, address, stays));

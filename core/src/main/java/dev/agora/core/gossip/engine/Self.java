@@ -8,7 +8,7 @@ import dev.agora.core.model.NodeId;
 /** What this node says of itself. Confined to the gossip lane. */
 final class Self {
     private PeerFact fact;
-    private boolean established;
+    private Claim claim = Claim.NONE;
 
     Self(PeerStart start, HostPort advertised, ByteString description) {
         this.fact = new PeerFact(start, advertised, 0, MemberState.ALIVE, 0, new Description(1, description));
@@ -22,13 +22,13 @@ final class Self {
         return fact.id();
     }
 
-    /** Whether another node has this start in its view. */
-    boolean isEstablished() {
-        return established;
+    Claim claim() {
+        return claim;
     }
 
-    void established() {
-        established = true;
+    /** A claim never gets worse. */
+    void earn(Claim earned) {
+        claim = earned.compareTo(claim) > 0 ? earned : claim;
     }
 
     void describe(ByteString bytes) {

@@ -10,6 +10,7 @@ import dev.agora.core.mail.ReplicatedMail;
 import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.mail.query.EmailQuery;
 import dev.agora.core.membership.Membership;
+import dev.agora.core.model.MemberState;
 import dev.agora.core.node.metrics.Deliveries;
 import dev.agora.core.node.replica.ChangeRelay;
 import dev.agora.core.node.replica.Replication;
@@ -87,6 +88,7 @@ public record MailServices(
                 new PushClient.Reach(
                         AddressRanges.parse(config.jmap().push().allow()),
                         () -> membership.view().inSight().stream()
+                                .filter(member -> member.state() != MemberState.LEFT)
                                 .map(member -> member.metadata().rpc().host())
                                 .collect(Collectors.toSet()),
                         config.jmap().push().trust()),

@@ -139,6 +139,12 @@ enum Metric {
             "frames",
             "",
             "Frames that no key of the cluster opened: forged, altered, or of another cluster."),
+    BUS_UNPROVEN(
+            "agora_bus_unproven_frames_total",
+            Kind.COUNTER,
+            "frames",
+            "",
+            "Sealed frames of no member's present start, dropped: replayed, or late after a restart."),
     BUS_OVERFLOWS(
             "agora_bus_overflows_total",
             Kind.COUNTER,

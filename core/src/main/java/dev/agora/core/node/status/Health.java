@@ -219,9 +219,9 @@ public record Health(Signs signs, WallClock clock) implements Supplier<List<Heal
         List<String> places = signs.otherKeys.get();
         return places.isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        "another cluster key is used by the node at "
-                                + String.join(" and the one at ", places)
-                                + ", or one that was removed, so it is kept out: if it belongs here, give it the key in use as cluster.key");
+                : Optional.of("another cluster key is used by the node at "
+                        + String.join(" and the one at ", places)
+                        + ", or one that was removed, so it is kept out: if it belongs here, give it the key in use as cluster.key;"
+                        + " if not, correct cluster.seed-nodes here or there");
     }
 }

@@ -15,9 +15,14 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Finds out whether a disk lets a replica open. Blocks; for one thread at a time. */
+/** Finds out whether a disk lets a replica open. Blocks; safe for all threads. */
 public final class DiskProbe {
     private DiskProbe() {}
+
+    /** The {@link #lack} of space, else the {@link #error}; empty when the disk works. */
+    public static Optional<String> trouble(Path directory) {
+        return lack(directory).or(() -> error(directory));
+    }
 
     /** What space lacks, as a part of a sentence; empty when there is enough, or when nobody can tell. */
     public static Optional<String> lack(Path directory) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -88,6 +89,21 @@ public record GroupPlan(List<Founder> voters, List<Founder> listeners) {
         List<Founder> rest =
                 voters.stream().filter(voter -> !dead.contains(voter)).toList();
         return majority(rest) < majority(voters) ? safe(new GroupPlan(rest, listeners), live) : Optional.empty();
+    }
+
+    /**
+     * Returns {@code next}, without a voter that is away if a new voter would otherwise raise the majority needed. Beside a dead one of three, a fourth voter
+     * would stop all writes when it dies too (ADR 102).
+     */
+    public GroupPlan withSameMajority(GroupPlan next, Predicate<NodeId> isAway, Set<NodeId> live) {
+        if (majority(next.voters) <= majority(voters)) {
+            return next;
+        }
+        return voters.stream()
+                .filter(voter -> isAway.test(voter.node()))
+                .findFirst()
+                .flatMap(dead -> next.without(dead.node(), live))
+                .orElse(next);
     }
 
     /**

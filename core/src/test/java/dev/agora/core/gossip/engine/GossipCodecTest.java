@@ -28,8 +28,8 @@ class GossipCodecTest {
     static List<GossipMessage> messages() {
         return List.of(
                 new GossipMessage.Ping(-7),
-                new GossipMessage.Ack(1, 2, true, false),
-                new GossipMessage.Echo(3, true),
+                new GossipMessage.Ack(1, 2, true, Claim.NONE),
+                new GossipMessage.Echo(3, Claim.KNOWN),
                 new GossipMessage.PingRequest(4, new HostPort("::1", 9)),
                 new GossipMessage.Relayed(5),
                 new GossipMessage.Nack(6),

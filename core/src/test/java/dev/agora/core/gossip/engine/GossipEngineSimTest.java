@@ -253,7 +253,7 @@ class GossipEngineSimTest {
     @Test
     void answerToAStrangerIsNotLargerThanItsPing() {
         int ping = GossipCodec.encode(new Packet(new GossipMessage.Ping(-1), List.of())).length;
-        int ack = GossipCodec.encode(new Packet(new GossipMessage.Ack(-1, -1, true, true), List.of())).length;
+        int ack = GossipCodec.encode(new Packet(new GossipMessage.Ack(-1, -1, true, Claim.KNOWN), List.of())).length;
 
         assertThat(ack).isLessThanOrEqualTo(ping);
     }

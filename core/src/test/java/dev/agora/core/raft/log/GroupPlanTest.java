@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -99,6 +100,23 @@ class GroupPlanTest {
         assertThat(new GroupPlan(four, List.of()).withoutDead(List.of(founder(4)), ALL))
                 .contains(three);
         assertThat(three.withoutDead(List.of(founder(3)), ALL)).isEmpty();
+    }
+
+    @Test
+    void givesADeadVotersSeatAwayOnlyToKeepTheMajority() {
+        GroupPlan three = voters(1, 2, 9);
+        GroupPlan five = voters(1, 2, 3, 4, 9);
+        NodeId dead = new NodeId(9);
+
+        assertThat(three.withSameMajority(voters(1, 2, 3, 9), dead::equals, ALL))
+                .isEqualTo(voters(1, 2, 3));
+        assertThat(three.withSameMajority(voters(1, 2, 3, 9), _ -> false, ALL)).isEqualTo(voters(1, 2, 3, 9));
+        assertThat(voters(1, 2, 3, 9).withSameMajority(five, dead::equals, ALL)).isEqualTo(five);
+    }
+
+    private static GroupPlan voters(int... nodes) {
+        return new GroupPlan(
+                IntStream.of(nodes).mapToObj(GroupPlanTest::founder).toList(), List.of());
     }
 
     private static Founder founder(int node) {

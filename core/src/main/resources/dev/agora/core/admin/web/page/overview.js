@@ -4,8 +4,8 @@ import { callAll } from './api.js';
 import { byName, capital, count, moment, named, nodeNames, number, plural, span } from './words.js';
 import { plot } from './plot.js';
 
-/** Front ends come and go: one that was stopped or has left is not missed. */
-const isRetired = member => member.replica === 'none' && (member.state === 'stopped' || member.state === 'left');
+/** Nobody misses a node that has left, or a front end that was stopped. */
+const isRetired = member => member.state === 'left' || (member.replica === 'none' && member.state === 'stopped');
 const isGone = member => (member.state === 'down' || member.state === 'stopped') && !isRetired(member);
 
 const isTroubled = ({ state }) => state === 'degraded' || state === 'down';
@@ -62,7 +62,7 @@ let newest = []; // The highest index of any node at each look since then, the o
 function noteNewest(status) {
   const at = Date.parse(status.time);
   const recent = newest.filter(look => at - look.at <= GOSSIP_MILLIS && look.at < at);
-  newest = [...recent, { at, index: Math.max(...status.members.map(member => member.appliedIndex ?? 0)) }];
+  newest = [...recent, { at, index: Math.max(...status.members.filter(member => !isRetired(member)).map(member => member.appliedIndex ?? 0)) }];
 }
 
 function card(member, status, names) {
