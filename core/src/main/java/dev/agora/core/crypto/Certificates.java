@@ -5,6 +5,8 @@ import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.util.Date;
+import org.bouncycastle.asn1.ASN1ObjectIdentifier;
+import org.bouncycastle.asn1.DEROctetString;
 import org.bouncycastle.asn1.x500.X500Name;
 import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
 import org.bouncycastle.asn1.x509.BasicConstraints;
@@ -18,6 +20,8 @@ import org.bouncycastle.cert.X509v3CertificateBuilder;
 
 /** Builds the X.509 certificates that this package issues. Stateless. Source: RFC 5280 §4. */
 final class Certificates {
+    private static final ASN1ObjectIdentifier ACME_IDENTIFIER = new ASN1ObjectIdentifier("1.3.6.1.5.5.7.1.31");
+
     private Certificates() {}
 
     /** The fields that all certificates have: issuer, subject, serial number and validity. */
@@ -50,6 +54,18 @@ final class Certificates {
             builder.addExtension(
                     Extension.authorityKeyIdentifier, false, new AuthorityKeyIdentifier(signer.identifier()));
             return pem(builder, signer);
+        } catch (IOException impossible) {
+            throw new UncheckedIOException("building a certificate in memory failed", impossible);
+        }
+    }
+
+    /** A certificate with nothing but a name and the digest of an ACME key authorization, signed by its own key (RFC 8737 §3). */
+    static String challengePem(Frame frame, EcKey key, GeneralNames name, byte[] digest) {
+        try {
+            X509v3CertificateBuilder builder = builder(frame, key);
+            builder.addExtension(Extension.subjectAlternativeName, false, name);
+            builder.addExtension(ACME_IDENTIFIER, true, new DEROctetString(digest));
+            return pem(builder, key);
         } catch (IOException impossible) {
             throw new UncheckedIOException("building a certificate in memory failed", impossible);
         }

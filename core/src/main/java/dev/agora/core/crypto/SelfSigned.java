@@ -9,7 +9,7 @@ import java.time.Instant;
 import java.util.List;
 import org.bouncycastle.asn1.x500.X500Name;
 
-/** A certificate that nobody vouches for, so that client listeners offer TLS before the operator brought one. Stateless. */
+/** Makes certificates that nobody vouches for: for client listeners until the operator brings one, and for ACME's challenges. Stateless. */
 public final class SelfSigned {
     private static final Duration VALIDITY = Duration.ofDays(397);
     private static final Duration BACK_DATED = Duration.ofDays(1);
@@ -28,15 +28,26 @@ public final class SelfSigned {
             throw new IllegalArgumentException("a self-signed certificate needs at least one name");
         }
         EcKey key = EcKey.of(random.bytes(EcKey.SEED_BYTES));
+        String certificate = Certificates.leafPem(frame(clock, random), key, key, CertificateNames.of(names));
+        return new TlsMaterial(certificate, certificate, key.privateKeyPem());
+    }
+
+    /** Makes the answer to a TLS-ALPN-01 challenge. That of acme4j needs an RSA key, which a busy machine does not make before the ACME server gives up. */
+    public static TlsMaterial challenge(String host, byte[] digest, WallClock clock, RandomSource random) {
+        EcKey key = EcKey.of(random.bytes(EcKey.SEED_BYTES));
+        String certificate =
+                Certificates.challengePem(frame(clock, random), key, CertificateNames.of(List.of(host)), digest);
+        return new TlsMaterial(certificate, certificate, key.privateKeyPem());
+    }
+
+    private static Certificates.Frame frame(WallClock clock, RandomSource random) {
         X500Name subject = new X500Name("CN=Agora self-signed");
         Instant begins = clock.instant().minus(BACK_DATED);
-        Certificates.Frame frame = new Certificates.Frame(
+        return new Certificates.Frame(
                 subject,
                 subject,
                 new BigInteger(1, random.bytes(SERIAL_BYTES)).setBit(0),
                 begins,
                 begins.plus(VALIDITY));
-        String certificate = Certificates.leafPem(frame, key, key, CertificateNames.of(names));
-        return new TlsMaterial(certificate, certificate, key.privateKeyPem());
     }
 }

@@ -1,29 +1,26 @@
 package dev.agora.core.certificate.acme;
 
 import dev.agora.core.certificate.KeyedChain;
-import dev.agora.core.crypto.Pem;
+import dev.agora.core.crypto.SelfSigned;
 import dev.agora.core.model.Sha256;
 import dev.agora.core.runtime.Deadline;
 import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.SoleTask;
+import dev.agora.core.runtime.WallClock;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.row.RowCodec;
 import dev.agora.core.wireformat.certificate.AcmeChallengeRow;
 import dev.agora.core.wireformat.certificate.AcmeChallengesRow;
-import java.io.IOException;
+import dev.agora.spi.TlsMaterial;
 import java.nio.charset.StandardCharsets;
-import java.security.GeneralSecurityException;
-import java.security.KeyPair;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
-import org.shredzone.acme4j.Identifier;
-import org.shredzone.acme4j.util.CertificateUtils;
-import org.shredzone.acme4j.util.KeyPairUtils;
 
 /**
  * Answers an ACME server's challenges, whichever node placed the order. The answers are in the store while the order is
@@ -32,7 +29,7 @@ import org.shredzone.acme4j.util.KeyPairUtils;
  */
 public final class ChallengeAnswers implements AutoCloseable {
     private static final String OBJECT = "AcmeChallenge";
-    private static final int RSA_BITS = 2048;
+
     private static final Duration PATIENCE = Duration.ofSeconds(8);
 
     private final Store store;
@@ -59,25 +56,9 @@ public final class ChallengeAnswers implements AutoCloseable {
     }
 
     private static KeyedChain certificate(AcmeChallengeRow row) {
-        try {
-            KeyPair key = AnswerKey.PAIR;
-            byte[] digest = Sha256.of(row.getAuthorization().getBytes(StandardCharsets.US_ASCII));
-            byte[] certificate = CertificateUtils.createTlsAlpn01Certificate(key, Identifier.dns(row.getHost()), digest)
-                    .getEncoded();
-            return KeyedChain.of(
-                    Pem.encode("CERTIFICATE", certificate),
-                    Pem.encode("PRIVATE KEY", key.getPrivate().getEncoded()));
-        } catch (IOException | GeneralSecurityException impossible) {
-            throw new IllegalStateException("making a certificate in memory failed", impossible);
-        }
-    }
-
-    /**
-     * Signs all answers of this process. An ACME server asks from several places at once and waits some seconds, in which a busy machine may not make a key for each.
-     */
-    private static final class AnswerKey {
-        /** Made when the first answer is wanted; the library signs these certificates by RSA only. */
-        private static final KeyPair PAIR = KeyPairUtils.createKeyPair(RSA_BITS);
+        byte[] digest = Sha256.of(row.getAuthorization().getBytes(StandardCharsets.US_ASCII));
+        TlsMaterial made = SelfSigned.challenge(row.getHost(), digest, WallClock.system(), RandomSource.secure());
+        return KeyedChain.of(made.chainPem(), made.privateKeyPem());
     }
 
     private Optional<AcmeChallengeRow> find(Predicate<AcmeChallengeRow> wanted) {
