@@ -123,9 +123,11 @@ public final class AddressBlocking implements BusListener, AutoCloseable {
         table.forgetOldBut(words.stream().map(BlockChange::range).collect(Collectors.toSet()));
     }
 
-    /** Whether an address may connect now; cheap. */
+    /** Whether an address may connect now; cheap. An automatic block spares a trusted address: it may be older than the trust, or of a node that lacks it. */
     public boolean mayConnect(InetAddress address) {
-        return table.blocking(address, _ -> true).isEmpty();
+        return table.blocking(
+                        address, block -> !(policy.trusted().contains(address) && FailureKind.isReason(block.reason())))
+                .isEmpty();
     }
 
     /** Whether an address may deliver mail and check health. Only an administrator's block forbids that, not an automatic one. */

@@ -413,6 +413,19 @@ class AddressBlockingTest {
         assertThat(one.refusals).hasValue(0);
     }
 
+    @Test
+    void sparesATrustedAddressThatAnotherNodeHasBlocked() {
+        InetAddress proxy = InetAddress.ofLiteral("198.51.100.2");
+        AddressPolicy outdated =
+                new AddressPolicy(1, 0, POLICY.window(), POLICY.blockFor(), AddressRanges.none(), AddressRanges.none());
+        new SecurityNode(3, folder, outdated, network).blocking.loginFailed(proxy, "anna");
+        Awaitility.await().atMost(LIMIT).until(() -> !one.blocked().isEmpty());
+
+        assertThat(one.blocking.mayConnect(proxy)).isTrue();
+        var _ = one.blocking.block(AddressRange.of(proxy), Optional.empty(), "taken over");
+        assertThat(one.blocking.mayConnect(proxy)).isFalse();
+    }
+
     /** A word said 19 minutes ago on what was then blocked for an hour. */
     private static BlockChange wordOfThePast(AddressRange range, boolean isBlocked, int ordinal) {
         Instant said = Instant.now().minus(Duration.ofMinutes(19));

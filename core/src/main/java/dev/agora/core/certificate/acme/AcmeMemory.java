@@ -53,6 +53,11 @@ public final class AcmeMemory {
                                 + ", or at once by 'agora certificate renew'"));
     }
 
+    /** The ACME server that issued the last certificate; empty before the first. */
+    public Optional<String> lastDirectory() {
+        return read().issued().map(Issued::directory);
+    }
+
     /** The times that have come at which the task has something to do. */
     public List<Instant> due(Instant now) {
         return read().appointments().filter(time -> !time.isAfter(now)).toList();

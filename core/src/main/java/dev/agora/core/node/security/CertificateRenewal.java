@@ -80,7 +80,7 @@ final class CertificateRenewal implements BusListener, AutoCloseable {
     /** Reads whether orders fail, and wakes the task when it has something to do: a certificate may not last for its period. May block. */
     void look() {
         try {
-            problem = outlook().problem();
+            problem = outlook().problem().or(this::otherDirectory);
             List<Instant> due = parts.memory().due(parts.sources().clock().instant());
             if (!wokenFor.containsAll(due)) {
                 wokenFor = due;
@@ -89,6 +89,15 @@ final class CertificateRenewal implements BusListener, AutoCloseable {
         } catch (UnavailableException unreadable) {
             log.debug("what is known of orders stays: {}", unreadable.getMessage());
         }
+    }
+
+    /** A node that was missed when the others left a staging server would replace their certificate as soon as it holds the task. */
+    private Optional<String> otherDirectory() {
+        return parts.memory()
+                .lastDirectory()
+                .filter(last -> !last.equals(settings.directory().toString()))
+                .map(last -> "the last certificate came from " + last + ", but this node would order from "
+                        + settings.directory() + ": set the same acme.directory on all nodes");
     }
 
     /** How it stands with the certificate. Without {@code acme.names} no order follows, so a failure of earlier days is no problem any more. */

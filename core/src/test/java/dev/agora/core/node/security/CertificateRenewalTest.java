@@ -71,6 +71,20 @@ class CertificateRenewalTest {
         }
     }
 
+    @Test
+    void warnsWhenItWouldOrderFromAnotherServer(@TempDir Path folder) {
+        try (SingleNodeMail node = new SingleNodeMail(folder)) {
+            var issued = AcmeIssuedRow.newBuilder().setDirectory("https://other.example/");
+            node.write(new Command.PutSetting(
+                    "Acme", RowCodec.seal(AcmeRow.newBuilder().setIssued(issued).build())));
+            CertificateRenewal renewal = renewal(node, "mail.example.org");
+
+            renewal.look();
+
+            assertThat(renewal.problem()).get().asString().contains("other.example", "acme.example", "acme.directory");
+        }
+    }
+
     private static void renewAt(SingleNodeMail node, long millis) {
         var issued = AcmeIssuedRow.newBuilder().setRenewMillis(millis).setAskMillis(Long.MAX_VALUE);
         node.write(new Command.PutSetting(
