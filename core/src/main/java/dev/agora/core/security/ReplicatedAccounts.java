@@ -143,7 +143,10 @@ public final class ReplicatedAccounts implements Authenticator {
 
     /** Lets the user {@code with} use the account too, or ends that. */
     public WriteResult<AccountId> share(String address, String with, Sharing sharing) {
-        return find(address).then(owner -> new Shares(store, writer).set(owner.value(), lower(with), sharing));
+        return find(address)
+                .then(owner -> new NamedAccounts(store, writer)
+                        .findHere(with)
+                        .then(user -> new Shares(store, writer).set(owner.value(), user.value(), sharing)));
     }
 
     /** The account with this address. An alias is refused, here and by {@link #edit} and {@link #share}: see {@link NamedAccounts}. */

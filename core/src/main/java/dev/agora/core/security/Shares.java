@@ -20,15 +20,15 @@ import java.util.Optional;
 
 /** Grants and withdraws a user's access to another account. May block. Safe for all threads. */
 record Shares(Store store, OperationWriter writer) {
-    /** Sets what the user who logs in as {@code with}, in lower case, may do with an account. The store has caught up. */
-    WriteResult<AccountId> set(StoredAccount owner, String with, Sharing sharing) {
+    /** Sets what a user may do with an account. The store has caught up. */
+    WriteResult<AccountId> set(StoredAccount owner, StoredAccount user, Sharing sharing) {
         String address = owner.address();
         AccountId shared = owner.id();
-        Optional<StoredAccount> user = store.read(reads -> reads.account(with));
-        if (user.isEmpty() || shared.equals(user.get().id())) {
+        String with = user.address();
+        if (shared.equals(user.id())) {
             return new WriteResult.Refused<>(Reason.NOT_FOUND, "there are no two accounts " + address + " and " + with);
         }
-        List<Long> present = store.read(reads -> reads.objects(user.get().id(), ObjectKind.SHARED_ACCOUNT)).stream()
+        List<Long> present = store.read(reads -> reads.objects(user.id(), ObjectKind.SHARED_ACCOUNT)).stream()
                 .filter(object -> SharedAccount.decode(object.value()).owner().equals(shared))
                 .map(StoredObject::id)
                 .toList();
@@ -42,7 +42,7 @@ record Shares(Store store, OperationWriter writer) {
         changes.add(new ObjectChange(present.isEmpty() ? 0 : present.getFirst(), value));
         // Calls that ran at the same time have each stored a share.
         present.stream().skip(1).forEach(id -> changes.add(new ObjectChange(id, Optional.empty())));
-        Command change = new Command.SetObjects(user.get().id(), ObjectKind.SHARED_ACCOUNT, changes);
+        Command change = new Command.SetObjects(user.id(), ObjectKind.SHARED_ACCOUNT, changes);
         return Writes.answer(writer.write(change), Shares::firstRefusal)
                 .then(done -> done.value()
                         .filter(_ -> value.isPresent()) // A share that another call has just ended is ended.

@@ -237,6 +237,11 @@ public final class MailReads {
         return new Position(Long.MAX_VALUE); // No operation was applied since.
     }
 
+    /** The first position that this store has given after it parted from another, with which it has {@code common} entries in common. */
+    public Position parting(History history, long common) {
+        return common == 0 ? Position.NONE : firstPositionAfter(history, common);
+    }
+
     /** The bytes of a blob that is a row; empty of one that is a file, or is damaged beyond repair. */
     public Optional<byte[]> blob(BlobId blob) {
         return Optional.ofNullable(state.get(Table.BLOBS, Keys.blob(blob)));

@@ -52,13 +52,16 @@ final class ExportCommand extends NodeCommand implements Runnable {
         }
         ImportCommand.requireAddress(address);
         Path directory = environment().workingDirectory().resolve(mbox.isEmpty() ? maildir : mbox);
-        String account = address.toLowerCase(Locale.ROOT);
+
         try (PartChannel parts =
                 node.transfer("x:Mail/export", NodeOptions.noArguments().put("address", address))) {
             JsonNode first = parts.require();
             if (first.has("error")) {
                 JsonNode unusedResult = AdminClient.result(first);
             }
+            // The address may be another person's by the next export.
+            String account = address.toLowerCase(Locale.ROOT) + " #"
+                    + first.path("account").asLong();
             try (MailTarget target =
                     mbox.isEmpty() ? MailTarget.maildir(directory, account) : MailTarget.mbox(directory, account)) {
                 write(

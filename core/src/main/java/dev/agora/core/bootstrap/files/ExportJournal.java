@@ -68,7 +68,8 @@ final class ExportJournal implements AutoCloseable {
             append(head);
             return;
         }
-        if (!text.startsWith(head + "\n")) {
+        String earlier = head.replaceFirst(" #[0-9]+", ""); // Earlier versions did not write the id of the account.
+        if (!text.startsWith(head + "\n") && !text.startsWith(earlier + "\n")) {
             throw new IOException(file + " is of an export of another account or form; name a new directory");
         }
         String whole = text.substring(0, text.lastIndexOf('\n') + 1); // A crash may have left half a line.

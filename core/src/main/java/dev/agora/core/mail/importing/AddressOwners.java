@@ -38,9 +38,10 @@ record AddressOwners(Store cluster, Progress progress) {
         return !isOfFormerOwner;
     }
 
-    /** Whether an earlier import made the account, perhaps from another node's directory, and the cluster has deleted it since. */
+    /** Whether an earlier import made or filled the account, perhaps from another node's directory, and the cluster has deleted it since. */
     boolean wasDeleted(StoredAccount account, ImportMark mark) {
-        Optional<AccountId> made = mark.finished();
+        Optional<AccountId> made =
+                mark.isUnfinished() ? Optional.empty() : mark.finished().or(mark::filled);
         return made.isPresent()
                 && !made.equals(
                         cluster.read(reads -> reads.account(account.address())).map(StoredAccount::id));
@@ -70,11 +71,11 @@ record AddressOwners(Store cluster, Progress progress) {
 
     /** Whether a restore may go on with an account: not when its address has gone to another one meanwhile. */
     boolean mayRestore(StoredAccount account, ImportMark mark) {
-        boolean wasBegun = mark.isUnfinished() || mark.finished().isPresent();
+
         boolean hasSuccessor = cluster.read(reads -> reads.account(account.address()))
                 .filter(here -> !here.address().equals(account.address())
                         || wasDeleted(account, mark)
-                        || (!wasBegun && !here.hasHashOf(account)))
+                        || (mark.finished().isEmpty() && !here.hasHashOf(account)))
                 .isPresent();
         if (hasSuccessor) {
             progress.leftOut(

@@ -67,6 +67,7 @@ public final class DirectoryImport {
     private final Counts counts;
     private boolean isWhole;
     private boolean isAsked;
+    private boolean takesAnyAge;
     private long accounts;
 
     /** Imports into a cluster; {@code progress} hears of each message. */
@@ -88,6 +89,12 @@ public final class DirectoryImport {
         return this;
     }
 
+    /** Also takes a directory so old that the cluster cannot tell what is new in it. Deleted accounts and mail then come back. */
+    public DirectoryImport ofAnyAge() {
+        takesAnyAge = true;
+        return this;
+    }
+
     /**
      * Imports a directory; returns what it came to in one sentence.
      *
@@ -105,11 +112,11 @@ public final class DirectoryImport {
                         "the log behind entry " + store.history().lastIndex(), "it is damaged, or of another history");
             }
             long common = own.map(history -> history.common(store.history())).orElse(0L);
-            if (!isAsked
+            if (!takesAnyAge
                     && own.filter(history -> history.hasForgotten(store.history()))
                             .isPresent()) {
                 return "nothing was taken, for the cluster has had too many leaders since to tell what is new in it;"
-                        + " 'agora import' takes all that the cluster lacks, also what was deleted";
+                        + " 'agora import' of a directory takes all that the cluster lacks, also what was deleted";
             }
             log.info(
                     "import of {}: entries {} to {}",
@@ -134,9 +141,9 @@ public final class DirectoryImport {
 
     private void importFrom(UnusedReplica source, RocksStore store, Optional<History> own, long common)
             throws IOException {
-        Position since = parting(store, store.history(), common);
-        Position sinceHere =
-                own.map(history -> parting(cluster.store(), history, common)).orElse(Position.NONE);
+        Position since = store.read(reads -> reads.parting(store.history(), common));
+        Position sinceHere = own.map(history -> cluster.store().read(reads -> reads.parting(history, common)))
+                .orElse(Position.NONE);
         // All accounts come before any mail, which may take hours: meanwhile their new mail would bounce.
         Map<StoredAccount, AccountId> taken = new LinkedHashMap<>();
         AddressOwners owners = new AddressOwners(cluster.store(), counts);
@@ -180,11 +187,6 @@ public final class DirectoryImport {
                 .filter(id -> cluster.store().read(reads -> reads.account(id)).isPresent());
     }
 
-    /** The first position that a store has given after the two histories parted. */
-    static Position parting(Store store, History history, long common) {
-        return common == 0 ? Position.NONE : store.read(reads -> reads.firstPositionAfter(history, common));
-    }
-
     /** The store that messages are read from, the queue that appends them, and the time of {@link ImportMark#beginMail}. */
     private record Origin(UnusedReplica replica, RocksStore store, Appends appends, Instant staleUntil) {}
 
@@ -200,7 +202,7 @@ public final class DirectoryImport {
         // A second copy would undo what was changed since the first, such as the removal of an app password.
         boolean hasDetails = mark.finished().equals(Optional.of(id));
         boolean isAlias = !here.address().equals(account.address());
-        if (!hasDetails && !isAlias && (isWhole || mark.isUnfinished())) {
+        if (!hasDetails && !isAlias && (isWhole || (mark.isUnfinished() && here.hasHashOf(account)))) {
             details.copy(id, names);
             mark.finish(id);
         } else if (!hasDetails) {

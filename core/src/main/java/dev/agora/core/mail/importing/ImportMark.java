@@ -57,7 +57,7 @@ final class ImportMark {
      * @param mayReplace whether the account may stand in for a deleted one, even if no import has filled that
      */
     Instant beginMail(AccountId here, boolean mayReplace) throws IOException {
-        ImportMark mail = new ImportMark(cluster, setting + "/mail");
+        ImportMark mail = mail();
         Optional<ByteBuffer> noted = mail.read().map(ByteBuffer::wrap);
         if (noted.isPresent() && noted.get().getLong() == here.value()) {
             return Instant.ofEpochMilli(noted.get().getLong());
@@ -77,6 +77,15 @@ final class ImportMark {
     /** The account that got the details, also when it was deleted since. */
     Optional<AccountId> finished() {
         return read().filter(value -> value.length == Long.BYTES).map(value -> new AccountId(Keys.number(value)));
+    }
+
+    /** The account that got the mail, also when it was deleted since. */
+    Optional<AccountId> filled() {
+        return mail().read().map(value -> new AccountId(ByteBuffer.wrap(value).getLong()));
+    }
+
+    private ImportMark mail() {
+        return new ImportMark(cluster, setting + "/mail");
     }
 
     private Optional<byte[]> read() {

@@ -38,7 +38,7 @@ record RememberedIds(MessageImport.Target cluster, RocksStore source) {
         if (!cluster.writer().catchUp()) { // UIDs that this replica only lacks yet would look like a clash.
             throw new IOException("this node cannot confirm that it has everything: run the import again");
         }
-        Position since = DirectoryImport.parting(source, source.history(), common);
+        Position since = source.read(reads -> reads.parting(source.history(), common));
         List<Command.RaiseUidValidity> remedies = new UidClashes(cluster.store(), source, since).remedies();
         if (remedies.isEmpty()) {
             return;

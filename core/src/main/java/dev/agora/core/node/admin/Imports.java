@@ -255,7 +255,7 @@ final class Imports implements AutoCloseable {
                             + " is not a directory that the node may write to; copy it below data.path, and give it to the node's user");
         }
         try {
-            DirectoryImport work = asked(Progress.NONE);
+            DirectoryImport work = asked(Progress.NONE).ofAnyAge();
             String summary = run(work, UnusedReplica.of(Path.of(folder)));
             return JsonNodeFactory.instance
                     .objectNode()

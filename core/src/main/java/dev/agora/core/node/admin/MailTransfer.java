@@ -99,7 +99,9 @@ final class MailTransfer {
         StoredAccount account = account(arguments);
         List<MailboxInfo> mailboxes = mail.mailboxes(account.id());
         long messages = mailboxes.stream().mapToLong(MailboxInfo::messages).sum();
-        parts.send(JSON.objectNode().put("messages", messages));
+        parts.send(JSON.objectNode()
+                .put("messages", messages)
+                .put("account", account.id().value()));
         for (MailboxInfo mailbox : mailboxes) {
             parts.send(JSON.objectNode().put("mailbox", mailbox.name()).put("uidValidity", mailbox.uidValidity()));
             if (!parts.require().path("want").asBoolean()) {

@@ -68,7 +68,10 @@ class LateImportTest {
             DirectoryImport work = new DirectoryImport(kept.importTarget(), Progress.NONE);
 
             assertThat(work.run(old, Optional.of(later))).startsWith("nothing was taken");
-            assertThat(work.again().run(old, Optional.of(later))).startsWith("1 accounts made");
+            assertThat(work.again().run(old, Optional.of(later)))
+                    .as("a restore")
+                    .startsWith("nothing was taken");
+            assertThat(work.ofAnyAge().run(old, Optional.of(later))).startsWith("1 accounts made");
         }
     }
 

@@ -141,6 +141,32 @@ class RepeatedImportTest {
         assertThat(run(unasked().again().whole())).contains(" 0 messages stored", "1 left out");
     }
 
+    @Test
+    void givesASuccessorNothingOfAHalfRestoredUser() throws IOException {
+        try (SingleNodeMail old = new SingleNodeMail(source.folder())) {
+            ImportMark.of(
+                            kept.importTarget(),
+                            source.cluster(),
+                            old.store.read(reads -> reads.account(ANN)).orElseThrow())
+                    .begin();
+        }
+        kept.write(new Command.CreateAccount(ANN, "another hash"));
+
+        assertThat(run(unasked().again().whole())).contains(" 0 messages stored", "1 left out");
+        assertThat(account(INFO)).isEmpty();
+    }
+
+    @Test
+    void leavesAnAccountDeletedThatOnlyGotMail() throws IOException {
+        kept.write(new Command.CreateAccount(ANN, "another hash"));
+        run(unasked());
+        kept.write(new Command.DeleteAccount(ANN));
+
+        run(unasked());
+
+        assertThat(account(ANN)).isEmpty();
+    }
+
     private DirectoryImport unasked() {
         return new DirectoryImport(kept.importTarget(), Progress.NONE);
     }

@@ -216,6 +216,19 @@ class AccountAdminTest {
         assertThat(answers).containsExactlyInAnyOrder("quota " + ada().quota(), "stateMismatch");
     }
 
+    @Test
+    void refusesToShareWithAnAlias() throws AdminException {
+        call("setAlias", read());
+        var _ = addBob();
+
+        assertThatThrownBy(() -> call(
+                        "share",
+                        read().put("address", "bob@example.org")
+                                .put("with", "info@example.org")
+                                .put("sharing", "READ")))
+                .hasMessageContaining("is an alias of " + ADA);
+    }
+
     private static ObjectNode given(String password) {
         return JsonNodeFactory.instance.objectNode().put("password", password);
     }

@@ -81,4 +81,14 @@ class MailExportTest extends OnTransferNode {
         assertThat(run("import", BOB, "--maildir", "M")).isZero();
         assertThat(content(BOB)).isEqualTo(content(ANN));
     }
+
+    @Test
+    void refusesTheDirectoryOfAFormerOwnerOfTheAddress() {
+        assertThat(run("export", ANN, "--maildir", "M")).isZero();
+        node.write(new Command.DeleteAccount(ANN));
+        node.write(new Command.CreateAccount(ANN, "another hash"));
+
+        assertThat(run("export", ANN, "--maildir", "M")).isOne();
+        assertThat(command.err()).contains("another account");
+    }
 }
