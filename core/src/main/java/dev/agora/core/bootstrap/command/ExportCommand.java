@@ -52,7 +52,6 @@ final class ExportCommand extends NodeCommand implements Runnable {
         }
         ImportCommand.requireAddress(address);
         Path directory = environment().workingDirectory().resolve(mbox.isEmpty() ? maildir : mbox);
-
         try (PartChannel parts =
                 node.transfer("x:Mail/export", NodeOptions.noArguments().put("address", address))) {
             JsonNode first = parts.require();
@@ -60,8 +59,8 @@ final class ExportCommand extends NodeCommand implements Runnable {
                 JsonNode unusedResult = AdminClient.result(first);
             }
             // The address may be another person's by the next export.
-            String account = address.toLowerCase(Locale.ROOT) + " #"
-                    + first.path("account").asLong();
+            String account =
+                    address.toLowerCase(Locale.ROOT) + (first.has("account") ? " #" + first.path("account") : "");
             try (MailTarget target =
                     mbox.isEmpty() ? MailTarget.maildir(directory, account) : MailTarget.mbox(directory, account)) {
                 write(

@@ -1,15 +1,13 @@
 package dev.agora.core.bootstrap.command;
 
-import com.fasterxml.jackson.databind.JsonNode;
+import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.PartChannel;
-import dev.agora.core.bootstrap.command.NodeOptions.Request;
 import dev.agora.core.bootstrap.files.MailSource;
 import dev.agora.core.bootstrap.terminal.CommandFailure;
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.bootstrap.terminal.Meter;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -27,8 +25,6 @@ import picocli.CommandLine.Parameters;
             "Run either again when it was interrupted: nothing is stored twice."
         })
 final class ImportCommand extends NodeCommand implements Runnable {
-    private static final Duration LIMIT = Duration.ofDays(1);
-
     @Parameters(
             paramLabel = "ADDRESS | DIRECTORY",
             description = "The account that gets the mail; or a data directory on the machine of the node.")
@@ -102,12 +98,13 @@ final class ImportCommand extends NodeCommand implements Runnable {
             throw new CommandFailure(
                     "say where the mail of '" + subject + "' is: --maildir=DIR or --mbox=FILE", ExitCode.USAGE);
         }
-        JsonNode answer = node.call(
-                new Request("x:Replica/import", NodeOptions.noArguments().put("directory", path.toString()), LIMIT),
-                done -> path + ": " + done.path("summary").asText() + "\n");
-        if (answer.path("leftOut").asLong() > 0) {
-            throw new CommandFailure(
-                    "not everything was imported, so keep that directory: the node's log names what was left out");
+        try (PartChannel parts =
+                node.transfer("x:Replica/import", NodeOptions.noArguments().put("directory", path.toString()))) {
+            ImportReport done = ImportReport.read(parts, environment());
+            print(done.line(path, node.isJson()));
+            done.requireWhole(path);
+        } catch (IOException | AdminException failed) {
+            throw new CommandFailure(NodeOptions.reason(failed));
         }
     }
 }

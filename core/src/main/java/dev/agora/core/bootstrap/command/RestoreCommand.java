@@ -41,8 +41,6 @@ final class RestoreCommand extends NodeCommand implements Runnable {
                     "Give up an interrupted restore, in place of DIR. What it has brought stays; mail for other addresses is refused for good from then on.")
     private boolean isAbandoned;
 
-    private long leftOut;
-
     @Override
     public void run() {
         if (directory.isEmpty() != isAbandoned) {
@@ -70,11 +68,9 @@ final class RestoreCommand extends NodeCommand implements Runnable {
             Map<String, String> label = backup.label();
             arguments.put("cluster", label.get("cluster")).put("key", label.get("key"));
             try (PartChannel parts = node.transfer("x:Backup/restore", arguments)) {
-                JsonNode done = send(backup, parts);
-                print(
-                        node.isJson()
-                                ? done + "\n"
-                                : path + ": " + done.path("summary").asText() + "\n");
+                ImportReport done = send(backup, parts);
+                print(done.line(path, node.isJson()));
+                done.requireWhole(path);
             }
         } catch (EOFException ended) {
             throw new CommandFailure(
@@ -82,15 +78,12 @@ final class RestoreCommand extends NodeCommand implements Runnable {
         } catch (IOException | AdminException failed) {
             throw new CommandFailure(NodeOptions.reason(failed));
         }
-        if (leftOut > 0) {
-            throw new CommandFailure(leftOut + " left out, see above; all others are stored");
-        }
     }
 
-    private JsonNode send(BackupDirectory backup, PartChannel parts) throws IOException, AdminException {
+    private ImportReport send(BackupDirectory backup, PartChannel parts) throws IOException, AdminException {
         JsonNode ready = parts.require();
         if (!ready.has("ready")) {
-            return AdminClient.result(ready);
+            return new ImportReport(AdminClient.result(ready), 0);
         }
         Meter meter = Meter.of(environment(), "files", 0);
         long[] files = {0};
@@ -116,21 +109,7 @@ final class RestoreCommand extends NodeCommand implements Runnable {
         }
         toNode(parts, () -> parts.send(NodeOptions.noArguments().put("end", true)));
         meter.end();
-        Meter messages = Meter.of(environment(), "messages", 0);
-        JsonNode part = parts.require();
-        long stored = 0;
-        while (part.has("stored") || part.has("reason")) {
-            if (part.has("reason")) {
-                leftOut++;
-                messages.say("left out: " + part.path("source").asText() + ": "
-                        + part.path("reason").asText());
-            }
-            stored += part.path("stored").asLong();
-            messages.count(stored);
-            part = parts.require();
-        }
-        messages.end();
-        return AdminClient.result(part);
+        return ImportReport.read(parts, environment());
     }
 
     private static IOException notRestored(String damage) {

@@ -62,6 +62,11 @@ record AddressOwners(Store cluster, Progress progress) {
         return store.read(reads -> reads.account(address)).isPresent();
     }
 
+    /** Whether an import has made {@code here} from that account. Its password may have changed since. */
+    static boolean isSame(StoredAccount here, StoredAccount account, ImportMark mark) {
+        return here.hasHashOf(account) || mark.creation().finished().equals(Optional.of(here.id()));
+    }
+
     /** An account is as old as its INBOX. */
     static boolean isOlder(StoredAccount account, Store store, Position than) {
         return store.read(reads -> reads.mailbox(account.id(), MailboxName.INBOX))
@@ -71,11 +76,10 @@ record AddressOwners(Store cluster, Progress progress) {
 
     /** Whether a restore may go on with an account: not when its address has gone to another one meanwhile. */
     boolean mayRestore(StoredAccount account, ImportMark mark) {
-
         boolean hasSuccessor = cluster.read(reads -> reads.account(account.address()))
                 .filter(here -> !here.address().equals(account.address())
                         || wasDeleted(account, mark)
-                        || (mark.finished().isEmpty() && !here.hasHashOf(account)))
+                        || (mark.finished().isEmpty() && !isSame(here, account, mark)))
                 .isPresent();
         if (hasSuccessor) {
             progress.leftOut(

@@ -115,8 +115,11 @@ public final class DirectoryImport {
             if (!takesAnyAge
                     && own.filter(history -> history.hasForgotten(store.history()))
                             .isPresent()) {
+                if (isAsked) {
+                    counts.leftOut("the whole backup", "the cluster has had too many leaders since");
+                }
                 return "nothing was taken, for the cluster has had too many leaders since to tell what is new in it;"
-                        + " 'agora import' of a directory takes all that the cluster lacks, also what was deleted";
+                        + " 'agora import' of a data directory takes all that the cluster lacks, also what was deleted";
             }
             log.info(
                     "import of {}: entries {} to {}",
@@ -148,6 +151,7 @@ public final class DirectoryImport {
         Map<StoredAccount, AccountId> taken = new LinkedHashMap<>();
         AddressOwners owners = new AddressOwners(cluster.store(), counts);
         for (StoredAccount account : store.read(reads -> reads.accounts())) {
+            counts.done(0, 0); // Throws when the operator has ended the command.
             ImportMark mark = ImportMark.of(cluster, source.cluster(), account);
             if (!isAsked && owners.wasDeleted(account, mark)) {
                 log.info("account {} is passed over: it was deleted since an earlier import", account.address());
@@ -202,7 +206,9 @@ public final class DirectoryImport {
         // A second copy would undo what was changed since the first, such as the removal of an app password.
         boolean hasDetails = mark.finished().equals(Optional.of(id));
         boolean isAlias = !here.address().equals(account.address());
-        if (!hasDetails && !isAlias && (isWhole || (mark.isUnfinished() && here.hasHashOf(account)))) {
+        if (!hasDetails
+                && !isAlias
+                && (isWhole || (mark.isUnfinished() && AddressOwners.isSame(here, account, mark)))) {
             details.copy(id, names);
             mark.finish(id);
         } else if (!hasDetails) {
@@ -283,8 +289,9 @@ public final class DirectoryImport {
             mark.begin();
         }
         OperationResult made = write(new Command.CreateAccount(account.address(), account.passwordHash()));
-        if (made instanceof OperationResult.AccountChanged) {
+        if (made instanceof OperationResult.AccountChanged changed) {
             accounts++;
+            mark.creation().finish(changed.account());
         }
     }
 

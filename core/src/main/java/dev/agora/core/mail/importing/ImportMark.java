@@ -41,6 +41,11 @@ final class ImportMark {
         return new ImportMark(cluster, setting + "/rights");
     }
 
+    /** The note on which account was made, before it gets any details. */
+    ImportMark creation() {
+        return new ImportMark(cluster, setting + "/made");
+    }
+
     /** Comes before the account is made, so that a later run can tell it from one that was here before. */
     void begin() throws IOException {
         write(BEGUN);

@@ -121,7 +121,6 @@ public final class Administration {
         handlers.putAll(accountHandlers(signIn, sources));
         handlers.putAll(clusterHandlers());
         handlers.put("x:Audit/get", trail::get);
-        handlers.put("x:Replica/import", imports::byHand);
         handlers.put("x:Backup/abandonRestore", imports::abandon);
         Map<String, AdminStream> streams = Map.of(
                 "x:Coordinator/set", parts.coordinator::set,
@@ -254,6 +253,7 @@ public final class Administration {
         return new HashMap<>(Map.of(
                 "x:Mail/import", transfer::take,
                 "x:Mail/export", transfer::give,
+                "x:Replica/import", imports::byHand,
                 "x:Backup/create", backups::give,
                 "x:Backup/restore", backups::take));
     }

@@ -31,6 +31,7 @@ import dev.agora.core.store.write.OperationWriter;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -148,7 +149,8 @@ final class Backups {
 
     private void begin() throws AdminException {
         if (!isBusy.compareAndSet(false, true)) {
-            throw new AdminException("a backup or a restore is under way on this node: wait for its end");
+            throw new AdminException(
+                    "a backup or a restore is under way on this node: wait for its end, or end its command if that hangs");
         }
     }
 
@@ -256,6 +258,8 @@ final class Backups {
                         + (theirs.equals(cluster) ? STAYS_DELETED : "");
             }
             return JSON.objectNode().put("summary", summary);
+        } catch (UncheckedIOException gone) {
+            throw new IOException(gone.getMessage(), gone);
         } finally {
             end();
         }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.AdminHandler;
+import dev.agora.core.admin.PartChannel;
 import dev.agora.core.mail.Bodies;
 import dev.agora.core.mail.importing.DirectoryImport;
 import dev.agora.core.mail.importing.MessageImport;
@@ -25,6 +26,7 @@ import dev.agora.core.store.rocks.RocksStore;
 import dev.agora.core.store.rocks.StoreException;
 import dev.agora.core.store.write.OperationWriter;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -247,7 +249,7 @@ final class Imports implements AutoCloseable {
     }
 
     /** {@code import}: the directory that an operator names, on this machine. */
-    JsonNode byHand(JsonNode arguments) throws AdminException {
+    JsonNode byHand(JsonNode arguments, PartChannel client) throws AdminException {
         String folder = AdminHandler.required(arguments, "directory");
         if (!Files.isWritable(Path.of(folder))) {
             throw new AdminException(
@@ -255,14 +257,14 @@ final class Imports implements AutoCloseable {
                             + " is not a directory that the node may write to; copy it below data.path, and give it to the node's user");
         }
         try {
-            DirectoryImport work = asked(Progress.NONE).ofAnyAge();
+            DirectoryImport work = asked(new Told(client)).ofAnyAge();
             String summary = run(work, UnusedReplica.of(Path.of(folder)));
             return JsonNodeFactory.instance
                     .objectNode()
                     .put("directory", folder)
                     .put("summary", summary)
                     .put("leftOut", work.leftOut());
-        } catch (IOException | UnavailableException failed) {
+        } catch (IOException | UncheckedIOException | UnavailableException failed) {
             throw new AdminException(String.valueOf(failed.getMessage()), failed);
         }
     }

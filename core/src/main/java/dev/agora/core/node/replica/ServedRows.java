@@ -136,13 +136,12 @@ public record ServedRows(
     /** On a front end, answers the commands that need a replica on this node with a word on where to run them. */
     public void refuse(Map<String, AdminHandler> handlers, Map<String, AdminTransfer> transfers) {
         if (remote.isPresent()) {
-            for (String command :
-                    List.of("x:Replica/import", "x:Backup/abandonRestore", "x:Recovery/choose", "x:Recovery/get")) {
+            for (String command : List.of("x:Backup/abandonRestore", "x:Recovery/choose", "x:Recovery/get")) {
                 handlers.put(command, _ -> {
                     throw refusal();
                 });
             }
-            for (String command : List.of("x:Backup/create", "x:Backup/restore")) {
+            for (String command : List.of("x:Replica/import", "x:Backup/create", "x:Backup/restore")) {
                 transfers.put(command, (_, _) -> {
                     throw refusal();
                 });

@@ -1,6 +1,7 @@
 package dev.agora.core.mail.importing;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.model.AccountId;
@@ -11,6 +12,7 @@ import dev.agora.core.security.ReplicatedAccounts.Sharing;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.row.StoredAccount;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -143,13 +145,7 @@ class RepeatedImportTest {
 
     @Test
     void givesASuccessorNothingOfAHalfRestoredUser() throws IOException {
-        try (SingleNodeMail old = new SingleNodeMail(source.folder())) {
-            ImportMark.of(
-                            kept.importTarget(),
-                            source.cluster(),
-                            old.store.read(reads -> reads.account(ANN)).orElseThrow())
-                    .begin();
-        }
+        var _ = begunMarkOfAnn();
         kept.write(new Command.CreateAccount(ANN, "another hash"));
 
         assertThat(run(unasked().again().whole())).contains(" 0 messages stored", "1 left out");
@@ -165,6 +161,46 @@ class RepeatedImportTest {
         run(unasked());
 
         assertThat(account(ANN)).isEmpty();
+    }
+
+    @Test
+    void makesNoAccountOnceTheCommandHasEnded() {
+        Progress gone = new Progress() {
+            @Override
+            public void done(int stored, int present) {
+                throw new UncheckedIOException(new IOException("gone"));
+            }
+
+            @Override
+            public void leftOut(String source, String reason) {
+                done(0, 0);
+            }
+        };
+
+        assertThatThrownBy(() -> run(new DirectoryImport(kept.importTarget(), gone)))
+                .hasMessageContaining("gone");
+        assertThat(account(ANN)).isEmpty();
+    }
+
+    @Test
+    void finishesAHalfRestoredUserWhosePasswordWasChanged() throws IOException {
+        ImportMark mark = begunMarkOfAnn();
+        kept.write(new Command.CreateAccount(ANN, "her next hash"));
+        mark.creation().finish(account(ANN).orElseThrow().id());
+
+        assertThat(run(unasked().again().whole())).doesNotContain("left out");
+        assertThat(account(INFO)).isPresent();
+    }
+
+    private ImportMark begunMarkOfAnn() throws IOException {
+        try (SingleNodeMail old = new SingleNodeMail(source.folder())) {
+            ImportMark mark = ImportMark.of(
+                    kept.importTarget(),
+                    source.cluster(),
+                    old.store.read(reads -> reads.account(ANN)).orElseThrow());
+            mark.begin();
+            return mark;
+        }
     }
 
     private DirectoryImport unasked() {

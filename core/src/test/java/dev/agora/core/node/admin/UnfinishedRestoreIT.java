@@ -196,6 +196,29 @@ class UnfinishedRestoreIT {
         assertThat(node.accounts.verify(BOB, "of his phone")).isEqualTo(new LoginOutcome.Denied(true));
     }
 
+    @Test
+    void importsADirectoryByTheCommandAndNamesWhatItLeavesOut() throws Exception {
+        Path folder = home.resolve("old");
+        try (DataDirectory directory =
+                        DataDirectory.open(folder, Optional.empty(), new NodeId(1), RandomSource.secure());
+                SingleNodeMail former = new SingleNodeMail(folder)) {
+            directory.change(empty -> empty.joined(new ClusterEpoch(FORMER, 0)).started());
+            former.write(new Command.CreateAccount(ANN, "hash"));
+            former.write(new Command.SetAlias(ANN, BOB, true));
+            former.deliver(ANN, "text");
+        }
+        node.write(new Command.CreateAccount(BOB, "another hash"));
+        CommandLine command = new CommandLine();
+        var commands = new AdminServer.Commands(Map.of(), Map.of(), Map.of("x:Replica/import", imports::byHand));
+
+        try (AdminServer _ = AdminServer.start(home.resolve("data"), commands, AdminServers.NO_TRAIL)) {
+            assertThat(command.run(home, "import", "old", "--data.path=data")).isEqualTo(ExitCode.FAILURE);
+        }
+
+        assertThat(command.err()).contains("left out: ", BOB, "Keep " + folder);
+        assertThat(command.out()).contains("1 accounts made, 1 messages stored");
+    }
+
     private void setBobAside() throws IOException {
         Path aside = home.resolve("data/aside/former");
         try (DataDirectory directory =
