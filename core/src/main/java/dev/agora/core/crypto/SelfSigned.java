@@ -32,7 +32,7 @@ public final class SelfSigned {
         return new TlsMaterial(certificate, certificate, key.privateKeyPem());
     }
 
-    /** Makes the answer to a TLS-ALPN-01 challenge. That of acme4j needs an RSA key, which a busy machine does not make before the ACME server gives up. */
+    /** Makes the answer to a TLS-ALPN-01 challenge. That of acme4j needs an RSA key, which a busy machine may not make before the ACME server gives up. */
     public static TlsMaterial challenge(String host, byte[] digest, WallClock clock, RandomSource random) {
         EcKey key = EcKey.of(random.bytes(EcKey.SEED_BYTES));
         String certificate =

@@ -27,7 +27,7 @@ final class TransferEncoding {
         };
     }
 
-    /** All {@code octets} of a body; a large one is decoded while it is read. Empty when the encoding is not known. */
+    /** All {@code octets} of a body; a large one is decoded while it is read. An old summary may count less Base64 than is read today. Empty when the encoding is not known. */
     static Optional<Slice> decodeAll(String encoding, Slice body, int octets) {
         boolean isBase64 = encoding.equals("BASE64");
         return body.size() > MOST_IN_MEMORY && changesOctets(encoding)

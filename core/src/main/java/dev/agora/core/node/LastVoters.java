@@ -45,7 +45,8 @@ final class LastVoters {
 
     /** Begins to look. The lane is the caller's to close. */
     static Lane start(Path directory, GossipMembership membership, RaftNode raft) {
-        LastVoters last = new LastVoters(directory, membership.view().self().gossip());
+        LastVoters last =
+                new LastVoters(directory, membership.view().self().metadata().rpc());
         Lane lane = new Lane("last-voters");
         var _ = lane.every(PERIOD, () -> last.look(membership, raft));
         return lane;

@@ -237,7 +237,7 @@ public final class MailReads {
         return new Position(Long.MAX_VALUE); // No operation was applied since.
     }
 
-    /** The first position that this store has given after it parted from another, with which it has {@code common} entries in common. */
+    /** The first position that this store has given after it parted from another. The two share {@code common} entries. */
     public Position parting(History history, long common) {
         return common == 0 ? Position.NONE : firstPositionAfter(history, common);
     }

@@ -29,7 +29,6 @@ import java.util.function.Predicate;
  */
 public final class ChallengeAnswers implements AutoCloseable {
     private static final String OBJECT = "AcmeChallenge";
-
     private static final Duration PATIENCE = Duration.ofSeconds(8);
 
     private final Store store;

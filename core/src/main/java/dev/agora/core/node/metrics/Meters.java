@@ -51,26 +51,16 @@ final class Meters implements AutoCloseable {
     private static final List<String> PROTOCOLS = List.of("imap", "jmap");
 
     private static final Map<Metric, BusCounter> BUS_COUNTERS = Map.of(
-            Metric.BUS_PUBLISHED,
-            BusCounter.PUBLISHED,
-            Metric.BUS_DELIVERED,
-            BusCounter.DELIVERED,
-            Metric.BUS_PUBLISH_FAILED,
-            BusCounter.PUBLISH_FAILED,
-            Metric.BUS_GAPS,
-            BusCounter.GAPS,
-            Metric.BUS_REPAIRED,
-            BusCounter.REPAIRED,
-            Metric.BUS_RESYNCS,
-            BusCounter.RESYNCS,
-            Metric.BUS_REFUSED,
-            BusCounter.REFUSED,
-            Metric.BUS_UNPROVEN,
-            BusCounter.UNPROVEN,
-            Metric.BUS_OVERFLOWS,
-            BusCounter.OVERFLOWS,
-            Metric.BUS_DROPPED,
-            BusCounter.DROPPED);
+            Metric.BUS_PUBLISHED, BusCounter.PUBLISHED,
+            Metric.BUS_DELIVERED, BusCounter.DELIVERED,
+            Metric.BUS_PUBLISH_FAILED, BusCounter.PUBLISH_FAILED,
+            Metric.BUS_GAPS, BusCounter.GAPS,
+            Metric.BUS_REPAIRED, BusCounter.REPAIRED,
+            Metric.BUS_RESYNCS, BusCounter.RESYNCS,
+            Metric.BUS_REFUSED, BusCounter.REFUSED,
+            Metric.BUS_UNPROVEN, BusCounter.UNPROVEN,
+            Metric.BUS_OVERFLOWS, BusCounter.OVERFLOWS,
+            Metric.BUS_DROPPED, BusCounter.DROPPED);
 
     private static final Map<String, ToLongFunction<GossipCounters>> DATAGRAMS = Map.of(
             "opened", GossipCounters::opened,

@@ -97,7 +97,8 @@ final class CertificateRenewal implements BusListener, AutoCloseable {
                 .lastDirectory()
                 .filter(last -> !last.equals(settings.directory().toString()))
                 .map(last -> "the last certificate came from " + last + ", but this node would order from "
-                        + settings.directory() + ": set the same acme.directory on all nodes");
+                        + settings.directory()
+                        + ": set the same acme.directory on all nodes; if this stays, run 'agora certificate renew'");
     }
 
     /** How it stands with the certificate. Without {@code acme.names} no order follows, so a failure of earlier days is no problem any more. */

@@ -82,7 +82,7 @@ public final class ReadIndex {
                     first = index.isPresent() ? count.proof() : Set.of();
                     return index;
                 })
-                .copy();
+                .copy(); // A stage that is completed from outside would skip its function.
         var _ = ofFew.thenAccept(late -> late.ifPresent(_ -> proven.complete(late)));
         return proven;
     }

@@ -42,7 +42,6 @@ final class ImapConnection implements ConnectionHandler, Transport {
     private @Nullable Semaphore taken;
     private @Nullable String idleTag;
     private Runnable keepalive = () -> {};
-
     private Runnable loginDeadline = () -> {};
     private boolean isCompressed;
     private int framesOfRead;

@@ -16,14 +16,10 @@ final class Replies {
     /** Fields of an answer, with others added. */
     static Map<String, String> fields(Map<String, String> others) {
         Map<String, String> fields = new HashMap<>(Map.of(
-                "Access-Control-Allow-Origin",
-                "*",
-                "Access-Control-Expose-Headers",
-                "*",
-                "Cache-Control",
-                "no-store",
-                "X-Content-Type-Options",
-                "nosniff"));
+                "Access-Control-Allow-Origin", "*",
+                "Access-Control-Expose-Headers", "*",
+                "Cache-Control", "no-store",
+                "X-Content-Type-Options", "nosniff"));
         fields.putAll(others);
         return fields;
     }

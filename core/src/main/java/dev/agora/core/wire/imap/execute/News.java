@@ -157,7 +157,6 @@ final class News {
                 && !client.mail.exists(
                         client.account(), client.selected().view().info())) {
             tellAll(false); // Ends the session, and says why.
-
             return false;
         }
         client.selected().beginCommand();

@@ -23,7 +23,6 @@ import java.util.TreeSet;
 
 /** Tells a client what changed in its selected mailbox, in a valid order for its message numbers (RFC 9051 §7). Confined to its connection. */
 final class Updates {
-
     private static final String SYSTEM_FLAGS = "\\Answered \\Flagged \\Deleted \\Seen \\Draft";
     /** Each new keyword repeats the whole list, so thousands would cost their square. A client sees further ones only at their messages. */
     private static final int MOST_KEYWORDS = 300;
