@@ -132,14 +132,16 @@ pub extern "C" fn agora_zenoh_close(session: u64) {
     if let Some(bus) = removed {
         bus.gate.shut();
         let (done, closed) = mpsc::channel();
-        std::thread::spawn(move || {
+        let closing = move || {
             let _ = guarded(|| {
                 let ended = bus.session.close().wait().map_err(|e| e.to_string());
                 drop(bus);
                 ended
             });
             let _ = done.send(());
-        });
+        };
+        // Where no thread can be started, the session is dropped here, which closes it too.
+        let _ = guarded(|| std::thread::Builder::new().spawn(closing).map(drop).map_err(|e| e.to_string()));
         let _ = closed.recv_timeout(CLOSE_TIMEOUT);
     }
 }
