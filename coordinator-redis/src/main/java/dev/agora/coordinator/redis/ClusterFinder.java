@@ -47,19 +47,30 @@ final class ClusterFinder implements ServerFinder {
     public String look(RedisServer server, StatefulRedisConnection<String, Payload> connection) {
         String where = "Redis at " + server.shown();
         Hello hello = Hello.of(connection);
-        requireCluster(hello, where);
-        List<ClusterNode> nodes;
-        try {
-            nodes = ClusterNode.all(connection.sync().clusterNodes(), server);
-        } catch (RedisCommandExecutionException denied) {
-            requireRole(hello, where);
-            return ""; // A user without the right to ask for the nodes; what only that shows is not seen.
+        if (!hello.mode().isEmpty() && !hello.mode().equals("cluster")) {
+            throw CoordinatorException.config(
+                    "WRONG_KIND_OF_SERVER",
+                    where + " is no node of a cluster but " + hello.mode()
+                            + "; choose the type Redis or RedisSentinel, or mend the address");
         }
+        String table;
+        try {
+            table = connection.sync().clusterNodes();
+        } catch (RedisCommandExecutionException denied) {
+            table = ""; // A user without the right to ask for the nodes; what only that shows is not seen.
+        }
+        if (table.matches(".* connected\\s*")) { // One line, and no slots at its end.
+            throw CoordinatorException.passing("SERVER_NOT_READY", where + " is in no cluster; add it, or mend urls");
+        }
+        List<ClusterNode> nodes = ClusterNode.all(table, server);
         Stream<ClusterNode> usable = nodes.stream().filter(node -> mode.replicas() || !node.isReplica());
         known = Stream.concat(seeds.stream(), usable.map(ClusterNode::server))
                 .distinct()
                 .toList();
-        requireRole(hello, where); // Only now: after a fail-over all seeds may be replicas.
+        if (hello.isReplica() && !mode.replicas()) { // Only now: after a fail-over all seeds may be replicas.
+            throw CoordinatorException.passing(
+                    "NOT_PRIMARY", where + " is a replica; give the address of a primary, or set readFromReplicas");
+        }
         List<String> before = unreachable;
         unreachable = nodes.stream()
                 .filter(node -> !node.isReached())
@@ -75,21 +86,5 @@ final class ClusterFinder implements ServerFinder {
                 ? ""
                 : where + " does not reach the cluster's nodes at " + String.join(", ", unreachable)
                         + "; start or mend them, or let the cluster forget them";
-    }
-
-    private static void requireCluster(Hello hello, String where) {
-        if (!hello.mode().isEmpty() && !hello.mode().equals("cluster")) {
-            throw CoordinatorException.config(
-                    "WRONG_KIND_OF_SERVER",
-                    where + " is no node of a cluster but " + hello.mode()
-                            + "; choose the type Redis or RedisSentinel, or mend the address");
-        }
-    }
-
-    private void requireRole(Hello hello, String where) {
-        if (hello.isReplica() && !mode.replicas()) {
-            throw CoordinatorException.passing(
-                    "NOT_PRIMARY", where + " is a replica; give the address of a primary, or set readFromReplicas");
-        }
     }
 }

@@ -1,8 +1,8 @@
 package dev.agora.coordinator.redis;
 
 import dev.agora.coordinator.redis.RedisServer.Account;
+import dev.agora.spi.CoordinatorException;
 import dev.agora.spi.Payload;
-import dev.agora.spi.support.Failures;
 import io.lettuce.core.ClientOptions;
 import io.lettuce.core.MaintNotificationsConfig;
 import io.lettuce.core.RedisClient;
@@ -17,9 +17,9 @@ import io.lettuce.core.api.StatefulRedisConnection;
 import io.lettuce.core.metrics.CommandLatencyRecorder;
 import io.lettuce.core.pubsub.StatefulRedisPubSubConnection;
 import io.lettuce.core.resource.DefaultClientResources;
-import java.net.SocketException;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -45,8 +45,8 @@ final class RedisConnector implements AutoCloseable {
     private final RedisSettings settings;
     private final ConnectGate gate = new ConnectGate();
     private final ConnectionLimit limit;
-    private final Map<StatefulConnection<?, ?>, RedisServer> open = new ConcurrentHashMap<>();
-    // Attempts in a row that reached nobody: each takes the next address of the server's name.
+    private final Set<StatefulConnection<?, ?>> open = ConcurrentHashMap.newKeySet();
+    // Failed attempts: after each, the next address of the server's name is taken.
     private final Map<RedisServer, Integer> misses = new ConcurrentHashMap<>();
     private @Nullable RedisClient client; // has threads, so it is made by the first attempt
 
@@ -110,17 +110,21 @@ final class RedisConnector implements AutoCloseable {
         long millis = settings.times().connect().toMillis();
         try {
             C connection = opening.get(millis, TimeUnit.MILLISECONDS);
-            open.put(connection, server);
+            open.add(connection);
             return connection;
         } catch (ExecutionException e) {
-            misses.put(server, Failures.cause(e, SocketException.class).isPresent() ? turn + 1 : 0);
-            throw RedisErrors.connecting(e, server);
+            throw missed(server, RedisErrors.connecting(e, server));
         } catch (TimeoutException e) {
-            misses.put(server, turn + 1);
             var _ = opening.thenCompose(StatefulConnection::closeAsync); // should it succeed all the same
-            throw RedisErrors.connecting(
-                    new RedisCommandTimeoutException("no answer within " + millis + " ms"), server);
+            var late = new RedisCommandTimeoutException("no answer within " + millis + " ms");
+            throw missed(server, RedisErrors.connecting(late, server));
         }
+    }
+
+    /** Turns to the name's next address, or to its first where the settings are at fault. Returns the failure. */
+    CoordinatorException missed(RedisServer server, CoordinatorException failure) {
+        misses.put(server, failure.kind() == CoordinatorException.Kind.CONFIG ? 0 : misses.getOrDefault(server, 0) + 1);
+        return failure;
     }
 
     RedisURI uri(RedisServer server) {
@@ -142,14 +146,12 @@ final class RedisConnector implements AutoCloseable {
 
     /** Closes all connections. */
     void hangUp() {
-        open.keySet().forEach(this::hangUp);
+        open.forEach(this::hangUp);
     }
 
     /** Closes a connection, unless that was done before, and waits a moment for it. */
     void hangUp(StatefulConnection<?, ?> connection) {
-        RedisServer server = open.remove(connection);
-        if (server != null) {
-            misses.remove(server);
+        if (open.remove(connection)) {
             connection
                     .closeAsync()
                     .completeOnTimeout(null, GOODBYE_MILLIS, TimeUnit.MILLISECONDS)

@@ -36,6 +36,7 @@ record RedisDialler(String topic, RedisSettings.Times times, RedisConnector conn
                 return open(finder.candidate(), arriving);
             } catch (CoordinatorException e) {
                 failures.add(e);
+                connector.hangUp();
                 finder.skip();
             }
         } while (failures.size() < finder.attempts());
@@ -43,9 +44,8 @@ record RedisDialler(String topic, RedisSettings.Times times, RedisConnector conn
     }
 
     private Link open(RedisServer server, Inboxes arriving) throws InterruptedException {
-        Link link = null;
+        StatefulRedisConnection<String, Payload> publishing = connector.asking(server);
         try {
-            StatefulRedisConnection<String, Payload> publishing = connector.asking(server);
             if (Hello.of(publishing).mode().equals("sentinel")) {
                 throw CoordinatorException.config(
                         "WRONG_KIND_OF_SERVER",
@@ -54,14 +54,11 @@ record RedisDialler(String topic, RedisSettings.Times times, RedisConnector conn
             }
             finder.look(server, publishing);
             boolean canAskRight = PublishRight.confirm(publishing, topic);
-            link = new RedisLink(this, server, canAskRight, publishing, connector.subscribing(server), arriving);
-            return link;
+            return new RedisLink(this, server, canAskRight, publishing, connector.subscribing(server), arriving);
         } catch (RedisException e) {
-            throw RedisErrors.subscribing(e, topic, server);
-        } finally {
-            if (link == null) {
-                connector.hangUp();
-            }
+            throw connector.missed(server, RedisErrors.subscribing(e, topic, server));
+        } catch (CoordinatorException e) {
+            throw connector.missed(server, e);
         }
     }
 

@@ -52,4 +52,23 @@ class RedisClusterTest {
             }
         }
     }
+
+    /** As {@code redis-cli --cluster del-node} leaves it: running, and alone. */
+    @Test
+    void leavesANodeThatWasTakenOutOfTheCluster() {
+        try (RedisClusterTrio servers = RedisClusterTrio.start();
+                TestNode moved = TestNode.started(
+                        1, provider, quick("urls", servers.node(0).url()));
+                TestNode stays = TestNode.started(
+                        2, provider, quick("urls", servers.node(1).url()))) {
+            String id = servers.node(0).command("CLUSTER MYID").lines().toList().getLast();
+
+            servers.node(1).command("CLUSTER FORGET " + id);
+            servers.node(2).command("CLUSTER FORGET " + id);
+            assertThat(servers.node(0).command("CLUSTER RESET SOFT")).startsWith("+OK");
+
+            stays.awaitHears(moved, "from a node that stayed");
+            moved.awaitGaps(1);
+        }
+    }
 }

@@ -246,6 +246,23 @@ class RedisOutageTest {
         assertThat(node.received()).contains("found");
     }
 
+    @Test
+    void passesOverAnAddressOfANameThatIsAReplica() throws IOException {
+        RedisProcess primary = opened(RedisProcess.start());
+        RedisProcess replica = opened(RedisProcess.start("--replicaof", "127.0.0.1 1"));
+        int port = TestContext.freePort();
+        opened(TcpFaultProxy.between(
+                new InetSocketAddress("127.0.0.2", port), new InetSocketAddress("127.0.0.1", replica.port()), 1));
+        opened(TcpFaultProxy.between(
+                new InetSocketAddress("127.0.0.3", port), new InetSocketAddress("127.0.0.1", primary.port()), 1));
+        SteeredNames.give("pair.agora.test", "127.0.0.2", "127.0.0.3");
+
+        TestNode node = node(1, "redis://pair.agora.test:" + port);
+
+        node.awaitHears(node(2, primary.url()), "found");
+        assertThat(node.received()).contains("found");
+    }
+
     private TestNode node(int id, String url) {
         return opened(TestNode.started(id, provider, quick("url", url)));
     }
