@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * that keeps the link.
  */
 final class Bookmark {
+    private static final OffsetAndMetadata GONE = new OffsetAndMetadata(Long.MAX_VALUE);
     private final Map<TopicPartition, OffsetAndMetadata> next = new HashMap<>();
     private @Nullable Uuid topic;
 
@@ -32,6 +33,7 @@ final class Bookmark {
         } else if (isOfOtherTopic(found)) {
             next.clear();
         }
+        ends.forEach((partition, end) -> next.replace(partition, GONE, new OffsetAndMetadata(end)));
         topic = found.id();
         consumer.assign(found.partitions());
         for (TopicPartition partition : found.partitions()) {
@@ -49,8 +51,8 @@ final class Bookmark {
         next.putAll(read.nextOffsets());
     }
 
-    /** What comes next on these is not kept any more: the oldest that is comes instead. */
+    /** These lost what came next, and are read from their ends. After a truncation, their beginnings are hours of repeats. */
     void forget(Iterable<TopicPartition> partitions) {
-        partitions.forEach(next::remove);
+        partitions.forEach(partition -> next.put(partition, GONE));
     }
 }

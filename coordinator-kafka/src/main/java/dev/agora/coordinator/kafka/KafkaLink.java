@@ -123,7 +123,7 @@ final class KafkaLink implements Link {
         } catch (InvalidOffsetException e) {
             bookmark.forget(e.partitions());
             throw CoordinatorException.passing(
-                    "OFFSET_GONE", "what came next on " + e.partitions() + " is not kept any more: reading the oldest");
+                    "OFFSET_GONE", "what came next on " + e.partitions() + " is not kept any more: reading the newest");
         } catch (KafkaException | CompletionException e) {
             throw errors.of("to read", e);
         } finally {
