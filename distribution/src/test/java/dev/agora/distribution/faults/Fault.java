@@ -2,6 +2,7 @@ package dev.agora.distribution.faults;
 
 import dev.agora.distribution.NodeProcess;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -26,6 +27,11 @@ interface Fault {
     /** The {@code cluster.replica} of the last nodes of its cluster; the nodes before them vote. */
     default List<String> nonVoters() {
         return List.of();
+    }
+
+    /** Makes the network of its cluster, with its files in {@code folder}. */
+    default Network network(int nodes, Path folder) throws IOException {
+        return Network.create(nodes, folder);
     }
 
     /** Number of accounts that get mail. */

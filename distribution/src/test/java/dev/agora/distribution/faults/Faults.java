@@ -33,6 +33,7 @@ final class Faults {
             new PacketsLost(Network.Loss.LARGE, false),
             new PacketsLost(Network.Loss.LARGE, true),
             new NarrowLinks(),
+            new FarReplica(),
             new CutAtFirstStart(),
             new DiskWiped(),
             new SlowJoiner(),

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -157,6 +158,16 @@ final class ProxyNetwork implements Network {
     @Override
     public void narrow(int megabits) throws IOException {
         throw new IOException("proxies have no bandwidth: run this fault as root, with iproute2 and nftables");
+    }
+
+    /** Delays all that a node sends or receives, until {@link #heal}. */
+    void delay(int node, Duration oneWay) {
+        links.forEach((link, each) -> {
+            if (link.from == node || link.to == node) {
+                each.tcp().delay(oneWay, Direction.values());
+                each.udp().delay(oneWay, Direction.values());
+            }
+        });
     }
 
     private Proxies proxies(int from, int to) {

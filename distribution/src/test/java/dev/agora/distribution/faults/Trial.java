@@ -62,7 +62,7 @@ final class Trial implements AutoCloseable {
     /** Starts a cluster that all these faults can strike, with the three documented settings and no node ids, and lets mail come. */
     static Trial open(List<Fault> faults, Path folder, long seed) throws Exception {
         int size = faults.stream().mapToInt(Fault::nodes).max().orElseThrow();
-        Trial trial = new Trial(faults, folder, Network.create(size, folder), size);
+        Trial trial = new Trial(faults, folder, faults.getFirst().network(size, folder), size);
         try {
             for (Fault fault : faults) {
                 fault.prepare(trial.cluster.nodes());

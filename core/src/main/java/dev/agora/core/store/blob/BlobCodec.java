@@ -20,6 +20,9 @@ final class BlobCodec {
     /** Bytes of a blob that one call carries at most; small enough that the collector moves them like others. */
     static final int CHUNK_BYTES = 256 * 1024;
 
+    /** So few that a reader can tell a narrow link from a node that is gone. */
+    static final int FIRST_READ_BYTES = 16 * 1024;
+
     private BlobCodec() {}
 
     static byte[] write(Chunk chunk) {
@@ -103,6 +106,11 @@ final class BlobCodec {
 
     /** The chunk of a blob at {@code offset} is wanted. */
     record Wanted(BlobId blob, long octets, long offset) {
+        /** The size of the answer. */
+        int chunkOctets() {
+            return (int) Math.min(offset == 0 ? FIRST_READ_BYTES : CHUNK_BYTES, octets - offset);
+        }
+
         /** Checks the ranges. */
         Wanted {
             require(octets, offset, 0);

@@ -28,22 +28,20 @@ import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches the blobs that this replica's rows refer to and its disk lacks, or holds damaged. It asks any node and retries for ever, with
+ * Fetches the blobs that this replica's rows refer to and its disk lacks, or holds damaged. It asks the nearest node first and retries for ever, with
  * pauses that grow to {@value #LONGEST_PAUSE_MILLIS} ms, or further after damaged copies. The table is derived from rows and files and not stored. Safe
  * for all threads.
  */
@@ -56,8 +54,11 @@ final class BlobFetcher {
     /** Where other nodes send damaged copies, the pause grows further, to 17 minutes. */
     private static final int MOST_DOUBLINGS = 11;
 
-    /** Fetches that nobody waits for. As many again are kept for readers. */
-    private static final int MOST_UNASKED = 2;
+    /** Fetches that nobody waits for. The {@link FetchWindow} decides how many of them use the link. */
+    private static final int MOST_UNASKED = 16;
+
+    /** Fetches for readers; further ones wait. */
+    private static final int MOST_ASKED = 4;
 
     private static final int MOST_WAITS = 10;
     /** One try may fail because a node restarts. */
@@ -71,8 +72,9 @@ final class BlobFetcher {
     private final BlobSettings settings;
     private final ExecutorService threads;
     private final Lane lane;
+    private final ChunkCalls calls;
     private final Repeats ownFailures = new Repeats(Duration.ofSeconds(10));
-    private final Semaphore fetches = new Semaphore(2 * MOST_UNASKED, true);
+    private final Semaphore fetches = new Semaphore(MOST_ASKED, true);
     private final AtomicLong copiedOfAll = new AtomicLong();
 
     /** Blobs whose next try is due and that nobody waits for. Confined to the lane, as is the number of their tries under way. */
@@ -101,6 +103,7 @@ final class BlobFetcher {
         this.settings = settings;
         this.threads = threads;
         this.lane = lane;
+        this.calls = new ChunkCalls(replica.rpc(), settings, sources.ticker());
     }
 
     /** Number of blobs that are missing, and that {@code holder} may have. */
@@ -174,7 +177,7 @@ final class BlobFetcher {
     }
 
     private void becomesDue(Missing wanted) {
-        if (wanted.readers.get() > 0) {
+        if (wanted.isAwaited()) {
             var _ = attempt(wanted, () -> {});
         } else {
             due.add(wanted);
@@ -214,7 +217,11 @@ final class BlobFetcher {
                 try {
                     isOver = isOver(wanted);
                     isComing = !isOver && isComing(wanted);
-                    isOver = isOver || (!isComing && fetch(wanted));
+                    isOver = isOver
+                            || (!isComing
+                                    && (wanted.isAwaited()
+                                            ? fetchForReader(wanted)
+                                            : fetch(wanted, wanted::isAwaited)));
                 } catch (UncheckedIOException unreadable) {
                     failedHere(wanted, unreadable);
                 } finally {
@@ -265,7 +272,7 @@ final class BlobFetcher {
                 || replica.served().read(reads -> reads.largeBlob(blob)).isEmpty();
     }
 
-    private boolean fetch(Missing wanted) {
+    private boolean fetchForReader(Missing wanted) {
         wanted.isQueued = true;
         try {
             fetches.acquire();
@@ -275,8 +282,17 @@ final class BlobFetcher {
         }
         wanted.isQueued = false;
         try {
+            return fetch(wanted, () -> true);
+        } finally {
+            fetches.release();
+        }
+    }
+
+    private boolean fetch(Missing wanted, BooleanSupplier isAwaited) {
+        files.expect(wanted.blob.blob());
+        try {
             for (NodeId holder : holders()) {
-                if (fetch(wanted, holder)) {
+                if (fetch(wanted, holder, chunk -> calls.readInTurn(holder, chunk, isAwaited))) {
                     log.info(
                             "blob {} of {} octets fetched from node {}",
                             wanted.blob.blob(),
@@ -288,8 +304,6 @@ final class BlobFetcher {
             wanted.ownFailure = Optional.empty();
         } catch (IOException | RuntimeException failed) {
             failedHere(wanted, failed);
-        } finally {
-            fetches.release();
         }
         return false;
     }
@@ -310,7 +324,7 @@ final class BlobFetcher {
             return false;
         }
         log.warn("blob {} is damaged here; another node is asked for it. Look at this node's disk", blob.blob());
-        boolean isMended = fetch(new Missing(blob));
+        boolean isMended = fetchForReader(new Missing(blob));
         if (!isMended && !Thread.currentThread().isInterrupted()) {
             asked.put(blob.blob(), true);
             log.error("no node gave a sound copy; if none comes, put {} back from a backup", files.path(blob.blob()));
@@ -328,7 +342,7 @@ final class BlobFetcher {
 
     /** Fetches a blob from one node, whether this replica names it or not. Blocks; returns whether it is here now. */
     boolean fetchFrom(NodeId holder, LargeBlob blob) throws IOException {
-        return fetch(new Missing(blob), holder);
+        return fetch(new Missing(blob), holder, chunk -> calls.read(holder, chunk));
     }
 
     private List<NodeId> holders() {
@@ -336,18 +350,19 @@ final class BlobFetcher {
         holders.remove(replica.self());
         // Not all ask the same one first.
         Collections.rotate(holders, holders.isEmpty() ? 0 : sources.random().below(holders.size()));
+        List<NodeId> sorted = new ArrayList<>(calls.nearestFirst(holders));
         replica.frontEnd()
                 .flatMap(front -> front.nearest().get())
-                .filter(holders::remove)
-                .ifPresent(holders::addFirst);
-        return holders;
+                .filter(sorted::remove)
+                .ifPresent(sorted::addFirst);
+        return sorted;
     }
 
-    private boolean fetch(Missing missing, NodeId holder) throws IOException {
+    private boolean fetch(Missing missing, NodeId holder, Chunks chunks) throws IOException {
         LargeBlob wanted = missing.blob;
         Path file = files.newTemporary();
         try {
-            if (!copy(missing, holder, file)) {
+            if (!copy(missing, holder, chunks, file)) {
                 return false;
             }
             if (!BlobFiles.digest(file).equals(wanted.blob())) {
@@ -356,21 +371,21 @@ final class BlobFetcher {
                 missing.cameDamaged = true;
                 return false;
             }
-            files.place(file, wanted.blob());
+            files.placeUnpinned(file, wanted.blob());
             return true;
         } finally {
             Files.deleteIfExists(file);
         }
     }
 
-    private boolean copy(Missing missing, NodeId holder, Path file) throws IOException {
+    private boolean copy(Missing missing, NodeId holder, Chunks chunks, Path file) throws IOException {
         LargeBlob wanted = missing.blob;
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             long offset = 0;
             long heard = sources.ticker().nanos();
             while (offset < wanted.octets()) {
-                @Nullable Answer answer = read(holder, new BlobCodec.Wanted(wanted.blob(), wanted.octets(), offset));
-                if (answer == null) {
+                Optional<ByteBuffer> answer = chunks.read(new BlobCodec.Wanted(wanted.blob(), wanted.octets(), offset));
+                if (answer.isEmpty()) {
                     if (sources.ticker().nanos() - heard > settings.silence().toNanos() || offset == 0) {
                         return false;
                     }
@@ -378,7 +393,7 @@ final class BlobFetcher {
                     LockSupport.parkNanos(BlobUpload.PAUSE.toNanos());
                     continue;
                 }
-                ByteBuffer data = answer.data().orElse(ByteBuffer.allocate(0));
+                ByteBuffer data = answer.get();
                 if (!data.hasRemaining()) {
                     missing.lackedBy.add(holder);
                     return false;
@@ -394,31 +409,10 @@ final class BlobFetcher {
         }
     }
 
-    /** The answer; null when there was none in time. The first chunk is small, and shows whether the node answers at all; the others may take long on a narrow link. */
-    private @Nullable Answer read(NodeId holder, BlobCodec.Wanted wanted) {
-        Duration timeout = wanted.offset() == 0 ? settings.callTimeout() : settings.silence();
-        try {
-            byte[] answer = replica.rpc()
-                    .call(holder, BlobServer.READ, BlobCodec.read(wanted), timeout)
-                    .toCompletableFuture()
-                    .get(2 * timeout.toNanos(), TimeUnit.NANOSECONDS);
-            return new Answer(BlobCodec.readReply(answer));
-        } catch (ExecutionException | TimeoutException failed) {
-            log.debug(
-                    "blob {}: no answer of node {} about the chunk at {}",
-                    wanted.blob(),
-                    holder,
-                    wanted.offset(),
-                    failed);
-            return null;
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new UncheckedIOException(new IOException("the node stops", interrupted));
-        }
+    /** One of the ways of {@link ChunkCalls} to ask one node. */
+    private interface Chunks {
+        Optional<ByteBuffer> read(BlobCodec.Wanted chunk);
     }
-
-    /** An answer to a read: a chunk, or empty when that node lacks the blob. */
-    private record Answer(Optional<ByteBuffer> data) {}
 
     /** A blob that is missing; its state is guarded by itself. */
     static final class Missing {
@@ -447,6 +441,10 @@ final class BlobFetcher {
 
         private Missing(LargeBlob blob) {
             this.blob = blob;
+        }
+
+        private boolean isAwaited() {
+            return readers.get() > 0;
         }
 
         /** Replaces the next try. Else each reader that failed would leave retries of its own behind, for ever. */

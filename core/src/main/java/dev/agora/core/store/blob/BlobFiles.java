@@ -218,13 +218,20 @@ public final class BlobFiles {
         verdicts.invalidate(blob);
     }
 
+    /** Whether the blob is here and on the disk. Its file is not read. */
+    boolean hasDurably(BlobId blob, long octets) {
+        synchronized (pins) {
+            return has(blob, octets) && !unsynced.contains(blob);
+        }
+    }
+
     /** Whether the blob is here, sound and on the disk; pins it when it is. */
     boolean pin(BlobId blob, long octets) {
         if (isDamaged(blob)) {
             return false;
         }
         synchronized (pins) {
-            boolean isHere = has(blob, octets) && !unsynced.contains(blob);
+            boolean isHere = hasDurably(blob, octets);
             if (isHere) {
                 pins.put(blob, ticker.nanos());
             }
@@ -234,6 +241,17 @@ public final class BlobFiles {
 
     /** Moves a whole file under its digest, durably, and pins it. The caller has checked the digest. */
     void place(Path whole, BlobId blob) throws IOException {
+        expect(blob);
+        placeUnpinned(whole, blob);
+    }
+
+    /** Pins a blob that is about to come. */
+    void expect(BlobId blob) {
+        pins.put(blob, ticker.nanos());
+    }
+
+    /** As {@link #place} without the pin, which takes memory: a joining node fetches millions, and sweeps none meanwhile. */
+    void placeUnpinned(Path whole, BlobId blob) throws IOException {
         try {
             DurableFiles.sync(whole);
         } catch (IOException failed) {
@@ -248,7 +266,6 @@ public final class BlobFiles {
             syncedFolders.add(directory);
         }
         synchronized (pins) {
-            pins.put(blob, ticker.nanos());
             Files.move(whole, target, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
             unsynced.add(blob);
         }

@@ -125,8 +125,9 @@ final class BlobPrefetch {
         return lacking;
     }
 
+    /** Files that are here are left to readers and the scrub: to hash them all would keep this node from its vote for hours. */
     private boolean obtain(NodeId member, LargeBlob blob) throws IOException {
-        return files.pin(blob.blob(), blob.octets()) || fetcher.fetchFrom(member, blob);
+        return files.hasDurably(blob.blob(), blob.octets()) || fetcher.fetchFrom(member, blob);
     }
 
     private List<LargeBlob> ask(NodeId member) throws IOException, InterruptedException {

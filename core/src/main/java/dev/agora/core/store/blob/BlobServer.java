@@ -33,9 +33,6 @@ final class BlobServer {
     static final String WRITE = "blob-write";
     static final String READ = "blob-read";
 
-    /** So few that a reader can tell a narrow link from a node that is gone. */
-    private static final int FIRST_READ_BYTES = 16 * 1024;
-
     private static final Logger log = LoggerFactory.getLogger(BlobServer.class);
 
     private final BlobFiles files;
@@ -78,8 +75,7 @@ final class BlobServer {
         if (!files.has(wanted.blob(), wanted.octets())) {
             return Optional.empty();
         }
-        int most = wanted.offset() == 0 ? FIRST_READ_BYTES : BlobCodec.CHUNK_BYTES;
-        ByteBuffer data = ByteBuffer.allocate((int) Math.min(most, wanted.octets() - wanted.offset()));
+        ByteBuffer data = ByteBuffer.allocate(wanted.chunkOctets());
         try (FileChannel channel = files.read(wanted.blob())) {
             readFully(channel, data, wanted.offset());
         } catch (NoSuchFileException removed) {

@@ -42,8 +42,13 @@ final class BlobNode implements ReplicatedLog {
 
     BlobNode(Path directory, InProcessNodes wire, NodeId self, Duration callTimeout, Duration silence)
             throws IOException {
+        this(directory, wire, self, callTimeout, silence, Ticker.system());
+    }
+
+    BlobNode(Path directory, InProcessNodes wire, NodeId self, Duration callTimeout, Duration silence, Ticker ofFiles)
+            throws IOException {
         this.store = RocksStore.open(directory.resolve("store-" + self), (account, types, position) -> {});
-        this.files = BlobFiles.open(directory.resolve("blobs-" + self), Ticker.system());
+        this.files = BlobFiles.open(directory.resolve("blobs-" + self), ofFiles);
         Sources sources = Sources.system();
         OperationWriter.Times times = new OperationWriter.Times(Duration.ofSeconds(1), Duration.ofSeconds(1));
         this.writer = new OperationWriter(this, wire.of(self), self, store, times, sources);

@@ -168,7 +168,7 @@ class BlobsTest {
     @Test
     void servesAReaderBeforeTheBlobsThatNobodyWaitsFor() throws IOException {
         List<LargeBlob> all = new ArrayList<>();
-        for (int size = 1024; size < 1124; size++) {
+        for (int size = 1024; size < 1724; size++) {
             all.add(blob(new byte[size]));
             nodes.get(0).files.place(directory.resolve("content"), all.getLast().blob());
         }
@@ -178,7 +178,7 @@ class BlobsTest {
         await().atMost(PATIENCE).until(() -> late.files.has(all.get(10).blob(), 1034));
 
         assertThat(late.blobs.open(all.getLast())).isPresent();
-        assertThat(late.files.path(all.get(90).blob())).doesNotExist();
+        assertThat(late.files.path(all.get(690).blob())).doesNotExist();
     }
 
     @Test
