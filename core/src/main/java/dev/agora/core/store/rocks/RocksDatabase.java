@@ -47,6 +47,9 @@ final class RocksDatabase {
     /** Size of each of the two files in which RocksDB reports. By itself it begins a new one only at a start. */
     private static final long REPORT_BYTES = 1024 * 1024;
 
+    /** One flush and two compactions. One that moves messages may take hours, and writes stop when all other tables wait for it (ADR 103). */
+    private static final int BACKGROUND_JOBS = 3;
+
     private final Path path;
     private final SpaceWait space;
     private final DBOptions options;
@@ -68,7 +71,7 @@ final class RocksDatabase {
                 .setCreateIfMissing(true)
                 .setCreateMissingColumnFamilies(true)
                 .setParanoidChecks(true)
-                .setMaxBackgroundJobs(2)
+                .setMaxBackgroundJobs(BACKGROUND_JOBS)
                 .setKeepLogFileNum(2)
                 .setMaxLogFileSize(REPORT_BYTES)
                 .setStatsDumpPeriodSec(0)

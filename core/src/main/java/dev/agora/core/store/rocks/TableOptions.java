@@ -41,6 +41,9 @@ final class TableOptions implements AutoCloseable {
     /** Twice RocksDB's number. Messages fill the memory, so a flush brings each other table a small file, and merging that rewrites a whole level (ADR 95). */
     private static final int FLUSHES_FOR_COMPACTION = 8;
 
+    /** Flushes of messages that may wait for a long compaction of their table. RocksDB would hold all writes up at 20. */
+    private static final int MOST_WAITING_FILES = 1000;
+
     private final LRUCache cache = new LRUCache(CACHE_BYTES);
     private final BloomFilter filter = new BloomFilter(FILTER_BITS);
     private final List<ColumnFamilyDescriptor> families = new ArrayList<>();
@@ -72,6 +75,8 @@ final class TableOptions implements AutoCloseable {
         if (table == Table.BLOBS) {
             // With less, all tables are flushed twice: once for this one, and once for the log (ADR 91).
             family.setWriteBufferSize(UNFLUSHED_BYTES)
+                    .setLevel0SlowdownWritesTrigger(MOST_WAITING_FILES)
+                    .setLevel0StopWritesTrigger(2 * MOST_WAITING_FILES)
                     .setEnableBlobFiles(true)
                     .setMinBlobSize(BLOB_FILE_FROM_BYTES)
                     .setBlobCompressionType(CompressionType.LZ4_COMPRESSION);

@@ -187,6 +187,7 @@ final class Upkeep implements AutoCloseable {
             db.setOptions(
                     messages,
                     MutableColumnFamilyOptions.builder()
+                            .setDisableAutoCompactions(share == 1) // Each would move the newest messages once more.
                             .setEnableBlobGarbageCollection(share > 0)
                             .setBlobGarbageCollectionAgeCutoff(share)
                             .build());
