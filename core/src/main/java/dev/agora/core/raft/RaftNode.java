@@ -14,6 +14,7 @@ import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.raft.log.RatisGroup;
 import dev.agora.core.raft.log.RatisLog;
 import dev.agora.core.raft.log.ReplicatedLog;
+import dev.agora.core.raft.peer.PeerNames;
 import dev.agora.core.raft.peer.PeerTls;
 import dev.agora.core.raft.progress.DeadlockWatch;
 import dev.agora.core.raft.progress.ProgressWatch;
@@ -25,6 +26,7 @@ import dev.agora.core.raft.reads.ServingReplica;
 import dev.agora.core.raft.replication.LogCompaction;
 import dev.agora.core.rpc.GrpcNodeRpc;
 import dev.agora.core.rpc.NodeRpc;
+import dev.agora.core.runtime.Deadline;
 import dev.agora.core.runtime.FatalFailures;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Ticker;
@@ -337,6 +339,12 @@ public final class RaftNode implements AutoCloseable {
                 .filter(voter -> live.contains(voter.node()) && mayLead.test(voter.node()))
                 .findFirst();
         if (target.isEmpty()) {
+            return;
+        }
+        if (group.isStaging(division)) { // Ratis refuses a transfer then, and a copy may take hours.
+            var asked = group.makeRoom(
+                    division, PeerNames.peerId(target.get())::equals, "it hands over while a node joins");
+            var _ = Deadline.endsWithin(settings.electionTimeout(), asked);
             return;
         }
         try {

@@ -233,7 +233,7 @@ final class Replica {
     void handOver(Founder successor) {
         RaftServer.Division division = ratis.division();
         if (division != null && handOvers.next() > 0) {
-            group.makeRoom(
+            var _ = group.makeRoom(
                     division,
                     PeerNames.peerId(successor)::equals,
                     "its store is damaged, and that of node " + successor.node() + " is sound");

@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -140,6 +141,34 @@ class SlowCopyIT {
         assertThat(sent).anyMatch(file -> file.endsWith("table5")).noneMatch(file -> file.endsWith("table4"));
         try (Stream<Path> groups = Files.list(home.resolve("n2").resolve(DataDirectory.RAFT))) {
             assertThat(groups).isNotEmpty().noneMatch(group -> Files.exists(group.resolve("tmp")));
+        }
+    }
+
+    @Test
+    void handsOverWhileANodeJoins() throws IOException {
+        mail.close();
+        cluster.close();
+        cluster = new TestCluster(home, SNAPSHOT_ENTRIES, 3, Duration.ofSeconds(3));
+        leader = cluster.start(1, "n1", List.of()).node();
+        RaftNode heir = cluster.start(2, "n2", SEEDS).node();
+        await().atMost(LONG).until(() -> heir.readiness().now().isReady());
+        AtomicBoolean isCopying = new AtomicBoolean();
+        CompletableFuture<Void> end = new CompletableFuture<>();
+        beforeEachChunk(_ -> {
+            isCopying.set(true);
+            end.join();
+        });
+        try (LogLines log = new LogLines(RaftNode.class.getName())) {
+            cluster.start(3, "n3", SEEDS);
+            await().atMost(LONG).untilTrue(isCopying);
+            long term = heir.status().term();
+
+            List.of(heir, leader).forEach(node -> node.handOver(_ -> true));
+
+            assertThat(log.with("WARN", "reconfiguration")).isEmpty();
+            await().atMost(LONG).until(() -> heir.status().term() > term);
+        } finally {
+            end.complete(null);
         }
     }
 }

@@ -129,6 +129,11 @@ public final class RatisGroup {
                 founders(division.getRaftConf().getCurrentPeers(RaftPeerRole.LISTENER)));
     }
 
+    /** Whether this node leads, and feeds a node that is no member yet. */
+    public boolean isStaging(RaftServer.Division division) {
+        return followers(division).size() >= members(division).all().size();
+    }
+
     /** The voters without whose majority nothing is decided: while the group changes, those before the change. */
     public List<Founder> decidingVoters(RaftServer.Division division) {
         List<Founder> before = founders(division.getRaftConf().getPreviousPeers());
@@ -286,22 +291,21 @@ public final class RatisGroup {
      * followers take up to twice as long as that of a leader that has just stepped down. Does not wait.
      */
     public void makeRoom(RaftServer.Division division, String reason) {
-        makeRoom(division, _ -> true, reason);
+        var _ = makeRoom(division, _ -> true, reason);
     }
 
-    /** The same for the voters that are {@code fit}. Unlike {@link #transfer} it also works while a member is being taken in. */
-    public void makeRoom(RaftServer.Division division, Predicate<RaftPeerId> fit, String reason) {
+    /** The same for the voters that are {@code fit}. Unlike {@link #transfer} it also works while a member is being taken in. Completes when the successor was asked. */
+    public CompletableFuture<Void> makeRoom(RaftServer.Division division, Predicate<RaftPeerId> fit, String reason) {
         Optional<Map.Entry<RaftPeerId, Long>> successor = flushedByVoters(division).entrySet().stream()
                 .filter(voter -> fit.test(voter.getKey()))
                 .max(Map.Entry.comparingByValue());
         resign(division, reason);
-        successor.ifPresent(voter -> {
-            TermIndex last = division.getRaftLog().getTermIndex(voter.getValue());
-            if (last != null) {
-                StartLeaderElectionRequestProto request = election(division.getMemberId(), voter.getKey(), last);
-                Thread.ofVirtual().name("raft-successor").start(() -> askToStand(request));
-            }
-        });
+        return successor
+                .flatMap(voter -> Optional.ofNullable(division.getRaftLog().getTermIndex(voter.getValue()))
+                        .map(last -> election(division.getMemberId(), voter.getKey(), last)))
+                .map(request -> CompletableFuture.runAsync(
+                        () -> askToStand(request), Thread.ofVirtual().name("raft-successor")::start))
+                .orElseGet(() -> CompletableFuture.completedFuture(null));
     }
 
     private static StartLeaderElectionRequestProto election(

@@ -14,6 +14,7 @@ import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.slf4j.Logger;
@@ -103,11 +104,11 @@ public final class LogCompaction implements AutoCloseable {
                     && hasRoom
                     && group.feedsFollowerBelow(division, committedBefore, SILENCE)
                     && bytes <= Math.max(MOST_BYTES, snapshotBytes(division));
-            ratis.postponeSnapshots(isNeeded);
+            boolean isMemberBehind = hasRoom && slowest < committedBefore;
             wantingLooks = applier.wantsCheckpoint() ? wantingLooks + 1 : 0;
-            if (isBroken
-                    || (!isNeeded
-                            && isDue(bytes, PERIOD.multipliedBy(wantingLooks), hasRoom && slowest < committedBefore))) {
+            boolean isDue = isBroken || (!isNeeded && isDue(bytes, PERIOD.multipliedBy(wantingLooks), isMemberBehind));
+            ratis.postponeSnapshots(isNeeded || (!isDue && isMemberBehind && maySpareCopy(division)));
+            if (isDue) {
                 takeSnapshot(division);
             }
         } catch (IOException failed) {
@@ -123,6 +124,16 @@ public final class LogCompaction implements AutoCloseable {
         return isMemberBehind
                 ? bytes > MOST_BYTES || wanted.compareTo(PATIENCE) > 0
                 : bytes > USUAL_BYTES || wanted.isPositive();
+    }
+
+    /** Ratis' count of entries may be reached just while a member restarts. With a large store it may run to twice its number; each entry takes memory. */
+    private boolean maySpareCopy(RaftServer.Division division) {
+        SnapshotInfo latest = division.getStateMachine().getLatestSnapshot();
+        long usual = RaftServerConfigKeys.Snapshot.autoTriggerThreshold(
+                ratis.server().getProperties());
+        return latest != null
+                && committedBefore - latest.getIndex() < 2 * usual
+                && snapshotBytes(division) > USUAL_BYTES;
     }
 
     private static long bytesBehindSnapshot(RaftServer.Division division) throws IOException {
