@@ -29,6 +29,9 @@ import java.util.function.ToLongFunction;
 
 /** Stores and reads message bytes: small ones as rows, large ones as blobs. Safe for all threads; may block. */
 public final class Bodies {
+    /** A restore takes hours, and must outlast the restart of a voter. */
+    private static final int TRIES_OF_A_FILE = 10;
+
     private static final int USUAL_HEADER_OCTETS = 4096;
 
     private final Store store;
@@ -98,28 +101,35 @@ public final class Bodies {
     }
 
     /**
-     * Makes what a command needs of a file that holds a message, which stays; empty when it is absent or damaged. @throws IOException when it does not reach
-     * a majority of the voters
+     * Makes what a command needs of a file that holds a message, which stays; empty when it is absent or damaged.
+     *
+     * @param isOwn whether this node has made the file and nobody will change it. Then it is linked, and takes no further space
+     * @throws IOException when it does not reach a majority of the voters in several tries
      */
-    public Optional<NewMessage> takeFile(Path file, BlobId digest) throws IOException {
+    public Optional<NewMessage> takeFile(Path file, BlobId digest, boolean isOwn) throws IOException {
         if (!DurableFiles.exists(file)) {
             return Optional.empty();
         }
-        Path copy = blobs.newTemporary();
-        Files.copy(file, copy);
-        long octets = Files.size(copy);
-        try {
-            if (!digest.equals(BlobFiles.digest(copy))) {
-                return Optional.empty();
+        for (int tries = 0; tries < TRIES_OF_A_FILE; tries++) {
+            Path copy = blobs.newTemporary();
+            try {
+                if (isOwn) {
+                    DurableFiles.linkOrCopy(file, copy);
+                } else {
+                    Files.copy(file, copy);
+                }
+                if (!digest.equals(BlobFiles.digest(copy))) {
+                    return Optional.empty();
+                }
+                MessageBytes mapped = mapped(copy);
+                if (blobs.keep(copy, digest, mapped.size())) {
+                    return Optional.of(message(new Body.Stored(digest, mapped.size()), mapped));
+                }
+            } finally {
+                Files.deleteIfExists(copy);
             }
-            MessageBytes mapped = mapped(copy);
-            if (blobs.keep(copy, digest, octets)) {
-                return Optional.of(message(new Body.Stored(digest, octets), mapped));
-            }
-            throw new IOException("message " + digest + " did not reach a majority of the voters: try again");
-        } finally {
-            Files.deleteIfExists(copy);
         }
+        throw new IOException("message " + digest + " did not reach a majority of the voters: try again");
     }
 
     /** Gives the file of a large message a second name, see {@link Blobs#link}. */

@@ -31,14 +31,15 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -65,10 +66,11 @@ public final class DirectoryImport {
     private final MessageImport.Target cluster;
     private final MailboxMaker mailboxes;
     private final Counts counts;
+    private final LongAdder accounts = new LongAdder();
     private boolean isWhole;
     private boolean isAsked;
     private boolean takesAnyAge;
-    private long accounts;
+    private boolean isOwnCopy;
 
     /** Imports into a cluster; {@code progress} hears of each message. */
     public DirectoryImport(MessageImport.Target into, Progress progress) {
@@ -86,6 +88,12 @@ public final class DirectoryImport {
     /** Brings back accounts that an earlier import made and that were deleted since, with their mail. An MTA's retry of that mail is then not known. */
     public DirectoryImport again() {
         isAsked = true;
+        return this;
+    }
+
+    /** Links the files of large messages and does not copy them: for a directory that the node has written itself, and deletes afterwards. */
+    public DirectoryImport ofOwnCopy() {
+        isOwnCopy = true;
         return this;
     }
 
@@ -116,7 +124,9 @@ public final class DirectoryImport {
                     && own.filter(history -> history.hasForgotten(store.history()))
                             .isPresent()) {
                 if (isAsked) {
-                    counts.leftOut("the whole backup", "the cluster has had too many leaders since");
+                    counts.leftOut(
+                            "the whole backup",
+                            "the cluster has had too many leaders since; restore it to a new node alone, and fetch the mail by 'agora export'");
                 }
                 return "nothing was taken, for the cluster has had too many leaders since to tell what is new in it;"
                         + " 'agora import' of a data directory takes all that the cluster lacks, also what was deleted";
@@ -148,19 +158,7 @@ public final class DirectoryImport {
         Position sinceHere = own.map(history -> cluster.store().read(reads -> reads.parting(history, common)))
                 .orElse(Position.NONE);
         // All accounts come before any mail, which may take hours: meanwhile their new mail would bounce.
-        Map<StoredAccount, AccountId> taken = new LinkedHashMap<>();
-        AddressOwners owners = new AddressOwners(cluster.store(), counts);
-        for (StoredAccount account : store.read(reads -> reads.accounts())) {
-            counts.done(0, 0); // Throws when the operator has ended the command.
-            ImportMark mark = ImportMark.of(cluster, source.cluster(), account);
-            if (!isAsked && owners.wasDeleted(account, mark)) {
-                log.info("account {} is passed over: it was deleted since an earlier import", account.address());
-            } else if (owners.belongsHere(account, AddressOwners.isOlder(account, store, since), sinceHere)
-                    && !owners.divertsMail(account.address(), store)
-                    && (!isWhole || owners.mayRestore(account, mark))) {
-                taken.put(account, importAccount(store, account, mark));
-            }
-        }
+        Map<StoredAccount, AccountId> taken = importAccounts(source, store, since, sinceHere);
         boolean mayReplace = own.isEmpty() && cluster.store().read(MailReads::hasDeletedAccounts);
         try (Appends appends = new Appends(cluster, counts)) {
             for (Map.Entry<StoredAccount, AccountId> account : taken.entrySet()) {
@@ -182,6 +180,27 @@ public final class DirectoryImport {
         for (BlockChange block : store.read(reads -> reads.blocks())) {
             var _ = write(new Command.ChangeBlock(block));
         }
+    }
+
+    /** Returns the ids that the source's accounts have here, in the order of their addresses. */
+    private Map<StoredAccount, AccountId> importAccounts(
+            UnusedReplica source, Store store, Position since, Position sinceHere) throws IOException {
+        Map<StoredAccount, AccountId> taken = new ConcurrentSkipListMap<>(Comparator.comparing(StoredAccount::address));
+        AddressOwners owners = new AddressOwners(cluster.store(), counts);
+        try (SideBySide steps = new SideBySide()) {
+            for (StoredAccount account : store.read(reads -> reads.accounts())) {
+                counts.done(0, 0); // Throws when the operator has ended the command.
+                ImportMark mark = ImportMark.of(cluster, source.cluster(), account);
+                if (!isAsked && owners.wasDeleted(account, mark)) {
+                    log.info("account {} is passed over: it was deleted since an earlier import", account.address());
+                } else if (owners.belongsHere(account, AddressOwners.isOlder(account, store, since), sinceHere)
+                        && !owners.divertsMail(account.address(), store)
+                        && (!isWhole || owners.mayRestore(account, mark))) {
+                    steps.add(() -> taken.put(account, importAccount(store, account, mark)));
+                }
+            }
+        }
+        return taken;
     }
 
     /** The account of this cluster that got the details of one of the source, while it exists. */
@@ -290,7 +309,7 @@ public final class DirectoryImport {
         }
         OperationResult made = write(new Command.CreateAccount(account.address(), account.passwordHash()));
         if (made instanceof OperationResult.AccountChanged changed) {
-            accounts++;
+            accounts.increment();
             mark.creation().finish(changed.account());
         }
     }
@@ -451,7 +470,8 @@ public final class DirectoryImport {
         if (inline.isPresent()) {
             return Optional.of(Bodies.take(blob, inline.get()));
         }
-        return cluster.bodies().takeFile(origin.replica.folder().resolve(BlobFiles.relativePath(blob)), blob);
+        return cluster.bodies()
+                .takeFile(origin.replica.folder().resolve(BlobFiles.relativePath(blob)), blob, isOwnCopy);
     }
 
     private OperationResult write(Command command) throws IOException {

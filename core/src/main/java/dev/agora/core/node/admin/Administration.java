@@ -117,16 +117,17 @@ public final class Administration {
 
     private AdminServer.Commands commands(AuditTrail trail, SignIn signIn, Sources sources) throws IOException {
         Imports imports = imports();
+        Backups backups = backups(imports);
         Map<String, AdminHandler> handlers = new HashMap<>(parts.security.handlers());
         handlers.putAll(accountHandlers(signIn, sources));
         handlers.putAll(clusterHandlers());
         handlers.put("x:Audit/get", trail::get);
-        handlers.put("x:Backup/abandonRestore", imports::abandon);
+        handlers.put("x:Backup/abandonRestore", backups::abandon);
         Map<String, AdminStream> streams = Map.of(
                 "x:Coordinator/set", parts.coordinator::set,
                 "x:Event/tail", parts.tail::stream,
                 "x:Cluster/verify", verification(sources));
-        Map<String, AdminTransfer> transfers = transfers(imports);
+        Map<String, AdminTransfer> transfers = transfers(imports, backups);
         parts.replication.rows().refuse(handlers, transfers);
         return ArgumentCheck.guard(new AdminServer.Commands(handlers, streams, transfers));
     }
@@ -234,13 +235,9 @@ public final class Administration {
         return imports;
     }
 
-    /** Commands that carry mail and backups. */
-    private Map<String, AdminTransfer> transfers(Imports imports) throws IOException {
+    private Backups backups(Imports imports) throws IOException {
         Replication replication = parts.replication;
-        MailTransfer transfer = new MailTransfer(
-                new MessageImport.Target(replication.served(), parts.writer, parts.bodies, replication::noSpace),
-                parts.services.mail());
-        Backups backups = new Backups(
+        return new Backups(
                 config.dataPath(),
                 new Backups.Parts(
                         replication.store(),
@@ -250,6 +247,14 @@ public final class Administration {
                         replication.clock(),
                         () -> replication.raft().status().cluster(),
                         imports));
+    }
+
+    /** Commands that carry mail and backups. */
+    private Map<String, AdminTransfer> transfers(Imports imports, Backups backups) {
+        Replication replication = parts.replication;
+        MailTransfer transfer = new MailTransfer(
+                new MessageImport.Target(replication.served(), parts.writer, parts.bodies, replication::noSpace),
+                parts.services.mail());
         return new HashMap<>(Map.of(
                 "x:Mail/import", transfer::take,
                 "x:Mail/export", transfer::give,

@@ -35,6 +35,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -43,6 +44,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Sends a backup of the cluster's data through the admin socket, and restores one. The copy is of one moment: links to
@@ -50,6 +53,7 @@ import java.util.regex.Pattern;
  * lacks. One at a time; safe for all threads.
  */
 final class Backups {
+    private static final Logger log = LoggerFactory.getLogger(Backups.class);
     private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
     private static final int CHUNK_BYTES = 64 * 1024;
     private static final int PORTION = 1000;
@@ -65,11 +69,24 @@ final class Backups {
     private final Parts parts;
     private final AtomicBoolean isBusy = new AtomicBoolean();
 
-    /** Removes what a killed node left of a backup. */
+    /** Removes what a killed node left of a backup. That may be millions of links, so the start does not wait for it. */
     Backups(Path data, Parts parts) throws IOException {
         this.scratch = data.resolve("backup.tmp");
         this.parts = parts;
-        DurableFiles.deleteTree(scratch);
+        Path left = data.resolve("backup.left");
+        if (Files.exists(scratch)) {
+            DurableFiles.deleteTree(left);
+            Files.move(scratch, left);
+        }
+        Thread.ofVirtual().name("backup-left").start(() -> remove(left));
+    }
+
+    private static void remove(Path left) {
+        try {
+            DurableFiles.deleteTree(left);
+        } catch (IOException failed) {
+            log.warn("{} cannot be removed, delete it by hand: {}", left, failed.toString());
+        }
     }
 
     /** The parts of the node that backup and restore depend on. */
@@ -265,6 +282,16 @@ final class Backups {
         }
     }
 
+    /** {@code restore --abandon}, unless the restore still runs here: mail for the accounts that it is about to bring would bounce. */
+    JsonNode abandon(JsonNode arguments) throws AdminException {
+        begin();
+        try {
+            return parts.imports.abandon(arguments);
+        } finally {
+            isBusy.set(false);
+        }
+    }
+
     /** Replaces the damaged messages that the backup has; returns what is to be said of it. */
     private String repair() {
         DamagedMessages before = parts.store.damagedMessages();
@@ -349,7 +376,8 @@ final class Backups {
         parts.imports.requireSpace();
         Path file = scratch.resolve(name.replaceFirst("^store/", "store/db-1/"));
         Files.createDirectories(file.getParent());
-        try (OutputStream output = Files.newOutputStream(file)) {
+        // What a failed clean-up has left here may be a link to a file in use.
+        try (OutputStream output = Files.newOutputStream(file, StandardOpenOption.CREATE_NEW)) {
             client.readTo(output);
         }
     }

@@ -67,7 +67,7 @@ final class BackupNode implements AutoCloseable {
         server = AdminServer.start(
                 data,
                 new AdminServer.Commands(
-                        Map.of(),
+                        Map.of("x:Backup/abandonRestore", backups::abandon),
                         Map.of(),
                         Map.of("x:Backup/create", backups::give, "x:Backup/restore", backups::take)),
                 AdminServers.NO_TRAIL);
