@@ -40,6 +40,7 @@ final class DigestRun {
     private final Thread thread = Thread.ofPlatform().daemon().name("verify").unstarted(this::run);
     private final CountDownLatch over = new CountDownLatch(1);
     private final AtomicLong rows = new AtomicLong();
+    private final AtomicLong checkedBlobs = new AtomicLong();
     private final ObjectNode report = Json.object();
     /** When the asking node was last heard; published to the run's thread. */
     private volatile long askedNanos;
@@ -64,11 +65,13 @@ final class DigestRun {
         return over.getCount() == 0;
     }
 
-    /** Waits for the report, which has {@code digests} or {@code problem}. When it is not ready in time, the answer has only {@code rows}. */
+    /** Waits for the report, which has {@code digests} or {@code problem}. When it is not ready in time, the answer has only {@code rows} and {@code blobs}. */
     ObjectNode ask(Duration limit) throws InterruptedException {
         askedNanos = ticker.nanos();
         boolean isOver = over.await(limit.toNanos(), TimeUnit.NANOSECONDS);
-        return (isOver ? report.deepCopy() : Json.object()).put("rows", rows.get());
+        return (isOver ? report.deepCopy() : Json.object())
+                .put("rows", rows.get())
+                .put("blobs", checkedBlobs.get());
     }
 
     /** Ends the run and waits a while until its snapshot is released. */
@@ -100,7 +103,7 @@ final class DigestRun {
     private void read(StateReader state) {
         ObjectNode digests = Json.object();
         StateDigest.of(state, this::nextRow).forEach(digests::put);
-        report.put("blobs", 0).put("fetchedBlobs", 0).put("badBlobs", 0);
+        report.put("fetchedBlobs", 0).put("badBlobs", 0);
         new MailReads(state).largeBlobs(this::check);
         report.set("digests", digests);
     }
@@ -114,7 +117,7 @@ final class DigestRun {
         // Waiting for each of many blobs that no node has would take hours.
         BlobCondition condition = blobs.check(blob, report.path("badBlobs").asLong() == 0);
         requireWanted(); // An interrupted read says nothing about the file.
-        count("blobs");
+        checkedBlobs.incrementAndGet();
         switch (condition) {
             case WHOLE -> {}
             case FETCHED -> count("fetchedBlobs");

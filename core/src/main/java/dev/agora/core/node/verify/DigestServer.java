@@ -1,6 +1,7 @@
 package dev.agora.core.node.verify;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.model.OperationId;
 import dev.agora.core.model.RandomId;
 import dev.agora.core.rpc.NodeRpc;
@@ -93,7 +94,7 @@ public final class DigestServer implements AutoCloseable {
     }
 
     /** The answer of a replica that cannot be checked. */
-    static JsonNode problem(String words) {
+    static ObjectNode problem(String words) {
         return Json.object().put("problem", words);
     }
 

@@ -16,18 +16,20 @@ import dev.agora.core.wire.jmap.call.Json;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
  * {@code x:Cluster/verify}: tells each replica of a marker, writes the marker into the log, and collects the digests that the replicas make at that entry. Sends
- * an item with the {@code rows} read so far about each second. Works on any node; safe for all threads.
+ * an item with the {@code rows} and large blobs read so far about each second. Works on any node; safe for all threads.
  *
  * @param status names the replicas
  * @param writer writes a command under an operation id
@@ -42,6 +44,12 @@ public record Verification(
     private static final String NO_SETTING = "verify";
 
     private static final Duration CALL_LIMIT = Duration.ofSeconds(10);
+
+    /** Calls in a row that may fail. A run takes hours, and one lost connection must not spoil it. */
+    private static final int MOST_MISSES = 5;
+
+    private static final int PAUSE_SECONDS = 3;
+    private static final String UNREACHED = "unreached";
 
     @Override
     public JsonNode stream(JsonNode arguments, AdminSink items) throws AdminException, InterruptedException {
@@ -79,10 +87,20 @@ public record Verification(
     /** Asks until each replica has reported or failed. A replica holds its answer back for a second, which sets the pace. */
     private void collect(SortedMap<NodeId, JsonNode> reports, OperationId marker, AdminSink items)
             throws AdminException, InterruptedException {
+        Map<NodeId, Integer> misses = new HashMap<>();
         for (List<NodeId> open = unfinished(reports); !open.isEmpty(); open = unfinished(reports)) {
-            reports.putAll(callAll(open, DigestServer.ASK, marker));
+            callAll(open, DigestServer.ASK, marker).forEach((node, answer) -> {
+                if (!answer.has(UNREACHED) || misses.merge(node, 1, Integer::sum) == MOST_MISSES) {
+                    reports.put(node, answer);
+                    misses.remove(node);
+                }
+            });
+            if (!misses.isEmpty()) {
+                TimeUnit.SECONDS.sleep(PAUSE_SECONDS);
+            }
             long rows = reports.values().stream()
-                    .mapToLong(report -> report.path("rows").asLong())
+                    .mapToLong(report ->
+                            report.path("rows").asLong() + report.path("blobs").asLong())
                     .sum();
             if (!items.send(Json.object().put("rows", rows))) {
                 throw new AdminException("the verification was given up, because nobody waits for it");
@@ -121,7 +139,8 @@ public record Verification(
         } catch (ExecutionException | IOException failed) {
             Throwable cause = failed.getCause();
             return DigestServer.problem("it is down, cut off or of an older version ("
-                    + (cause == null ? failed : cause).getMessage() + ")");
+                            + (cause == null ? failed : cause).getMessage() + ")")
+                    .put(UNREACHED, true);
         }
     }
 }

@@ -197,7 +197,24 @@ class VerificationTest {
         assertThat(verify(this::commit).path("state").asText()).isEqualTo("same");
     }
 
+    @Test
+    void asksAgainAfterALostConnection() throws Exception {
+        JsonNode verdict = verify(
+                (marker, command) -> {
+                    wire.cut.add(NODES.getFirst());
+                    return commit(marker, command);
+                },
+                wire.cut::clear);
+
+        assertThat(verdict.path("state").asText()).isEqualTo("same");
+    }
+
     private JsonNode verify(BiFunction<OperationId, Command, CommitOutcome<Applied>> writer) throws Exception {
+        return verify(writer, () -> {});
+    }
+
+    private JsonNode verify(BiFunction<OperationId, Command, CommitOutcome<Applied>> writer, Runnable afterRound)
+            throws Exception {
         LogStatus status = new LogStatus(
                 Optional.empty(),
                 LogStatus.Role.NONE,
@@ -207,7 +224,7 @@ class VerificationTest {
                 NODES.subList(0, 2),
                 NODES.subList(2, 3));
         return new Verification(() -> status, writer, wire.of(new NodeId(4)), random)
-                .stream(Json.object(), new Reader());
+                .stream(Json.object(), new Reader(afterRound));
     }
 
     private CommitOutcome<Applied> commit(OperationId id, Command command) {
@@ -226,9 +243,10 @@ class VerificationTest {
     }
 
     /** Reads all progress. */
-    private static final class Reader implements AdminSink {
+    private record Reader(Runnable afterRound) implements AdminSink {
         @Override
         public boolean send(JsonNode item) {
+            afterRound.run();
             return true;
         }
 
