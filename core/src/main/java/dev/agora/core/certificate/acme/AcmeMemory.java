@@ -38,8 +38,15 @@ public final class AcmeMemory {
      * @param fingerprint the certificate that was ordered last; empty text before the first one
      * @param renews when it is to be renewed
      * @param problem why there is no newer one, since when, and when the next order is made
+     * @param directory the ACME server that issued it
+     * @param appointments the times at which the task has something to do
      */
-    public record Outlook(String fingerprint, Optional<Instant> renews, Optional<String> problem) {}
+    public record Outlook(
+            String fingerprint,
+            Optional<Instant> renews,
+            Optional<String> problem,
+            Optional<String> directory,
+            List<Instant> appointments) {}
 
     /** How it stands now. */
     public Outlook outlook() {
@@ -50,17 +57,9 @@ public final class AcmeMemory {
                 state.setback()
                         .map(failure -> "no new certificate could be had since " + failure.since() + ": "
                                 + failure.words() + "; the next order is made after " + failure.next()
-                                + ", or at once by 'agora certificate renew'"));
-    }
-
-    /** The ACME server that issued the last certificate; empty before the first. */
-    public Optional<String> lastDirectory() {
-        return read().issued().map(Issued::directory);
-    }
-
-    /** The times that have come at which the task has something to do. */
-    public List<Instant> due(Instant now) {
-        return read().appointments().filter(time -> !time.isAfter(now)).toList();
+                                + ", or at once by 'agora certificate renew'"),
+                state.issued().map(Issued::directory),
+                state.appointments().toList());
     }
 
     /** The command that wishes for a new certificate; {@code id} is any number that no wish had before. */

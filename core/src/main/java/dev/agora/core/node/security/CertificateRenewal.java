@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.agora.core.admin.AdminException;
 import dev.agora.core.bus.BusListener;
 import dev.agora.core.bus.EventPlace;
+import dev.agora.core.certificate.KeyedChain;
 import dev.agora.core.certificate.acme.AcmeMemory;
 import dev.agora.core.certificate.acme.AcmeMemory.Outlook;
 import dev.agora.core.certificate.acme.AcmeRenewal;
@@ -24,6 +25,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -37,6 +39,7 @@ final class CertificateRenewal implements BusListener, AutoCloseable {
 
     private final AcmeConfig settings;
     private final AcmeRenewal.Parts parts;
+    private final Supplier<List<KeyedChain>> shown;
     private final OperationWriter writer;
     private final Consumer<ClusterEvent> publish;
     private final Lane lane = new Lane("certificate-orders");
@@ -50,9 +53,14 @@ final class CertificateRenewal implements BusListener, AutoCloseable {
 
     /** @param publish tells the other nodes */
     CertificateRenewal(
-            AcmeConfig settings, AcmeRenewal.Parts parts, OperationWriter writer, Consumer<ClusterEvent> publish) {
+            AcmeConfig settings,
+            AcmeRenewal.Parts parts,
+            Supplier<List<KeyedChain>> shown,
+            OperationWriter writer,
+            Consumer<ClusterEvent> publish) {
         this.settings = settings;
         this.parts = parts;
+        this.shown = shown;
         this.writer = writer;
         this.publish = publish;
     }
@@ -80,8 +88,12 @@ final class CertificateRenewal implements BusListener, AutoCloseable {
     /** Reads whether orders fail, and wakes the task when it has something to do: a certificate may not last for its period. May block. */
     void look() {
         try {
-            problem = outlook().problem().or(this::otherDirectory);
-            List<Instant> due = parts.memory().due(parts.sources().clock().instant());
+            Outlook outlook = outlook();
+            problem = outlook.problem().or(() -> otherDirectory(outlook)).or(() -> fewerNames(outlook));
+            Instant now = parts.sources().clock().instant();
+            List<Instant> due = outlook.appointments().stream()
+                    .filter(time -> !time.isAfter(now))
+                    .toList();
             if (!wokenFor.containsAll(due)) {
                 wokenFor = due;
                 run.run();
@@ -92,20 +104,31 @@ final class CertificateRenewal implements BusListener, AutoCloseable {
     }
 
     /** A node that was missed when the others left a staging server would replace their certificate as soon as it holds the task. */
-    private Optional<String> otherDirectory() {
-        return parts.memory()
-                .lastDirectory()
+    private Optional<String> otherDirectory(Outlook outlook) {
+        return outlook.directory()
                 .filter(last -> !last.equals(settings.directory().toString()))
                 .map(last -> "the last certificate came from " + last + ", but this node would order from "
                         + settings.directory()
                         + ": set the same acme.directory on all nodes; if this stays, run 'agora certificate renew'");
     }
 
+    /** A node that was missed when the others got a further name would renew the certificate without it. */
+    private Optional<String> fewerNames(Outlook outlook) {
+        return shown.get().stream()
+                .filter(chain -> chain.fingerprint().equals(outlook.fingerprint()))
+                .flatMap(chain -> chain.names().stream())
+                .filter(name -> settings.names().stream().noneMatch(name::equalsIgnoreCase))
+                .findFirst()
+                .map(
+                        name -> "this node would renew the certificate without " + name
+                                + ": set the same acme.names on all nodes; if that name is given up, run 'agora certificate renew'");
+    }
+
     /** How it stands with the certificate. Without {@code acme.names} no order follows, so a failure of earlier days is no problem any more. */
     Outlook outlook() {
         Outlook stored = parts.memory().outlook();
         return settings.names().isEmpty()
-                ? new Outlook(stored.fingerprint(), Optional.empty(), Optional.empty())
+                ? new Outlook(stored.fingerprint(), Optional.empty(), Optional.empty(), stored.directory(), List.of())
                 : stored;
     }
 

@@ -238,6 +238,11 @@ public final class ClientCertificates implements BusListener, AutoCloseable {
         }
     }
 
+    /** The certificates in use. */
+    List<KeyedChain> chains() {
+        return shown.stream().map(Shown::chain).toList();
+    }
+
     /** The log brought other stored certificates. */
     void logged() {
         lane.execute(this::lookAtStored);

@@ -145,7 +145,10 @@ public final class NodeSecurity implements ChangeListener {
                 certificates,
                 jmap,
                 stored,
-                closing.add("orders", new CertificateRenewal(config.acme(), orders, parts.writer, relay::publish)),
+                closing.add(
+                        "orders",
+                        new CertificateRenewal(
+                                config.acme(), orders, certificates::chains, parts.writer, relay::publish)),
                 shownByNodes(certificates, jmap, parts, sources),
                 sources.clock(),
                 config.cluster().key().isPresent());

@@ -2,22 +2,32 @@ package dev.agora.core.node.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agora.core.certificate.KeyedChain;
 import dev.agora.core.certificate.acme.AcmeMemory;
 import dev.agora.core.certificate.acme.TestAcme;
 import dev.agora.core.config.AcmeConfig;
+import dev.agora.core.crypto.SelfSigned;
 import dev.agora.core.mail.SingleNodeMail;
+import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.runtime.WallClock;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.row.RowCodec;
 import dev.agora.core.wireformat.certificate.AcmeFailureRow;
 import dev.agora.core.wireformat.certificate.AcmeIssuedRow;
 import dev.agora.core.wireformat.certificate.AcmeRow;
+import dev.agora.spi.TlsMaterial;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a node tells of the cluster's orders. */
 class CertificateRenewalTest {
+    private static final TlsMaterial MADE = SelfSigned.certificate(
+            List.of("mail.example.org", "imap.example.org"), WallClock.system(), RandomSource.seeded(1));
+    private static final KeyedChain SHOWN = KeyedChain.of(MADE.chainPem(), MADE.privateKeyPem());
+
     @Test
     void stopsWarningOfAFailedOrderWhenNoNamesAreSet(@TempDir Path folder) {
         try (SingleNodeMail node = new SingleNodeMail(folder)) {
@@ -85,6 +95,25 @@ class CertificateRenewalTest {
         }
     }
 
+    @Test
+    void warnsWhenItWouldRenewWithoutAName(@TempDir Path folder) {
+        try (SingleNodeMail node = new SingleNodeMail(folder)) {
+            var issued = AcmeIssuedRow.newBuilder()
+                    .setDirectory("https://acme.example/directory")
+                    .setFingerprint(SHOWN.fingerprint());
+            node.write(new Command.PutSetting(
+                    "Acme", RowCodec.seal(AcmeRow.newBuilder().setIssued(issued).build())));
+            CertificateRenewal missed = renewal(node, "mail.example.org");
+            CertificateRenewal sound = renewal(node, "imap.example.org", "mail.example.org");
+
+            missed.look();
+            sound.look();
+
+            assertThat(missed.problem()).get().asString().contains("without imap.example.org", "acme.names");
+            assertThat(sound.problem()).isEmpty();
+        }
+    }
+
     private static void renewAt(SingleNodeMail node, long millis) {
         var issued = AcmeIssuedRow.newBuilder().setRenewMillis(millis).setAskMillis(Long.MAX_VALUE);
         node.write(new Command.PutSetting(
@@ -100,6 +129,6 @@ class CertificateRenewalTest {
 
     private static CertificateRenewal renewal(SingleNodeMail node, String... names) {
         AcmeConfig settings = TestAcme.settings("https://acme.example/directory", names);
-        return new CertificateRenewal(settings, TestAcme.parts(node), node.writer, _ -> {});
+        return new CertificateRenewal(settings, TestAcme.parts(node), () -> List.of(SHOWN), node.writer, _ -> {});
     }
 }
