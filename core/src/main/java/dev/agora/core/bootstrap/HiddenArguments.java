@@ -1,6 +1,7 @@
 package dev.agora.core.bootstrap;
 
 import java.util.Map;
+import java.util.regex.Pattern;
 
 /**
  * Arguments with secrets, which {@code bin/agora} keeps out of the process's argument list because every user of the machine may read that: in
@@ -23,5 +24,16 @@ final class HiddenArguments {
             }
         }
         return restored;
+    }
+
+    /** A message without the hidden values that it quotes, as {@code 'VALUE'} or {@code 'NAME=VALUE'}. */
+    static String hide(String message, Map<String, String> variables) {
+        String rest = message;
+        for (Map.Entry<String, String> variable : variables.entrySet()) {
+            if (variable.getKey().startsWith(VARIABLE)) {
+                rest = rest.replaceAll("(?<=['=])" + Pattern.quote(variable.getValue()) + "(?=')", SHOWN);
+            }
+        }
+        return rest;
     }
 }

@@ -62,7 +62,9 @@ public final class Main {
         commandLine.setParameterExceptionHandler((wrong, arguments) -> {
             environment
                     .err()
-                    .println("agora: " + wrong.getMessage() + nearest(wrong) + " ('"
+                    .println("agora: "
+                            + HiddenArguments.hide(String.valueOf(wrong.getMessage()), environment.variables())
+                            + nearest(wrong) + " ('"
                             + wrong.getCommandLine().getCommandSpec().qualifiedName() + " --help' shows how)");
             return ExitCode.USAGE;
         });

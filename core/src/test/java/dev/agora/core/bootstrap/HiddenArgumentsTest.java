@@ -17,4 +17,12 @@ class HiddenArgumentsTest {
         assertThat(restored)
                 .containsExactly("serve", "--cluster.key=a=b ***", "--encryption-key", "", "--cluster.zone=***");
     }
+
+    @Test
+    void hidesThemAgainInAUsageError() {
+        Map<String, String> variables = Map.of("AGORA_HIDDEN_2", "s3cr.t", "AGORA_HIDDEN_4", "n", "USER", "ann");
+
+        assertThat(HiddenArguments.hide("Unknown options: '--password=s3cr.t', '--key', 'n', 'ann'", variables))
+                .isEqualTo("Unknown options: '--password=***', '--key', '***', 'ann'");
+    }
 }

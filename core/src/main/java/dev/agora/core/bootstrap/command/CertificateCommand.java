@@ -51,6 +51,9 @@ final class CertificateCommand extends CommandGroup {
     }
 
     private String read(String option, String name) {
+        if (name.contains("-----BEGIN")) {
+            throw new CommandFailure(option + " takes the name of a file, not its text", ExitCode.USAGE);
+        }
         Path file = environment().workingDirectory().resolve(name);
         try {
             if (Files.size(file) > MOST_BYTES) {
