@@ -75,7 +75,12 @@ final class EventStream {
     }
 
     private void ping() {
-        if (!exchange.isEnded()) {
+        if (exchange.isEnded()) {
+            return;
+        }
+        if (login.hasEnded(exchange, Use.LINK)) {
+            exchange.end(); // Now, so that the client is back before the next change.
+        } else {
             write(ping == 0 ? ":\n\n" : "event: ping\ndata: {\"interval\":" + ping + "}\n\n");
             schedulePing();
         }

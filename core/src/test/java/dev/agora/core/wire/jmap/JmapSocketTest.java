@@ -281,6 +281,17 @@ final class JmapSocketTest extends OnJmapNode {
     }
 
     @Test
+    void endsSuchAnEventSourceAtAPingWithoutAChange() throws IOException, InterruptedException {
+        String url = url("/eventSourceUrl").replace("https:", "http:").replaceAll("\\{\\w+}", "1");
+        var stream = client.send(HttpRequest.newBuilder(URI.create(url)).build(), HttpResponse.BodyHandlers.ofLines());
+        assertThat(stream.statusCode()).isEqualTo(200);
+
+        node.tokenKey = TestKeys.named("the next key of JMAP's tests");
+
+        assertThat(CompletableFuture.supplyAsync(stream.body()::toList)).succeedsWithin(Duration.ofSeconds(30));
+    }
+
+    @Test
     void givesNoUrlThatOutlivesTheToken() throws IOException {
         node.tokenClock = () -> Instant.EPOCH;
         String token = node.tokens.issue(node.account, "first", AccessTokens.Use.PROGRAM, Duration.ofMinutes(1));
