@@ -27,7 +27,8 @@ class NativeStampTest {
             "zenoh-link-tls/exclusive.rs",
             "zenoh-link-tls/handshakes.rs",
             "zenoh-link-tls/link.patch",
-            "zenoh-transport/transport.patch", "zenoh/close.patch");
+            "zenoh-transport/transport.patch",
+            "zenoh/close.patch");
 
     @Test
     void everyLibraryAndItsSourcesMatchItsStamp() throws Exception {

@@ -30,6 +30,7 @@ record RedisDialler(String topic, RedisSettings.Times times, RedisConnector conn
 
     @Override
     public Link dial(Inboxes arriving, Window underWay) throws InterruptedException {
+        connector.hangUp(); // An attempt may have ended in another exception.
         List<CoordinatorException> failures = new ArrayList<>();
         do {
             try {
@@ -45,6 +46,7 @@ record RedisDialler(String topic, RedisSettings.Times times, RedisConnector conn
 
     private Link open(RedisServer server, Inboxes arriving) throws InterruptedException {
         StatefulRedisConnection<String, Payload> publishing = connector.asking(server);
+        var subscribing = connector.subscribing(server);
         try {
             if (Hello.of(publishing).mode().equals("sentinel")) {
                 throw CoordinatorException.config(
@@ -54,7 +56,7 @@ record RedisDialler(String topic, RedisSettings.Times times, RedisConnector conn
             }
             finder.look(server, publishing);
             boolean canAskRight = PublishRight.confirm(publishing, topic);
-            return new RedisLink(this, server, canAskRight, publishing, connector.subscribing(server), arriving);
+            return new RedisLink(this, server, canAskRight, publishing, subscribing, arriving);
         } catch (RedisException e) {
             throw connector.missed(server, RedisErrors.subscribing(e, topic, server));
         } catch (CoordinatorException e) {

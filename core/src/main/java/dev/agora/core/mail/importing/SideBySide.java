@@ -1,6 +1,7 @@
 package dev.agora.core.mail.importing;
 
 import java.io.IOException;
+import java.io.InterruptedIOException;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -20,8 +21,11 @@ final class SideBySide implements AutoCloseable {
         void run() throws IOException;
     }
 
-    /** Begins a step when there is room. @throws IOException when an earlier one has failed */
+    /** Begins a step when there is room. @throws IOException when an earlier one has failed, or this thread is interrupted */
     void add(Step step) throws IOException {
+        if (Thread.currentThread().isInterrupted()) {
+            throw new InterruptedIOException("the node stops");
+        }
         if (underWay.size() == MOST) {
             awaitOldest();
         }

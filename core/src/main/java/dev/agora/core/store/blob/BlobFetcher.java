@@ -217,11 +217,7 @@ final class BlobFetcher {
                 try {
                     isOver = isOver(wanted);
                     isComing = !isOver && isComing(wanted);
-                    isOver = isOver
-                            || (!isComing
-                                    && (wanted.isAwaited()
-                                            ? fetchForReader(wanted)
-                                            : fetch(wanted, wanted::isAwaited)));
+                    isOver = isOver || (!isComing && fetch(wanted));
                 } catch (UncheckedIOException unreadable) {
                     failedHere(wanted, unreadable);
                 } finally {
@@ -272,6 +268,10 @@ final class BlobFetcher {
                 || replica.served().read(reads -> reads.largeBlob(blob)).isEmpty();
     }
 
+    private boolean fetch(Missing wanted) {
+        return wanted.isAwaited() ? fetchForReader(wanted) : fetchFromAny(wanted, wanted::isAwaited);
+    }
+
     private boolean fetchForReader(Missing wanted) {
         wanted.isQueued = true;
         try {
@@ -282,17 +282,17 @@ final class BlobFetcher {
         }
         wanted.isQueued = false;
         try {
-            return fetch(wanted, () -> true);
+            return fetchFromAny(wanted, () -> true);
         } finally {
             fetches.release();
         }
     }
 
-    private boolean fetch(Missing wanted, BooleanSupplier isAwaited) {
+    private boolean fetchFromAny(Missing wanted, BooleanSupplier isAwaited) {
         files.expect(wanted.blob.blob());
         try {
             for (NodeId holder : holders()) {
-                if (fetch(wanted, holder, chunk -> calls.readInTurn(holder, chunk, isAwaited))) {
+                if (download(wanted, holder, chunk -> calls.readInTurn(holder, chunk, isAwaited))) {
                     log.info(
                             "blob {} of {} octets fetched from node {}",
                             wanted.blob.blob(),
@@ -342,7 +342,7 @@ final class BlobFetcher {
 
     /** Fetches a blob from one node, whether this replica names it or not. Blocks; returns whether it is here now. */
     boolean fetchFrom(NodeId holder, LargeBlob blob) throws IOException {
-        return fetch(new Missing(blob), holder, chunk -> calls.read(holder, chunk));
+        return download(new Missing(blob), holder, chunk -> calls.read(holder, chunk));
     }
 
     private List<NodeId> holders() {
@@ -358,7 +358,7 @@ final class BlobFetcher {
         return sorted;
     }
 
-    private boolean fetch(Missing missing, NodeId holder, Chunks chunks) throws IOException {
+    private boolean download(Missing missing, NodeId holder, Chunks chunks) throws IOException {
         LargeBlob wanted = missing.blob;
         Path file = files.newTemporary();
         try {

@@ -29,4 +29,15 @@ class SideBySideTest {
         assertThatThrownBy(steps::close).isSameAs(failure);
         assertThat(late).isDone();
     }
+
+    @Test
+    void beginsNoStepOnceTheNodeStops() throws IOException {
+        try (SideBySide steps = new SideBySide()) {
+            Thread.currentThread().interrupt();
+
+            assertThatThrownBy(() -> steps.add(() -> {})).hasMessage("the node stops");
+        } finally {
+            var _ = Thread.interrupted();
+        }
+    }
 }
