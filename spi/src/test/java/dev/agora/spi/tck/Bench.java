@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.agora.spi.Coordinator;
 import dev.agora.spi.CoordinatorCapabilities;
+import dev.agora.spi.CoordinatorCapabilities.Delivery;
 import dev.agora.spi.CoordinatorException;
 import dev.agora.spi.CoordinatorException.Kind;
 import dev.agora.spi.CoordinatorProvider;
@@ -214,7 +215,8 @@ final class Bench {
 
     // receiving
 
-    void awaitExactly(TckNode node, List<Payload> expected) {
+    void awaitExactly(TckNode node, List<Payload> sent) {
+        List<Payload> expected = withoutRepeats(node, sent);
         await("node " + node.id() + " receives " + expected.size())
                 .atMost(patience())
                 .until(() -> own(node, expected).size() >= expected.size());
@@ -229,9 +231,18 @@ final class Bench {
 
     /** What arrived of this check: late ones of a check before bear another stamp. */
     private List<Payload> own(TckNode node, List<Payload> expected) {
-        return node.received().stream()
-                .filter(payload -> Arrivals.isOf(stamp, payload) || expected.contains(payload))
-                .toList();
+        return withoutRepeats(
+                node,
+                node.received().stream()
+                        .filter(payload -> Arrivals.isOf(stamp, payload) || expected.contains(payload))
+                        .toList());
+    }
+
+    /** Leaves repeats out where the coordinator declares that they may happen. */
+    private static List<Payload> withoutRepeats(TckNode node, List<Payload> payloads) {
+        return node.coordinator().capabilities().delivery() == Delivery.AT_LEAST_ONCE
+                ? payloads.stream().distinct().toList()
+                : payloads;
     }
 
     /** Waits until all sequences of each lane from 0 to {@code each - 1} are there, as often and in the order that is declared. */

@@ -209,7 +209,7 @@ interface LifeCycleChecks extends KitChecks {
     }
 
     @Test
-    default void closedCoordinatorsAreForgotten() {
+    default void closedCoordinatorsAreForgotten() throws InterruptedException {
         List<WeakReference<Coordinator>> closed = startAndClose(8);
         await("closed coordinators are free to be collected")
                 .pollInSameThread()
@@ -224,7 +224,7 @@ interface LifeCycleChecks extends KitChecks {
                 });
     }
 
-    private List<WeakReference<Coordinator>> startAndClose(int times) {
+    private List<WeakReference<Coordinator>> startAndClose(int times) throws InterruptedException {
         List<WeakReference<Coordinator>> closed = new ArrayList<>();
         for (int i = 0; i < times; i++) {
             try (TestContext context =
@@ -235,6 +235,10 @@ interface LifeCycleChecks extends KitChecks {
                 coordinator.subscribe(payload -> {});
                 bench().succeeded(coordinator.publish(bench().pattern(8)));
                 coordinator.close();
+                assertThat(context.tasksEndWithin(CLOSE_BOUND))
+                        .withFailMessage(
+                                "close() left a task on the scheduler or the executor of the context: cancel it")
+                        .isTrue();
                 closed.add(new WeakReference<>(coordinator));
             }
         }

@@ -2,6 +2,7 @@ package dev.agora.spi.tck;
 
 import static dev.agora.spi.tck.Waiting.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.agora.spi.Coordinator;
 import dev.agora.spi.CoordinatorException;
@@ -14,6 +15,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 /** A server that takes nothing, and handlers that take their time. */
 interface PressureChecks extends KitChecks {
@@ -23,7 +25,10 @@ interface PressureChecks extends KitChecks {
     /** Bytes that a coordinator may keep waiting for its handlers. */
     long MOST_BYTES = 80L * 1024 * 1024;
 
-    /** What one call of publish may take, with much room for a machine that is busy. */
+    /** More than the buffers of two loopback connections hold, so that a plain write to a socket blocks. */
+    int SOCKET_BYTES = 24 * 1024 * 1024;
+
+    /** What one call of a coordinator may take, with much room for a machine that is busy. */
     Duration CALL_BOUND = Duration.ofSeconds(2);
 
     @Test
@@ -31,22 +36,21 @@ interface PressureChecks extends KitChecks {
         Outage outage = Outage.of(bench());
         Coordinator coordinator = outage.nodes().getFirst().coordinator();
         List<CompletionStage<Void>> stages = new ArrayList<>();
+        int large = largeBytes(coordinator);
+        long waiting;
         outage.pause();
-        long longest = 0;
-        long end = System.nanoTime() + bench().patience().toNanos();
-        boolean refused = false;
-        while (!refused && stages.size() <= MOST_WAITING && System.nanoTime() - end < 0) {
-            long before = System.nanoTime();
-            CompletionStage<Void> stage = coordinator.publish(bench().payload(1, stages.size(), 512));
-            longest = Math.max(longest, System.nanoTime() - before);
-            stages.add(stage);
-            refused = stage.toCompletableFuture().isCompletedExceptionally();
+        try {
+            assertTimeoutPreemptively(CALL_BOUND, coordinator::health, "health() while the server is frozen");
+            assertTimeoutPreemptively(CALL_BOUND, coordinator::remark, "remark() while the server is frozen");
+            assertTimeoutPreemptively(CALL_BOUND, coordinator::readings, "readings() while the server is frozen");
+            stages.addAll(flood(coordinator, large, SOCKET_BYTES / large));
+            stages.addAll(flood(coordinator, 512, MOST_WAITING + 1));
+            waiting = stages.stream()
+                    .filter(stage -> !stage.toCompletableFuture().isDone())
+                    .count();
+        } finally {
+            outage.resume();
         }
-        long waiting = stages.stream()
-                .filter(stage -> !stage.toCompletableFuture().isDone())
-                .count();
-        outage.resume();
-        assertThat(Duration.ofNanos(longest)).as("the longest call of publish").isLessThan(CALL_BOUND);
         assertThat(waiting).as("payloads that wait to be sent").isLessThanOrEqualTo(MOST_WAITING);
         stages.stream()
                 .filter(stage -> stage.toCompletableFuture().isCompletedExceptionally())
@@ -99,7 +103,7 @@ interface PressureChecks extends KitChecks {
     @Test
     default void whatWaitsForASlowHandlerIsBounded() {
         List<TckNode> nodes = bench().cluster(2);
-        int size = Math.min(nodes.getFirst().coordinator().capabilities().maxPayloadBytes(), 256 * 1024);
+        int size = largeBytes(nodes.getFirst().coordinator());
         int count = Math.toIntExact(2 * MOST_BYTES / size);
         try (Gate gate = gateAt(nodes.get(1))) {
             gate.awaitCaller(nodes.getFirst());
@@ -117,6 +121,32 @@ interface PressureChecks extends KitChecks {
                     });
         }
         bench().awaitMeshAnew(nodes, bench().patience());
+    }
+
+    /** Publishes until one payload is refused. It does so on another thread, because a call may block for as long as the server is frozen. */
+    private List<CompletionStage<Void>> flood(Coordinator coordinator, int bytes, int most) {
+        Bench bench = bench();
+        long end = System.nanoTime() + bench.patience().toNanos();
+        String call = "publish() of " + bytes + " bytes while the server is frozen";
+        List<CompletionStage<Void>> stages = new ArrayList<>();
+        Executable publishing = () -> {
+            boolean refused = false;
+            while (!refused && stages.size() < most && System.nanoTime() - end < 0) {
+                Payload payload = bench.payload(1, stages.size(), bytes);
+                long before = System.nanoTime();
+                stages.add(coordinator.publish(payload));
+                assertThat(Duration.ofNanos(System.nanoTime() - before))
+                        .as(call)
+                        .isLessThan(CALL_BOUND);
+                refused = stages.getLast().toCompletableFuture().isCompletedExceptionally();
+            }
+        };
+        assertTimeoutPreemptively(bench.patience().plus(CALL_BOUND), publishing, call);
+        return stages;
+    }
+
+    private static int largeBytes(Coordinator coordinator) {
+        return Math.min(coordinator.capabilities().maxPayloadBytes(), 256 * 1024);
     }
 
     private static long usedBytes() {

@@ -13,6 +13,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -129,12 +130,8 @@ interface ReconnectChecks extends KitChecks {
         boolean hasServer = outage.witnesses().size() == outage.nodes().size();
         await("the silent link is noticed" + outage.hint())
                 .atMost(bench().patience())
-                .until(() -> {
-                    outage.witnesses().forEach(TckNode::probe);
-                    return outage.witnesses().stream()
-                            .allMatch(
-                                    node -> !node.isUp() || (!hasServer && wasDown(node, shown.getOrDefault(node, 0))));
-                });
+                .until(() -> outage.witnesses().stream()
+                        .allMatch(node -> !node.isUp() || (!hasServer && wasDown(node, shown.getOrDefault(node, 0)))));
         outage.heal();
         awaitBack(outage);
         awaitGaps(outage, before);
@@ -194,9 +191,15 @@ interface ReconnectChecks extends KitChecks {
     @Test
     default void publishingDuringAnOutageIsRefusedAsTransientOrMadeGood() throws Exception {
         Outage outage = Outage.of(bench());
+        Map<TckNode, Integer> before = gaps(outage);
         outage.kill();
         awaitComplaint(outage);
         var stage = outage.nodes().getFirst().coordinator().publish(bench().payload(0, 0, 16));
+        // One that is held back may reach the server before a receiver has connected again.
+        boolean isHeldBack = stage.handle((_, _) -> false)
+                .toCompletableFuture()
+                .completeOnTimeout(true, 1, TimeUnit.SECONDS)
+                .join();
         outage.start();
         awaitBack(outage);
         await("the publish during the outage completes")
@@ -213,7 +216,8 @@ interface ReconnectChecks extends KitChecks {
                     .filter(outage.witnesses()::contains)
                     .forEach(node -> await("what was accepted arrives")
                             .atMost(bench().patience())
-                            .until(() -> node.count() > 0));
+                            .until(() ->
+                                    node.count() > 0 || (isHeldBack && isExcused(node, before.getOrDefault(node, 0)))));
         }
     }
 

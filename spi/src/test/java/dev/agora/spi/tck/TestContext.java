@@ -7,6 +7,7 @@ import dev.agora.spi.PeerAddress;
 import dev.agora.spi.TlsMaterial;
 import dev.agora.spi.Topic;
 import dev.agora.spi.tck.server.PortBlock;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +18,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** What core would lend to a coordinator, for tests: loopback, a free port, peers that a test adds and removes. */
@@ -27,7 +30,7 @@ public final class TestContext implements CoordinatorContext, AutoCloseable {
     private final PeerAddress localAddress;
     private final List<PeerAddress> peers = new CopyOnWriteArrayList<>();
     private final RecordingReporter reporter = new RecordingReporter();
-    private final ScheduledExecutorService scheduler;
+    private final ScheduledThreadPoolExecutor scheduler;
     private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
     private volatile String topic = Topic.NAME;
     private volatile @Nullable TlsMaterial tls;
@@ -36,8 +39,8 @@ public final class TestContext implements CoordinatorContext, AutoCloseable {
         this.nodeId = nodeId;
         this.settings = settings;
         this.localAddress = localAddress;
-        this.scheduler = Executors.newSingleThreadScheduledExecutor(
-                Thread.ofPlatform().daemon().name("test-context-" + nodeId).factory());
+        this.scheduler = new ScheduledThreadPoolExecutor(
+                1, Thread.ofPlatform().daemon().name("test-context-" + nodeId).factory());
     }
 
     /** A node without peers on a free port of 127.0.0.1, with settings validated against the provider's table. */
@@ -145,6 +148,15 @@ public final class TestContext implements CoordinatorContext, AutoCloseable {
     @Override
     public RecordingReporter reporter() {
         return reporter;
+    }
+
+    /** Takes no more tasks, and returns whether all that were not cancelled end in time. In a node these threads outlive a coordinator. */
+    boolean tasksEndWithin(Duration limit) throws InterruptedException {
+        scheduler.setContinueExistingPeriodicTasksAfterShutdownPolicy(true);
+        scheduler.shutdown();
+        executor.shutdown();
+        return scheduler.awaitTermination(limit.toMillis(), TimeUnit.MILLISECONDS)
+                && executor.awaitTermination(limit.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     /** Ends the scheduler and the executor; close the coordinator first. */

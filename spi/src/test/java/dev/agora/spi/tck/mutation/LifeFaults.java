@@ -13,6 +13,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -38,6 +39,13 @@ final class LifeFaults {
                         "leaks a thread with each start",
                         "startingAndClosingLeavesNoThreadAndNoConnection",
                         LifeFaults::leaking),
+                Fault.inContext(
+                        "leaves a timer on the node's scheduler",
+                        "startingAndClosingLeavesNoThreadAndNoConnection",
+                        (context, sound) -> {
+                            var _ = context.scheduler().scheduleAtFixedRate(() -> {}, 1, 1, TimeUnit.SECONDS);
+                            return sound.apply(context);
+                        }),
                 Fault.of(
                         "goes on connecting when it is closed meanwhile",
                         "closingWhileItConnectsLeavesNoThreadAndNoConnection",

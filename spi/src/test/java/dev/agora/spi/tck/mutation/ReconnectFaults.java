@@ -11,6 +11,7 @@ import dev.agora.spi.CoordinatorHealth.Up;
 import dev.agora.spi.CoordinatorSettings;
 import dev.agora.spi.Payload;
 import dev.agora.spi.PeerAddress;
+import dev.agora.spi.Reading;
 import dev.agora.spi.tck.InMemoryProvider;
 import dev.agora.spi.tck.fault.Forwarding;
 import java.time.Duration;
@@ -87,6 +88,12 @@ final class ReconnectFaults {
                         "theOrderIsKeptOverAReconnect",
                         ReconnectFaults::repeating),
                 Fault.of("blocks its publishers while the server is frozen", FROZEN, ReconnectFaults::blocking),
+                Fault.of("blocks once the buffers of its socket are full", FROZEN, ReconnectFaults::writingToSocket),
+                Fault.of("asks a frozen server for its readings", FROZEN, ReconnectFaults::askingServer),
+                Fault.of(
+                        "notices a silent link only when it publishes",
+                        "aLinkWhoseBytesAreSwallowedIsNoticed",
+                        ReconnectFaults::neverPinging),
                 Fault.of("keeps without bound what waits to be sent", FROZEN, ReconnectFaults::hoarding));
     }
 
@@ -243,6 +250,48 @@ final class ReconnectFaults {
                     return waiting;
                 }
                 return super.publish(payload);
+            }
+        };
+    }
+
+    private static Coordinator writingToSocket(Coordinator sound) {
+        AtomicInteger bufferedBytes = new AtomicInteger();
+        return new Forwarding(sound) {
+            @Override
+            public CompletionStage<Void> publish(Payload payload) {
+                if (health() instanceof Degraded && bufferedBytes.addAndGet(payload.size()) > 12 << 20) {
+                    LifeFaults.park(Duration.ofSeconds(3));
+                }
+                return super.publish(payload);
+            }
+        };
+    }
+
+    private static Coordinator askingServer(Coordinator sound) {
+        return new Forwarding(sound) {
+            @Override
+            public List<Reading> readings() {
+                if (health() instanceof Degraded) {
+                    LifeFaults.park(Duration.ofSeconds(3));
+                }
+                return super.readings();
+            }
+        };
+    }
+
+    private static Coordinator neverPinging(Coordinator sound) {
+        return new Forwarding(sound) {
+            private volatile boolean hasNoticed;
+
+            @Override
+            public CompletionStage<Void> publish(Payload payload) {
+                hasNoticed = super.health() instanceof Degraded;
+                return super.publish(payload);
+            }
+
+            @Override
+            public CoordinatorHealth health() {
+                return super.health() instanceof Degraded && !hasNoticed ? new Up(Instant.EPOCH) : super.health();
             }
         };
     }
