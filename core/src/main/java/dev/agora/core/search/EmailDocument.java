@@ -14,7 +14,6 @@ import org.apache.lucene.document.NumericDocValuesField;
 import org.apache.lucene.document.StringField;
 import org.apache.lucene.index.IndexOptions;
 import org.apache.lucene.index.Term;
-import org.apache.lucene.util.BytesRef;
 
 /** The Lucene document of one message after another, to be written before the next one. Confined to one thread. */
 final class EmailDocument {
@@ -26,25 +25,27 @@ final class EmailDocument {
     static final String RECEIVED = "received";
 
     /** The term of a message whose text is not known. */
-    static final Term UNKNOWN = new Term(Words.Field.HEADERS.name(), new BytesRef(new byte[] {PartOfTerm.MARK}));
+    static final Term UNKNOWN = new Term("content", "unknown");
 
     private static final String KEY = "key";
 
     private final Document document = new Document();
     private final Field key = new StringField(KEY, "", Field.Store.NO);
     private final Field account = new StringField(ACCOUNT, "", Field.Store.NO);
+    private final Field content = new StringField(UNKNOWN.field(), "", Field.Store.NO);
     private final Field email = new NumericDocValuesField(EMAIL, 0);
     private final Field received = new NumericDocValuesField(RECEIVED, 0);
-    private final Map<Words.Field, TermStream> texts = new EnumMap<>(Words.Field.class);
+    private final Map<Words.Field, FieldTerms> texts = new EnumMap<>(Words.Field.class);
 
     EmailDocument() {
         document.add(key);
         document.add(account);
+        document.add(content);
         document.add(email);
         document.add(received);
         for (Words.Field field : Words.Field.values()) {
             if (field != Words.Field.TEXT) {
-                TermStream terms = new TermStream(WordQueries.OF_TEXT.contains(field));
+                FieldTerms terms = new FieldTerms(WordQueries.OF_TEXT.contains(field));
                 texts.put(field, terms);
                 document.add(new Field(field.name(), terms, type(field)));
             }
@@ -66,8 +67,10 @@ final class EmailDocument {
         account.setStringValue(owner.toString());
         email.setLongValue(id.value());
         received.setLongValue(at.toEpochMilli());
-        texts.forEach((field, terms) ->
-                text.ifPresentOrElse(known -> terms.over(LinearText.composed(known.of(field))), terms::overUnknown));
+        content.setStringValue(text.isPresent() ? "known" : UNKNOWN.text());
+        texts.forEach((field, terms) -> terms.over(
+                Vocabulary.of(owner),
+                text.map(known -> LinearText.composed(known.of(field))).orElse("")));
         return document;
     }
 

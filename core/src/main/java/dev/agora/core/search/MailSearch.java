@@ -65,6 +65,9 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
     private static final Duration BETWEEN_SAVES = Duration.ofMinutes(1);
     /** How much longer than a portion took it rests in busy times: the index takes a tenth of one processor then. */
     private static final int BUSY_REST = 9;
+    /** With more idle processors than these, the index need not rest. */
+    private static final int SPARE_PROCESSORS = 2;
+
     /** With this part of all processors in use, the index would take its time from the mail that comes in. */
     private static final double FULL_LOAD = 0.75;
 
@@ -244,7 +247,12 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
             }
         } catch (StoreClosedException stopping) {
             log.debug("the search index stays behind: {}", stopping.getMessage());
-        } catch (IOException | UncheckedIOException | UnavailableException | AlreadyClosedException failed) {
+        } catch (IOException
+                | UncheckedIOException
+                | UnavailableException
+                | AlreadyClosedException
+                | InternalError failed) {
+            // An InternalError is a bad sector of a mapped file.
             log.warn("the search index stays behind: {}", failed.toString());
             isBegun = false;
             rest = restAfterFailure(REST_AFTER_FAILURES);
@@ -261,7 +269,17 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
     private static Duration restAfter(Duration portion) {
         double load =
                 ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getCpuLoad();
-        return load > FULL_LOAD ? REST_AT_FULL_LOAD : portion.multipliedBy(BUSY_REST);
+        return restAfter(portion, load, Runtime.getRuntime().availableProcessors());
+    }
+
+    /** How long to rest in busy times. {@code load} is the share of all processors in use, and negative when it is not known. */
+    static Duration restAfter(Duration portion, double load, int processors) {
+        if (load > FULL_LOAD) {
+            return REST_AT_FULL_LOAD;
+        }
+        return load >= 0 && (1 - load) * processors > SPARE_PROCESSORS
+                ? Duration.ZERO
+                : portion.multipliedBy(BUSY_REST);
     }
 
     /** Reads a portion of the accounts that wait; whether there are more. */

@@ -11,6 +11,7 @@ import org.apache.lucene.search.MultiTermQuery;
 import org.apache.lucene.search.QueryVisitor;
 import org.apache.lucene.util.AttributeSource;
 import org.apache.lucene.util.BytesRef;
+import org.apache.lucene.util.StringHelper;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,11 +19,6 @@ import org.jspecify.annotations.Nullable;
  * change.
  */
 final class PartOfTerm extends MultiTermQuery {
-    /** Precedes a term that the message has in other letters; alone, it stands for a text that nobody knows. */
-    static final byte MARK = 1;
-
-    private static final BytesRef FIRST_UNMARKED = new BytesRef(new byte[] {MARK + 1});
-
     private final Part part;
 
     /**
@@ -30,9 +26,8 @@ final class PartOfTerm extends MultiTermQuery {
      *
      * @param isBeginning whether the term must begin with it
      * @param isEnd whether the term must end with it
-     * @param isMarked whether to look through the marked terms only, or the others only
      */
-    record Part(String text, boolean isBeginning, boolean isEnd, boolean isMarked) {}
+    record Part(Vocabulary among, String text, boolean isBeginning, boolean isEnd) {}
 
     PartOfTerm(String field, Part part) {
         super(field, CONSTANT_SCORE_BLENDED_REWRITE);
@@ -41,19 +36,30 @@ final class PartOfTerm extends MultiTermQuery {
 
     @Override
     protected TermsEnum getTermsEnum(Terms terms, AttributeSource attributes) throws IOException {
-        return new Matching(terms.iterator(), TermSignatures.holding(terms, new BytesRef(part.text)));
+        if (part.isBeginning) {
+            BytesRef first = part.among.term(part.text);
+            return new Matching(
+                    terms.iterator(),
+                    first,
+                    List.of(part.isEnd ? new TermSignatures.Range(first, 1) : TermSignatures.Range.from(first)));
+        }
+        BytesRef prefix = part.among.prefix();
+        return new Matching(terms.iterator(), prefix, TermSignatures.holding(terms, prefix, new BytesRef(part.text)));
     }
 
-    /** The terms with the text, in their order. */
+    /** The terms with the text among those with a prefix, in their order. */
     private final class Matching extends FilteredTermsEnum {
         private final byte[] wanted = part.text.getBytes(StandardCharsets.UTF_8);
 
+        private final int wordOffset = part.among.prefix().length;
+        private final BytesRef prefix;
         private final Iterator<TermSignatures.Range> ranges;
         /** Terms of the present range that were not looked at yet. */
         private int left;
 
-        private Matching(TermsEnum all, List<TermSignatures.Range> ranges) {
+        private Matching(TermsEnum all, BytesRef prefix, List<TermSignatures.Range> ranges) {
             super(all);
+            this.prefix = prefix;
             this.ranges = ranges.iterator();
         }
 
@@ -69,11 +75,10 @@ final class PartOfTerm extends MultiTermQuery {
 
         @Override
         protected AcceptStatus accept(BytesRef term) {
-            boolean isMarked = term.length > 0 && term.bytes[term.offset] == MARK;
-            if (part.isMarked && term.compareTo(FIRST_UNMARKED) >= 0) {
+            if (!StringHelper.startsWith(term, prefix)) {
                 return AcceptStatus.END;
             }
-            boolean matches = isMarked == part.isMarked && isIn(term, wanted);
+            boolean matches = isIn(term, wordOffset, wanted);
             if (--left == 0) {
                 return matches ? AcceptStatus.YES_AND_SEEK : AcceptStatus.NO_AND_SEEK;
             }
@@ -81,8 +86,8 @@ final class PartOfTerm extends MultiTermQuery {
         }
     }
 
-    private boolean isIn(BytesRef term, byte[] wanted) {
-        int first = term.offset + (part.isMarked ? 1 : 0);
+    private boolean isIn(BytesRef term, int wordOffset, byte[] wanted) {
+        int first = term.offset + wordOffset;
         int last = term.offset + term.length - wanted.length;
         if (last < first) {
             return false;
@@ -90,7 +95,7 @@ final class PartOfTerm extends MultiTermQuery {
         if (part.isEnd) {
             return (!part.isBeginning || first == last) && isAt(term.bytes, last, wanted);
         }
-        for (int at = first; at <= (part.isBeginning ? first : last); at++) {
+        for (int at = first; at <= last; at++) {
             if (isAt(term.bytes, at, wanted)) {
                 return true;
             }

@@ -4,15 +4,17 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import org.apache.lucene.index.TermsEnum;
 import org.apache.lucene.util.BytesRef;
+import org.apache.lucene.util.StringHelper;
 
 /**
- * Tells in which blocks of a segment's terms a text may be: each block has a bit for the hash of each trigram in it. Made at the first search of the segment, and kept as
- * long as the segment, within an eighth of the heap. Immutable. Source: signature files (Faloutsos and Christodoulakis, 1984).
+ * Tells in which blocks of an account's terms in a segment a text may be: each block has a bit for the hash of each trigram in it. Made at the account's first search of the
+ * segment, and kept while it is used, within an eighth of the heap. Immutable. Source: signature files (Faloutsos and Christodoulakis, 1984).
  */
 final class TermSignatures {
     private static final int BLOCK_TERMS = 256;
@@ -22,60 +24,76 @@ final class TermSignatures {
     private static final int GOLDEN_RATIO = 0x9E3779B1;
 
     /** Of all signatures that are kept; each term takes less than three bytes. */
-    private static final long MOST_TERMS = Runtime.getRuntime().maxMemory() / 8 / 3;
+    private static final long MOST_BLOCKS = Runtime.getRuntime().maxMemory() / 8 / 3 / BLOCK_TERMS;
 
-    private static final Cache<org.apache.lucene.index.Terms, TermSignatures> KNOWN = Caffeine.newBuilder()
-            .weakKeys()
-            .maximumWeight(MOST_TERMS / BLOCK_TERMS)
-            .weigher((Object _, TermSignatures kept) -> kept.blocks.size())
+    /** A key keeps the reader of its segment in memory, also after a merge. That counts as so many blocks. */
+    private static final int KEY_BLOCKS = 16;
+
+    private static final Cache<Key, TermSignatures> KNOWN = Caffeine.newBuilder()
+            .expireAfterAccess(Duration.ofDays(1))
+            .maximumWeight(MOST_BLOCKS)
+            .weigher((Key _, TermSignatures kept) -> KEY_BLOCKS + kept.blocks.size())
             .executor(Runnable::run)
             .build();
 
     private final List<Block> blocks = new ArrayList<>();
 
-    /** The terms from {@code first} to before the first of the next block. */
-    private record Block(BytesRef first, BitSet trigrams) {}
+    private record Key(org.apache.lucene.index.Terms terms, BytesRef prefix) {}
+
+    private record Block(Range range, BitSet trigrams) {}
 
     /** So many terms from {@code first} on, or up to the last one. */
-    record Range(BytesRef first, int terms) {}
+    record Range(BytesRef first, int terms) {
+        static Range from(BytesRef first) {
+            return new Range(first, Integer.MAX_VALUE);
+        }
+    }
 
-    private TermSignatures(TermsEnum terms) throws IOException {
+    /** Reads the terms with a prefix. Those beyond {@code mostBlocks} make one more block, in which any text may be. */
+    TermSignatures(TermsEnum terms, BytesRef prefix, long mostBlocks) throws IOException {
         long count = 0;
-        for (BytesRef term = terms.next(); term != null; term = terms.next()) {
+        BytesRef term = terms.seekCeil(prefix) == TermsEnum.SeekStatus.END ? null : terms.term();
+        for (; term != null && StringHelper.startsWith(term, prefix); term = terms.next()) {
             if (count++ % BLOCK_TERMS == 0) {
-                blocks.add(new Block(BytesRef.deepCopyOf(term), new BitSet(1 << HASH_BITS)));
+                BitSet trigrams = new BitSet(1 << HASH_BITS);
+                if (blocks.size() == mostBlocks) {
+                    trigrams.set(0, 1 << HASH_BITS);
+                    blocks.add(new Block(Range.from(BytesRef.deepCopyOf(term)), trigrams));
+                    return;
+                }
+                blocks.add(new Block(new Range(BytesRef.deepCopyOf(term), BLOCK_TERMS), trigrams));
             }
             mark(term, blocks.getLast().trigrams);
         }
     }
 
-    /** The terms of one field of one segment that may hold a text, ascending; all of them for a text of one or two octets, and where there are too many. */
-    static List<Range> holding(org.apache.lucene.index.Terms terms, BytesRef text) throws IOException {
-        if (terms.size() > MOST_TERMS / 2) {
-            return List.of(new Range(new BytesRef(), Integer.MAX_VALUE));
+    /** The terms with a prefix, of one field of one segment, that may hold a text; ascending. The last range may reach beyond the prefix. */
+    static List<Range> holding(org.apache.lucene.index.Terms terms, BytesRef prefix, BytesRef text) throws IOException {
+        if (text.length < TRIGRAM || terms.size() < KEY_BLOCKS * BLOCK_TERMS) {
+            return List.of(Range.from(prefix));
         }
         try {
-            return KNOWN.get(terms, TermSignatures::read).holding(text);
+            return KNOWN.get(new Key(terms, prefix), TermSignatures::read).holding(text);
         } catch (UncheckedIOException failed) {
             throw failed.getCause();
         }
     }
 
-    private static TermSignatures read(org.apache.lucene.index.Terms terms) {
+    private static TermSignatures read(Key key) {
         try {
-            return new TermSignatures(terms.iterator());
+            return new TermSignatures(key.terms.iterator(), key.prefix, MOST_BLOCKS / 2);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
     }
 
-    private List<Range> holding(BytesRef text) {
+    List<Range> holding(BytesRef text) {
         BitSet marked = new BitSet();
         mark(text, marked);
         int[] wanted = marked.stream().toArray();
         return blocks.stream()
                 .filter(block -> hasAll(block.trigrams, wanted))
-                .map(block -> new Range(block.first, BLOCK_TERMS))
+                .map(Block::range)
                 .toList();
     }
 

@@ -1,71 +1,30 @@
 package dev.agora.core.search;
 
-import org.apache.lucene.analysis.TokenStream;
-import org.apache.lucene.analysis.tokenattributes.BytesTermAttribute;
-import org.apache.lucene.analysis.tokenattributes.PositionIncrementAttribute;
 import org.apache.lucene.util.BytesRef;
 
 /**
  * The terms of one text after another: runs of letters and digits, in small letters, without accents (see {@link Sign}). All punctuation parts them, so
  * {@code smith} is a term of {@code john.smith@example.org} (ADR 93). Confined to one thread.
  */
-final class TermStream extends TokenStream {
+final class TermStream {
     /** Longer runs of letters are cut into terms; an index takes terms of 32 KiB. */
     static final int LONGEST = 8_000;
 
-    private final PositionIncrementAttribute step;
-    private final boolean isMarking;
-    private final BytesRef term = new BytesRef(1 + LONGEST * Sign.MOST_OCTETS);
-    /** Whether the present term has letters that the text has with accents, or as other signs. */
+    private final BytesRef term = new BytesRef(LONGEST * Sign.MOST_OCTETS);
     private boolean isChanged;
-
     private String text = "";
     private int start;
     private int limit;
-
-    TermStream() {
-        this(false);
-    }
-
-    /** With {@code isMarking}, a term that the text has in other letters comes a second time, with {@link PartOfTerm#MARK} before it. */
-    TermStream(boolean isMarking) {
-        this.isMarking = isMarking;
-        addAttribute(BytesTermAttribute.class).setBytesRef(term);
-        // Behind the term: the other way round Lucene makes a term of its own for it.
-        step = addAttribute(PositionIncrementAttribute.class);
-    }
 
     /** Begins another text. */
     TermStream over(String next) {
         text = next;
         limit = 0;
-        isChanged = false;
-        return this;
-    }
-
-    /** Begins a text that nobody knows: a mark is all that it has. */
-    TermStream overUnknown() {
-        over("");
-        term.length = 0;
-        isChanged = true;
         return this;
     }
 
     /** Goes to the next term; false when there is none. */
-    @Override
-    public boolean incrementToken() {
-        if (isMarking && isChanged) {
-            step.setPositionIncrement(term.length == 0 ? 1 : 0);
-            System.arraycopy(term.bytes, 0, term.bytes, 1, term.length++);
-            term.bytes[0] = PartOfTerm.MARK;
-            isChanged = false;
-            return true;
-        }
-        step.setPositionIncrement(1);
-        return next();
-    }
-
-    private boolean next() {
+    boolean next() {
         term.length = 0;
         isChanged = false;
         start = limit;
@@ -95,10 +54,9 @@ final class TermStream extends TokenStream {
         }
     }
 
-    /** Does nothing: Lucene's way would forget {@link #term}. */
-    @Override
-    public void end() {
-        // The next text is begun by {@link #over}.
+    /** Whether the present term has letters that the text has with accents, or as other signs. */
+    boolean isChanged() {
+        return isChanged;
     }
 
     /** The present term in UTF-8, valid until the next one is read. */

@@ -22,7 +22,7 @@ final class Terms {
     /** The same with a stream of the caller's, who has many texts: a new one takes 32 KB. */
     static Stream<Term> stream(TermStream terms) {
         return Stream.generate(() -> terms)
-                .takeWhile(TermStream::incrementToken)
+                .takeWhile(TermStream::next)
                 .map(at -> new Term(at.term().utf8ToString(), at.start(), at.limit()));
     }
 }

@@ -28,7 +28,6 @@ import org.apache.lucene.index.MultiTerms;
 import org.apache.lucene.index.NumericDocValues;
 import org.apache.lucene.index.Term;
 import org.apache.lucene.index.TermsEnum;
-import org.apache.lucene.index.TieredMergePolicy;
 import org.apache.lucene.search.BooleanClause.Occur;
 import org.apache.lucene.search.BooleanQuery;
 import org.apache.lucene.search.IndexSearcher;
@@ -57,7 +56,7 @@ final class WordIndex implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(WordIndex.class);
 
     /** To be raised when messages have other terms or fields than before: an index of another format is made anew. */
-    private static final String FORMAT = "13";
+    private static final String FORMAT = "14";
 
     private static final String FORMAT_KEY = "format";
     private static final String POSITION = "position";
@@ -131,7 +130,7 @@ final class WordIndex implements AutoCloseable {
         return new IndexWriterConfig()
                 .setRAMBufferSizeMB(Math.min(BUFFER_MEGABYTES, heapMegabytes * PART_OF_HEAP))
                 .setMergeScheduler(merges)
-                .setMergePolicy(new TieredMergePolicy().setForceMergeDeletesPctAllowed(0))
+                .setMergePolicy(new ErasingMerges())
                 .setMaxFullFlushMergeWaitMillis(0) // No search waits for a merge.
                 .setCommitOnClose(false); // That would wait for merges too.
     }
@@ -286,7 +285,7 @@ final class WordIndex implements AutoCloseable {
         advanced.remove(account);
     }
 
-    /** Begins to merge all parts that still hold words of messages which were taken out. Their files go with the next {@link #save} and {@link #show}. */
+    /** Begins to rewrite, one by one, the parts that still hold words of messages which were taken out. Their files go with the next {@link #save} and {@link #show}. */
     void dropRemoved() throws IOException {
         var _ = writer.forceMergeDeletes(false);
     }
@@ -324,7 +323,7 @@ final class WordIndex implements AutoCloseable {
         return found(
                 account,
                 words.phrases().stream()
-                        .map(phrase -> WordQueries.phrase(words.field(), phrase))
+                        .map(phrase -> WordQueries.phrase(Vocabulary.of(account), words.field(), phrase))
                         .toList());
     }
 
@@ -335,9 +334,10 @@ final class WordIndex implements AutoCloseable {
             return TextHits.UNKNOWN;
         }
         FoundEmails open = WordQueries.isPlainWord(text.text(), terms)
-                ? found(account, List.of(WordQueries.any(text.field(), terms, true)))
+                ? found(account, List.of(WordQueries.any(Vocabulary.of(account).marked(), text.field(), terms)))
                 : FoundEmails.ALL;
-        return new TextHits(found(account, List.of(WordQueries.any(text.field(), terms, false))), open);
+        return new TextHits(
+                found(account, List.of(WordQueries.any(Vocabulary.of(account), text.field(), terms))), open);
     }
 
     /** The same while messages are missing: all may have the text but those that are in without it. */
@@ -347,7 +347,7 @@ final class WordIndex implements AutoCloseable {
             return TextHits.UNKNOWN;
         }
         Roaring64Bitmap without = find(account, List.of()).ids;
-        without.andNot(find(account, List.of(WordQueries.any(text.field(), terms, false))).ids);
+        without.andNot(find(account, List.of(WordQueries.any(Vocabulary.of(account), text.field(), terms))).ids);
         return new TextHits(new FoundEmails(without, true, List.of()), FoundEmails.ALL);
     }
 

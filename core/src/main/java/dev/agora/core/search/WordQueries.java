@@ -9,6 +9,7 @@ import org.apache.lucene.search.BooleanQuery;
 import org.apache.lucene.search.PhraseQuery;
 import org.apache.lucene.search.Query;
 import org.apache.lucene.search.TermQuery;
+import org.apache.lucene.util.BytesRef;
 
 /** Makes Lucene's queries of the words that somebody searches for. Pure. */
 final class WordQueries {
@@ -31,7 +32,7 @@ final class WordQueries {
     }
 
     /** Finds messages with these terms one after another, of which the first and the last may be parts of longer ones, and those of an unknown text. */
-    static Query any(Words.Field where, List<String> all, boolean isMarked) {
+    static Query any(Vocabulary among, Words.Field where, List<String> all) {
         // Lucene refuses long questions; the beginning narrows enough.
         List<String> terms = all.subList(0, Math.min(all.size(), MOST_TERMS));
         BooleanQuery.Builder any = new BooleanQuery.Builder().add(new TermQuery(EmailDocument.UNKNOWN), Occur.SHOULD);
@@ -44,10 +45,10 @@ final class WordQueries {
                         new PartOfTerm(
                                 field.name(),
                                 new PartOfTerm.Part(
+                                        among,
                                         isLong ? term.substring(0, LONGEST_PART) : term,
                                         at > 0,
-                                        at < terms.size() - 1 && !isLong,
-                                        isMarked)),
+                                        at < terms.size() - 1 && !isLong)),
                         Occur.FILTER);
             }
             any.add(each.build(), Occur.SHOULD);
@@ -56,11 +57,11 @@ final class WordQueries {
     }
 
     /** Finds messages with these whole terms, one after another. */
-    static Query phrase(Words.Field field, List<String> terms) {
+    static Query phrase(Vocabulary among, Words.Field field, List<String> terms) {
         return switch (field) {
             case TEXT -> {
                 BooleanQuery.Builder any = new BooleanQuery.Builder();
-                PARTS_OF_TEXT.forEach(part -> any.add(phrase(part, terms), Occur.SHOULD));
+                PARTS_OF_TEXT.forEach(part -> any.add(phrase(among, part, terms), Occur.SHOULD));
                 yield any.build();
             }
             case HEADERS -> {
@@ -68,13 +69,15 @@ final class WordQueries {
                 BooleanQuery.Builder each = new BooleanQuery.Builder();
                 terms.stream()
                         .limit(MOST_TERMS)
-                        .forEach(term -> each.add(new TermQuery(new Term(field.name(), term)), Occur.FILTER));
+                        .forEach(term ->
+                                each.add(new TermQuery(new Term(field.name(), among.term(term))), Occur.FILTER));
                 yield each.build();
             }
             case FROM, TO, CC, BCC, SUBJECT, BODY ->
                 terms.size() == 1
-                        ? new TermQuery(new Term(field.name(), terms.getFirst()))
-                        : new PhraseQuery(field.name(), terms.toArray(String[]::new));
+                        ? new TermQuery(new Term(field.name(), among.term(terms.getFirst())))
+                        : new PhraseQuery(
+                                field.name(), terms.stream().map(among::term).toArray(BytesRef[]::new));
         };
     }
 }

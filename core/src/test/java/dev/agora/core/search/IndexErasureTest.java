@@ -16,9 +16,9 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.lucene.index.DirectoryReader;
 import org.apache.lucene.index.MultiTerms;
-import org.apache.lucene.index.Term;
 import org.apache.lucene.index.TermsEnum;
 import org.apache.lucene.store.FSDirectory;
+import org.apache.lucene.util.BytesRef;
 import org.junit.jupiter.api.Test;
 
 /** The words of deleted mail leave the files of the index. */
@@ -102,7 +102,9 @@ final class IndexErasureTest extends OnSearchIndex {
             var terms = MultiTerms.getTerms(reader, Words.Field.BODY.name());
             TermsEnum each = terms == null ? TermsEnum.EMPTY : terms.iterator();
             while (each.next() != null) {
-                words.add(Term.toString(each.term()));
+                int prefix = Vocabulary.of(account).prefix().length;
+                BytesRef term = each.term();
+                words.add(new BytesRef(term.bytes, term.offset + prefix, term.length - prefix).utf8ToString());
             }
         }
         return words;

@@ -260,7 +260,7 @@ final class MailSearchTest extends OnSearchIndex {
     void findsEachOfManyWordsByAPartOfIt() {
         for (int message = 0; message < 3; message++) {
             store("Subject: words\n\n"
-                    + IntStream.iterate(message, word -> word < 900, word -> word + 3)
+                    + IntStream.iterate(message, word -> word < 13_500, word -> word + 3)
                             .mapToObj(word -> "ax" + word + "yb")
                             .collect(Collectors.joining(" ")));
         }
@@ -333,6 +333,16 @@ final class MailSearchTest extends OnSearchIndex {
 
         Files.move(away, disk);
         assertThat(find(Words.Field.TEXT, "first")).containsExactly(1L, 2L);
+    }
+
+    @Test
+    void restsInBusyTimesUnlessProcessorsAreIdle() {
+        Duration portion = Duration.ofMillis(20);
+
+        assertThat(MailSearch.restAfter(portion, 0.3, 8)).isZero();
+        assertThat(MailSearch.restAfter(portion, 0, 2)).hasMillis(180);
+        assertThat(MailSearch.restAfter(portion, -1, 8)).hasMillis(180);
+        assertThat(MailSearch.restAfter(portion, 0.8, 64)).hasSeconds(15);
     }
 
     private Path onlyPart() throws IOException {

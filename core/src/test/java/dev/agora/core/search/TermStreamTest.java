@@ -2,10 +2,12 @@ package dev.agora.core.search;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agora.core.model.AccountId;
 import dev.agora.core.model.LinearText;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -69,7 +71,11 @@ final class TermStreamTest {
     @ParameterizedTest
     @CsvSource({"plain, 1", "ёлка, 1", "café, 2", "so\u00ADft, 2"})
     void marksAWordThatOnlySeemsToBeAscii(String word, int terms) {
-        assertThat(Terms.stream(new TermStream(true).over(word))).hasSize(terms);
+        FieldTerms field = new FieldTerms(true);
+        field.over(Vocabulary.of(new AccountId(1)), word);
+
+        assertThat(Stream.generate(() -> field).takeWhile(FieldTerms::incrementToken))
+                .hasSize(terms);
     }
 
     @ParameterizedTest

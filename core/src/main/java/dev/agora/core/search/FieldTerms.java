@@ -1,0 +1,52 @@
+package dev.agora.core.search;
+
+import org.apache.lucene.analysis.TokenStream;
+import org.apache.lucene.analysis.tokenattributes.BytesTermAttribute;
+import org.apache.lucene.analysis.tokenattributes.PositionIncrementAttribute;
+import org.apache.lucene.util.BytesRef;
+import org.apache.lucene.util.BytesRefBuilder;
+
+/** Gives Lucene the words of one text after another, as terms of their account's {@link Vocabulary}. Confined to one thread. */
+final class FieldTerms extends TokenStream {
+    private final TermStream words = new TermStream();
+    private final BytesRefBuilder term = new BytesRefBuilder();
+    private final PositionIncrementAttribute step;
+    private final boolean isMarking;
+    private BytesRef plain = new BytesRef();
+    private BytesRef marked = new BytesRef();
+    private boolean isMarkedNext;
+
+    /** With {@code isMarking}, a word that the text has in other letters comes a second time, marked. */
+    FieldTerms(boolean isMarking) {
+        this.isMarking = isMarking;
+        addAttribute(BytesTermAttribute.class).setBytesRef(term.get());
+        // Behind the term: the other way round Lucene makes a term of its own for it.
+        step = addAttribute(PositionIncrementAttribute.class);
+    }
+
+    /** Begins another text. */
+    void over(Vocabulary vocabulary, String text) {
+        plain = vocabulary.prefix();
+        marked = vocabulary.marked().prefix();
+        isMarkedNext = false;
+        words.over(text);
+    }
+
+    @Override
+    public boolean incrementToken() {
+        if (!isMarkedNext && !words.next()) {
+            return false;
+        }
+        step.setPositionIncrement(isMarkedNext ? 0 : 1);
+        term.copyBytes(isMarkedNext ? marked : plain);
+        term.append(words.term());
+        isMarkedNext = !isMarkedNext && isMarking && words.isChanged();
+        return true;
+    }
+
+    /** Does nothing: Lucene's way would forget {@link #term}. */
+    @Override
+    public void end() {
+        // The next text is begun by over().
+    }
+}

@@ -1,0 +1,48 @@
+package dev.agora.core.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.apache.lucene.document.Field;
+import org.apache.lucene.document.StringField;
+import org.apache.lucene.index.IndexWriter;
+import org.apache.lucene.index.IndexWriterConfig;
+import org.apache.lucene.index.MergePolicy;
+import org.apache.lucene.index.Term;
+import org.apache.lucene.store.ByteBuffersDirectory;
+import org.junit.jupiter.api.Test;
+
+/** An erasure rewrites one segment at a time, and goes on by itself. */
+final class ErasingMergesTest {
+    @Test
+    void rewritesOneSegmentAfterAnotherUntilNoneHasRemovedMessages() throws IOException {
+        List<Integer> merging = new CopyOnWriteArrayList<>();
+        IndexWriterConfig config = new IndexWriterConfig().setMergePolicy(new ErasingMerges());
+        try (IndexWriter writer = new IndexWriter(new ByteBuffersDirectory(), config) {
+            @Override
+            protected void merge(MergePolicy.OneMerge merge) throws IOException {
+                synchronized (this) {
+                    merging.add(getMergingSegments().size());
+                }
+                super.merge(merge);
+            }
+        }) {
+            for (int segment = 0; segment < 3; segment++) {
+                for (int number = 0; number < 50; number++) {
+                    writer.addDocument(List.of(new StringField("number", Integer.toString(number), Field.Store.NO)));
+                }
+                writer.commit();
+            }
+            writer.deleteDocuments(new Term("number", "0"));
+
+            var _ = writer.forceMergeDeletes(false);
+
+            await().atMost(Duration.ofSeconds(30)).until(() -> writer.getDocStats().maxDoc == 3 * 49);
+            assertThat(merging).containsExactly(1, 1, 1);
+        }
+    }
+}
