@@ -19,6 +19,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.security.MessageDigest;
 import java.time.Duration;
@@ -77,6 +78,13 @@ public final class BlobFiles {
             .maximumSize(MOST_VERDICTS)
             .expireAfterWrite(Duration.ofHours(1))
             .build();
+
+    /** Only the garbage collector ends a mapping, and a process may have 65,530. So the readers of a file share one. */
+    private final Cache<Mapped, ByteBuffer> mappings =
+            Caffeine.newBuilder().weakValues().executor(Runnable::run).build();
+
+    /** The system's key tells a mended file from the one that it replaced. */
+    private record Mapped(BlobId blob, Object fileKey) {}
 
     private record Verdict(FileTime modified, boolean isDamaged) {}
 
@@ -272,6 +280,21 @@ public final class BlobFiles {
         verdicts.put(blob, new Verdict(Files.getLastModifiedTime(target), false));
         DurableFiles.sync(directory);
         unsynced.remove(blob);
+    }
+
+    /** The bytes of a blob, mapped and not loaded. @throws NoSuchFileException when it is not here */
+    ByteBuffer map(BlobId blob, long octets) throws IOException {
+        Mapped file = new Mapped(
+                blob,
+                Files.readAttributes(path(blob), BasicFileAttributes.class).fileKey());
+        ByteBuffer bytes = mappings.getIfPresent(file);
+        if (bytes == null) {
+            try (FileChannel channel = read(blob)) {
+                bytes = channel.map(FileChannel.MapMode.READ_ONLY, 0, octets);
+            }
+            mappings.put(file, bytes);
+        }
+        return bytes.duplicate();
     }
 
     /** Opens a blob for reading. @throws NoSuchFileException when it is not here */

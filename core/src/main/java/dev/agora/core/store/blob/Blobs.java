@@ -15,7 +15,6 @@ import dev.agora.core.store.write.OperationWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -125,7 +124,7 @@ public final class Blobs implements BlobListener, AutoCloseable {
     /** The bytes of a blob, mapped and not loaded; waits a while for one that is missing here. Empty when it does not come, or cannot be read. */
     public Optional<ByteBuffer> open(LargeBlob blob) {
         try {
-            return obtain(blob) ? Optional.of(map(blob)) : Optional.empty();
+            return obtain(blob) ? Optional.of(files.map(blob.blob(), blob.octets())) : Optional.empty();
         } catch (NoSuchFileException evicted) {
             return Optional.empty();
         } catch (IOException | UncheckedIOException failed) {
@@ -133,12 +132,6 @@ public final class Blobs implements BlobListener, AutoCloseable {
                 log.warn("blob {} cannot be read: {}", blob.blob(), failed.toString());
             }
             return Optional.empty();
-        }
-    }
-
-    private ByteBuffer map(LargeBlob blob) throws IOException {
-        try (FileChannel channel = files.read(blob.blob())) {
-            return channel.map(FileChannel.MapMode.READ_ONLY, 0, blob.octets());
         }
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.NodeId;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -163,6 +164,28 @@ class BlobFilesTest {
         }
 
         assertThat(abandoned).doesNotExist();
+    }
+
+    @Test
+    void mapsAFileOnceForAllReaders() throws IOException {
+        BlobId blob = place("hello");
+
+        List<ByteBuffer> readers = List.of(files.map(blob, 5), files.map(blob, 5));
+
+        assertThat(Files.readString(Path.of("/proc/self/maps")))
+                .containsOnlyOnce(files.path(blob).toRealPath().toString());
+        assertThat(readers).allMatch(bytes -> bytes.get() == 'h');
+    }
+
+    @Test
+    void mapsAMendedFileAnew() throws IOException {
+        BlobId blob = place("hello");
+        Files.writeString(files.path(blob), "jello");
+        ByteBuffer damaged = files.map(blob, 5);
+
+        ByteBuffer mended = files.map(place("hello"), 5);
+
+        assertThat(List.of((char) damaged.get(), (char) mended.get())).containsExactly('j', 'h');
     }
 
     private BlobId place(String text) throws IOException {
