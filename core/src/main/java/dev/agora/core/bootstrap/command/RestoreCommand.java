@@ -6,6 +6,7 @@ import dev.agora.core.admin.AdminClient;
 import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.PartChannel;
 import dev.agora.core.bootstrap.backup.BackupDirectory;
+import dev.agora.core.bootstrap.backup.BackupSize;
 import dev.agora.core.bootstrap.terminal.CommandFailure;
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.bootstrap.terminal.Meter;
@@ -85,14 +86,20 @@ final class RestoreCommand extends NodeCommand implements Runnable {
         if (!ready.has("ready")) {
             return new ImportReport(AdminClient.result(ready), 0);
         }
-        Meter meter = Meter.of(environment(), "files", 0);
+        BackupSize size = BackupSize.of(backup);
+        size.lackOfSpace(ready.path("freeBytes").asLong(Long.MAX_VALUE))
+                .ifPresent(lack -> environment().err().println("warning: " + lack));
+        Meter meter = Meter.of(environment(), "files", size.storeBytes() + size.blobBytes());
         long[] files = {0};
+        long[] sent = {0};
         boolean[] hasBlob = {false};
         backup.each((name, digest) -> {
             toNode(parts, () -> parts.begin(NodeOptions.noArguments().put("file", nameInside(name))));
             Optional<String> damage = backup.read(name, digest, (bytes, count) -> {
                 toNode(parts, () -> parts.write(bytes, 0, count));
                 meter.octets(count);
+                sent[0] += count;
+                meter.reached(sent[0]);
             });
             // A damaged large message costs only itself: the node finds it by its digest, and says whose it is.
             if (damage.isPresent() && !BackupDirectory.isBlob(name)) {

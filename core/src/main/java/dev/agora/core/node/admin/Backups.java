@@ -259,8 +259,10 @@ final class Backups {
             } else if (!theirs.equals(cluster)) {
                 parts.imports.expectMerge(theirs);
             }
-            client.send(JSON.objectNode().put("ready", true));
             Files.createDirectories(scratch);
+            client.send(JSON.objectNode()
+                    .put("ready", true)
+                    .put("freeBytes", scratch.toFile().getUsableSpace()));
             for (JsonNode head = client.require(); !head.has("end"); head = client.require()) {
                 receive(head.path("file").asText(), client);
             }

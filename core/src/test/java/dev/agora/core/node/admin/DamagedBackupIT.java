@@ -11,10 +11,13 @@ import dev.agora.core.model.BlobId;
 import dev.agora.core.model.EmailId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.node.CommandLine;
+import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.rocks.Damage;
 import dev.agora.core.store.rocks.StoreCheck;
 import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -118,6 +121,21 @@ class DamagedBackupIT {
         assertThat(run("backup", "former", SOURCE)).isEqualTo(ExitCode.FAILURE);
 
         assertThat(command.err()).contains("it is damaged", "is as it was");
+    }
+
+    @Test
+    void warnsAtOnceOfABackupThatMayNotFit() throws IOException {
+        assertThat(run("restore", "former", SOURCE)).isZero();
+        assertThat(command.err()).doesNotContain("may need");
+        List<Path> files = DurableFiles.entries(home.resolve("former/state-1"));
+        Files.delete(files.getFirst()); // The restore ends here, and never reads the last one.
+        try (RandomAccessFile sparse = new RandomAccessFile(files.getLast().toFile(), "rw")) {
+            sparse.setLength(home.toFile().getTotalSpace());
+        }
+
+        assertThat(run("restore", "former", SOURCE)).isEqualTo(ExitCode.FAILURE);
+
+        assertThat(command.err()).contains("warning: this restore may need", "make room there now");
     }
 
     private void damage(String kind) throws IOException {
