@@ -125,6 +125,7 @@ class MainTest {
             {"config", "sample"},
             {"config", "check"},
             {"config", "show", "--rpc-port=1"},
+            {"config", "dns", "example.org", "--host=mail.example.org", "--json"},
             {"config", "dns", "example.org", "--host=mail.example.org", "--imap.tls-port=9993"},
             {"config", "dns", "example.org", "--host=mail.example.org", "--jmap.url=https://proxy.example.org"},
             {"config", "show", "--json", "--encryption-key", "abcdefghijklmnopqrst"},
@@ -134,7 +135,7 @@ class MainTest {
         }
         assertThat(out.toString(StandardCharsets.UTF_8))
                 .contains("_imaps._tcp.example.org.           SRV   0 1 9993 mail.example.org.")
-                .contains("SRV   0 1 443 proxy.example.org.")
+                .contains("SRV   0 1 443 proxy.example.org.", "\"data\" : \"0 1 465 mail.example.org.\"")
                 .contains("cluster.rpc-port", "peer-ping-interval", "command line --rpc-port", "***")
                 .doesNotContain("abcdefghijklmnopqrst");
     }

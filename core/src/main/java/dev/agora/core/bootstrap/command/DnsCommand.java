@@ -1,10 +1,14 @@
 package dev.agora.core.bootstrap.command;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.agora.core.bootstrap.terminal.Settings;
 import dev.agora.core.config.AgoraConfig;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -28,6 +32,9 @@ final class DnsCommand extends Subcommand implements Runnable {
             description = "Name under which clients reach the nodes, as mail.example.org.")
     private String host = "";
 
+    @Option(names = "--json", description = "Print JSON.")
+    private boolean json;
+
     @Unmatched
     private List<String> settings = new ArrayList<>();
 
@@ -39,15 +46,37 @@ final class DnsCommand extends Subcommand implements Runnable {
                 .map(url -> url.getPort() < 0 ? HTTPS_PORT : url.getPort())
                 .orElse(config.jmap().port().number());
         String web = config.jmap().url().map(URI::getHost).orElse(host);
-        service("_imaps", 0, config.imap().tlsPort().number(), host);
-        service("_imap", 10, config.imap().port().number(), host);
-        service("_submissions", 0, SUBMISSIONS_PORT, host);
-        service("_jmap", 0, jmap, web);
-        service("_autodiscover", 0, jmap, web);
-        print("%-34s CNAME %s.%n".formatted("autoconfig." + domain + ".", web));
+        ArrayNode records = JsonNodeFactory.instance
+                .arrayNode()
+                .add(service("_imaps", 0, config.imap().tlsPort().number(), host))
+                .add(service("_imap", 10, config.imap().port().number(), host))
+                .add(service("_submissions", 0, SUBMISSIONS_PORT, host))
+                .add(service("_jmap", 0, jmap, web))
+                .add(service("_autodiscover", 0, jmap, web))
+                .add(record("autoconfig", "CNAME", web + "."));
+        print(
+                json
+                        ? records.toPrettyString() + "\n"
+                        : records.valueStream().map(DnsCommand::line).collect(Collectors.joining()));
     }
 
-    private void service(String name, int priority, int port, String target) {
-        print("%-34s SRV   %d 1 %d %s.%n".formatted(name + "._tcp." + domain + ".", priority, port, target));
+    private JsonNode service(String name, int priority, int port, String target) {
+        return record(name + "._tcp", "SRV", priority + " 1 " + port + " " + target + ".");
+    }
+
+    private JsonNode record(String name, String type, String data) {
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("name", name + "." + domain + ".")
+                .put("type", type)
+                .put("data", data);
+    }
+
+    private static String line(JsonNode record) {
+        return "%-34s %-5s %s%n"
+                .formatted(
+                        record.path("name").asText(),
+                        record.path("type").asText(),
+                        record.path("data").asText());
     }
 }
