@@ -20,10 +20,13 @@ public record Quorum(int live, int needed, int spare) {
                 .map(Member::metadata)
                 .filter(metadata -> metadata.replica() != ReplicaKind.NONE)
                 .toList();
-        int unable = (int) live.stream()
-                .filter(voter -> voter.isShortOfSpace() || voter.isBehind())
-                .count();
+        int unable = (int) live.stream().filter(Quorum::isUnable).count();
         int needed = voters.isEmpty() ? 0 : voters.size() / 2 + 1;
         return new Quorum(live.size(), needed, live.size() - unable - needed);
+    }
+
+    /** A node gossips before it has opened its store, and cannot report a lag until then. */
+    private static boolean isUnable(NodeMetadata voter) {
+        return voter.isShortOfSpace() || voter.isBehind() || voter.coordinator().equals(CoordinatorState.STARTING);
     }
 }

@@ -47,10 +47,22 @@ class MembershipViewTest {
         assertThat(quorum).isEqualTo(new Quorum(3, 2, 0));
     }
 
+    @Test
+    void countsNoSpareVoterWhileOneStarts() {
+        List<Member> all = List.of(voter(1, false), voter(2, false), member(3, MemberState.ALIVE));
+
+        Quorum quorum = Quorum.of(all.stream().map(Member::id).toList(), new MembershipView(all.getFirst(), all));
+
+        assertThat(quorum).isEqualTo(new Quorum(3, 2, 0));
+    }
+
     private static Member voter(int id, boolean isBehind) {
         Member plain = member(id, MemberState.ALIVE);
         return new Member(
-                plain.id(), plain.boot(), plain.state(), plain.metadata().withBehind(isBehind));
+                plain.id(),
+                plain.boot(),
+                plain.state(),
+                plain.metadata().withBehind(isBehind).withCoordinator(CoordinatorState.UNKNOWN));
     }
 
     private static Member of(int id, ClusterId cluster) {

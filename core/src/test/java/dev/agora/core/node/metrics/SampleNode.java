@@ -8,6 +8,7 @@ import dev.agora.core.gossip.GossipCounters;
 import dev.agora.core.mail.DeliveryService;
 import dev.agora.core.mail.Spool;
 import dev.agora.core.mail.WriteResult;
+import dev.agora.core.membership.CoordinatorState;
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.MembershipView;
 import dev.agora.core.membership.NodeMetadata;
@@ -87,7 +88,8 @@ final class SampleNode {
                 1,
                 applied,
                 0);
-        return new Member(new NodeId(id), new BootId(id, id), state, metadata);
+        return new Member(
+                new NodeId(id), new BootId(id, id), state, metadata.withCoordinator(CoordinatorState.UNKNOWN));
     }
 
     private static PeerHealth peer(int id, long lag) {

@@ -2,6 +2,7 @@ package dev.agora.core.node.replica;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.agora.core.membership.CoordinatorState;
 import dev.agora.core.membership.Member;
 import dev.agora.core.membership.MembershipView;
 import dev.agora.core.membership.NodeMetadata;
@@ -74,6 +75,10 @@ class VoterRoomTest {
 
     private static Member member(NodeId id, MemberState state, boolean isShort) {
         NodeMetadata metadata = SampleMembers.metadata(id, ReplicaKind.VOTER, Optional.empty());
-        return new Member(id, new BootId(1, id.value()), state, metadata.withShortOfSpace(isShort));
+        return new Member(
+                id,
+                new BootId(1, id.value()),
+                state,
+                metadata.withShortOfSpace(isShort).withCoordinator(CoordinatorState.UNKNOWN));
     }
 }
