@@ -1,6 +1,7 @@
 package dev.agora.spi.tck.mutation;
 
 import dev.agora.spi.Coordinator;
+import dev.agora.spi.CoordinatorContext;
 import dev.agora.spi.CoordinatorException;
 import dev.agora.spi.CoordinatorHealth;
 import dev.agora.spi.MessageHandler;
@@ -18,10 +19,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Function;
 
 /** Starting and closing gone wrong. */
 final class LifeFaults {
     private static final String BUG = "useBeforeStartAndAfterCloseIsABug";
+    private static final String LEAK = "startingAndClosingLeavesNoThreadAndNoConnection";
     private static final String CLOSE = "closingTwiceIsAsClosingOnceAndQuick";
 
     private static final Queue<Coordinator> REGISTRY = new ConcurrentLinkedQueue<>();
@@ -35,17 +38,8 @@ final class LifeFaults {
                 Fault.of("throws when it is closed again", CLOSE, LifeFaults::closingOnce),
                 Fault.of("takes more than 5 s to close", CLOSE, LifeFaults::closingSlowly),
                 Fault.of("may be started twice", "startingTwiceIsABug", LifeFaults::startingAgain),
-                Fault.of(
-                        "leaks a thread with each start",
-                        "startingAndClosingLeavesNoThreadAndNoConnection",
-                        LifeFaults::leaking),
-                Fault.inContext(
-                        "leaves a timer on the node's scheduler",
-                        "startingAndClosingLeavesNoThreadAndNoConnection",
-                        (context, sound) -> {
-                            var _ = context.scheduler().scheduleAtFixedRate(() -> {}, 1, 1, TimeUnit.SECONDS);
-                            return sound.apply(context);
-                        }),
+                Fault.of("leaks a thread with each start", LEAK, LifeFaults::leaking),
+                Fault.inContext("leaves a timer on the node's scheduler", LEAK, LifeFaults::leavingTimer),
                 Fault.of(
                         "goes on connecting when it is closed meanwhile",
                         "closingWhileItConnectsLeavesNoThreadAndNoConnection",
@@ -247,5 +241,11 @@ final class LifeFaults {
         for (long left = due - System.nanoTime(); left > 0; left = due - System.nanoTime()) {
             LockSupport.parkNanos(left);
         }
+    }
+
+    private static Coordinator leavingTimer(
+            CoordinatorContext context, Function<CoordinatorContext, Coordinator> maker) {
+        var _ = context.scheduler().scheduleAtFixedRate(() -> {}, 1, 1, TimeUnit.SECONDS);
+        return maker.apply(context);
     }
 }

@@ -31,6 +31,7 @@ import java.util.function.Function;
 final class ReconnectFaults {
     private static final String SHOWN = "anOutageIsShownWithItsAddressAndMended";
     private static final String ABSENT = "aServerAbsentAtTheStartIsNamedAndFoundWhenItComes";
+    private static final String SILENT = "aLinkWhoseBytesAreSwallowedIsNoticed";
     private static final String FROZEN = "aFrozenServerBlocksNoPublisher";
 
     private ReconnectFaults() {}
@@ -68,7 +69,7 @@ final class ReconnectFaults {
                         })),
                 Fault.of(
                         "does not notice a silent link",
-                        "aLinkWhoseBytesAreSwallowedIsNoticed",
+                        SILENT,
                         sound -> showing(sound, health -> health instanceof Degraded ? new Up(Instant.EPOCH) : health)),
                 Fault.of(
                         "fails without a word when the server is absent",
@@ -90,10 +91,7 @@ final class ReconnectFaults {
                 Fault.of("blocks its publishers while the server is frozen", FROZEN, ReconnectFaults::blocking),
                 Fault.of("blocks once the buffers of its socket are full", FROZEN, ReconnectFaults::writingToSocket),
                 Fault.of("asks a frozen server for its readings", FROZEN, ReconnectFaults::askingServer),
-                Fault.of(
-                        "notices a silent link only when it publishes",
-                        "aLinkWhoseBytesAreSwallowedIsNoticed",
-                        ReconnectFaults::neverPinging),
+                Fault.of("notices a silent link only when it publishes", SILENT, ReconnectFaults::neverPinging),
                 Fault.of("keeps without bound what waits to be sent", FROZEN, ReconnectFaults::hoarding));
     }
 
