@@ -260,12 +260,12 @@ final class MailSearchTest extends OnSearchIndex {
     void findsEachOfManyWordsByAPartOfIt() {
         for (int message = 0; message < 3; message++) {
             store("Subject: words\n\n"
-                    + IntStream.iterate(message, word -> word < 13_500, word -> word + 3)
+                    + IntStream.iterate(message, word -> word < 4_500, word -> word + 3)
                             .mapToObj(word -> "ax" + word + "yb")
                             .collect(Collectors.joining(" ")));
         }
 
-        for (int word = 0; word < 900; word++) {
+        for (int word = 0; word < 4_500; word++) {
             TextHits hits =
                     search.holding(account, new Words(Words.Field.BODY, "x" + word + "y"), Duration.ofSeconds(30));
             assertThat(LongStream.rangeClosed(1, 3).filter(hits.may())).containsExactly(1L + word % 3);
