@@ -6,24 +6,35 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.util.ProtoUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The Ratis server as its port sees it, and other nodes call it: entries pass through {@link DurableAppends}, chunks of snapshots through {@link IncomingSnapshots}. Called by gRPC's
+ * The Ratis server as its port sees it, and other nodes call it: entries pass through {@link ApplyBacklog} and {@link DurableAppends}, chunks of snapshots through {@link IncomingSnapshots}. Called by gRPC's
  * threads; safe for all.
  */
-record PeerServer(RaftServer server, DurableAppends appends, IncomingSnapshots snapshots) implements InvocationHandler {
+record PeerServer(RaftServer server, ApplyBacklog backlog, DurableAppends appends, IncomingSnapshots snapshots)
+        implements InvocationHandler {
+    /** Enough to go on while the store takes a snapshot. */
+    static final long BACKLOG_BYTES = 32L << 20;
+
     static RaftServer around(RaftServer server, IncomingSnapshots snapshots) {
+        // Refuses an append before the leader gives it up.
+        long patienceMillis =
+                RaftServerConfigKeys.Rpc.requestTimeout(server.getProperties()).toLong(TimeUnit.MILLISECONDS) / 2;
+        ApplyBacklog backlog = new ApplyBacklog(BACKLOG_BYTES, Duration.ofMillis(patienceMillis));
         return (RaftServer) Proxy.newProxyInstance(
                 RaftServer.class.getClassLoader(),
                 new Class<?>[] {RaftServer.class},
-                new PeerServer(server, new DurableAppends(server), snapshots));
+                new PeerServer(server, backlog, new DurableAppends(server), snapshots));
     }
 
     @Override
@@ -32,6 +43,7 @@ record PeerServer(RaftServer server, DurableAppends appends, IncomingSnapshots s
         if (method.getName().equals("appendEntriesAsync")
                 && first instanceof AppendEntriesRequestProto request
                 && request.getEntriesCount() > 0) {
+            backlog.admit(request, division(request.getServerRequest()));
             if (request.getEntriesList().stream().anyMatch(LogEntryProto::hasConfigurationEntry)) {
                 RatisThreads.endListenersTimer(division(request.getServerRequest()));
             }

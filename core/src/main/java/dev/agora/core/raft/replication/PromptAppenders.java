@@ -151,7 +151,8 @@ public final class PromptAppenders implements RpcType {
         @Override
         public Iterable<InstallSnapshotRequestProto> newInstallSnapshotRequests(String id, SnapshotInfo snapshot) {
             NodeId follower = PeerNames.node(getFollowerId()).orElseThrow();
-            return super.newInstallSnapshotRequests(id, offers.remainder(follower, id, snapshot));
+            var chunks = super.newInstallSnapshotRequests(id, offers.remainder(follower, id, snapshot));
+            return () -> new ChunkRing(chunks.iterator());
         }
 
         /**
@@ -207,6 +208,7 @@ public final class PromptAppenders implements RpcType {
         public @Nullable AppendEntriesRequestProto newAppendEntriesRequest(long callId, boolean heartbeat)
                 throws RaftLogIOException {
             staging.advance();
+            LogCache.trim(getRaftLog());
             // Beside entries that are under way, a heartbeat moves no commit.
             long news = hasPendingDataRequests() ? told : news();
             AppendEntriesRequestProto request = super.newAppendEntriesRequest(callId, heartbeat || awaitsCheck);

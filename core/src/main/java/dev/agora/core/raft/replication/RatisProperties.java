@@ -121,7 +121,8 @@ public final class RatisProperties {
         RaftServerConfigKeys.Log.setPurgePreservationLogNum(to, settings.snapshotEntries() / ENTRIES_FOR_ONE_KEPT);
         RaftServerConfigKeys.Log.Appender.setInstallSnapshotEnabled(to, true);
         // During a copy its chunks take the place of heartbeats.
-        RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(to, SizeInBytes.valueOf(MIB / 4));
+        RaftServerConfigKeys.Log.Appender.setSnapshotChunkSizeMax(to, SizeInBytes.valueOf(ChunkRing.CHUNK_BYTES));
+        GrpcConfigKeys.Server.setInstallSnapshotRequestElementLimit(to, ChunkRing.UNDER_WAY);
     }
 
     private static TimeDuration time(Duration duration) {

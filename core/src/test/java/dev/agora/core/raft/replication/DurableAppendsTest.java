@@ -1,6 +1,8 @@
 package dev.agora.core.raft.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.config.RaftConfig;
 import dev.agora.core.model.HostPort;
@@ -21,6 +23,7 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftGroupIdProto;
 import org.apache.ratis.proto.RaftProtos.RaftRpcRequestProto;
 import org.apache.ratis.proto.RaftProtos.StateMachineLogEntryProto;
+import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeer;
@@ -28,8 +31,11 @@ import org.apache.ratis.rpc.SupportedRpcType;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.protocol.TermIndex;
+import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
+import org.apache.ratis.statemachine.TransactionContext;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.TimeDuration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -40,6 +46,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DurableAppendsTest {
     private static final Duration LONG = Duration.ofSeconds(60);
     private static final Duration CALL_TIMEOUT = Duration.ofSeconds(1);
+    private static final long FULL = PeerServer.BACKLOG_BYTES >> 20;
     private static final RaftGroupId GROUP = RaftGroupId.randomId();
     private static final RaftPeer LEADER =
             RaftPeer.newBuilder().setId("leader").setAddress("127.0.0.1:1").build();
@@ -53,6 +60,14 @@ class DurableAppendsTest {
     /** Ratis asks the state machine before it flushes or truncates, and waits for the answer. */
     private static final class Disk extends BaseStateMachine {
         private volatile CompletableFuture<Void> done = CompletableFuture.completedFuture(null);
+
+        private final CompletableFuture<Void> applies = new CompletableFuture<>();
+
+        @Override
+        public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
+            applies.join();
+            return super.applyTransaction(transaction);
+        }
 
         void stall() {
             done = new CompletableFuture<>();
@@ -95,6 +110,7 @@ class DurableAppendsTest {
 
     @AfterEach
     void stop() throws IOException {
+        disk.applies.complete(null);
         disk.resume();
         ratis.close();
     }
@@ -145,6 +161,55 @@ class DurableAppendsTest {
                 .succeedsWithin(LONG)
                 .extracting(AppendEntriesReplyProto::getResult)
                 .isEqualTo(AppendResult.INCONSISTENCY);
+    }
+
+    @Test
+    void takesNoFurtherEntriesWhileManyWaitToBeApplied() throws IOException {
+        for (int index = 1; index <= FULL; index++) {
+            assertConfirms(durable.appendEntriesAsync(megabyte(index, index - 1)), index);
+        }
+
+        assertThatIOException()
+                .isThrownBy(() -> durable.appendEntriesAsync(megabyte(FULL + 1, FULL)))
+                .withMessageContaining("until it has applied");
+
+        disk.applies.complete(null);
+        await().atMost(LONG).until(() -> disk.getLastAppliedTermIndex().getIndex() > 2);
+        assertConfirms(durable.appendEntriesAsync(megabyte(FULL + 1, FULL)), FULL + 1);
+    }
+
+    /** A new leader commits the entries of the last one only by one of its own. */
+    @Test
+    void takesEntriesBehindAnyNumberOfUncommittedOnes() throws IOException {
+        for (int index = 1; index <= FULL + 2; index++) {
+            assertConfirms(durable.appendEntriesAsync(megabyte(index, -1)), index);
+        }
+    }
+
+    /** Without Ratis' own thread, the segments pile up for certain. */
+    @Test
+    void trimsSegmentsThatHavePiledUpInTheCache() throws IOException {
+        Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().contains(GROUP + "-cacheEviction"))
+                .forEach(Thread::interrupt);
+        for (int index = 1; index <= 70; index++) {
+            assertConfirms(durable.appendEntriesAsync(megabyte(index, -1)), index);
+        }
+        RaftLog log = ratis.getDivision(GROUP).getRaftLog();
+        assertThat(LogCache.segments(log)).isGreaterThan(LogCache.MOST_SEGMENTS);
+
+        LogCache.trim(log);
+
+        assertThat(LogCache.segments(log)).isOne();
+    }
+
+    private static AppendEntriesRequestProto megabyte(long index, long committed) {
+        AppendEntriesRequestProto.Builder request = entry(1, index).toBuilder().setLeaderCommit(committed);
+        request.getEntriesBuilder(0)
+                .getStateMachineLogEntryBuilder()
+                .setCallId(index)
+                .setLogData(ByteString.copyFrom(new byte[1 << 20]));
+        return request.build();
     }
 
     private static void assertConfirms(CompletableFuture<AppendEntriesReplyProto> reply, long index) {
