@@ -7,6 +7,7 @@ import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.raft.log.ReplicatedLog;
 import dev.agora.core.raft.readiness.Hindrance.Kind;
 import dev.agora.core.raft.readiness.ReadinessBoard;
+import dev.agora.core.raft.replication.IncomingSnapshots;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Ticker;
 import java.time.Duration;
@@ -39,6 +40,7 @@ final class Arrival {
     private final Lane lane;
     private final Ticker ticker;
     private final Duration electionTimeout;
+    private final IncomingSnapshots copy;
     private boolean isMember;
     private boolean isLed;
     private boolean isLooking;
@@ -55,7 +57,9 @@ final class Arrival {
             ReadinessBoard readiness,
             Lane lane,
             Ticker ticker,
-            Duration electionTimeout) {
+            Duration electionTimeout,
+            IncomingSnapshots copy) {
+        this.copy = copy;
         this.self = membership.view().self().id();
         this.membership = membership;
         this.reads = reads;
@@ -182,7 +186,7 @@ final class Arrival {
 
     private void say(String wait) {
         String alone = membership.loneliness();
-        String reason = alone.isEmpty() ? wait : wait + "; " + alone;
+        String reason = copy.progress().orElse(alone.isEmpty() ? wait : wait + "; " + alone);
         readiness.hinder(Kind.JOINING, reason);
         if (!reason.equals(said) || ticker.nanos() - saidNanos > REPORT.toNanos()) {
             said = reason;

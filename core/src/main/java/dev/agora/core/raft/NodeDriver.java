@@ -25,6 +25,7 @@ import dev.agora.core.raft.reads.ServingReplica;
 import dev.agora.core.raft.recovery.Resolution;
 import dev.agora.core.raft.recovery.Resolver;
 import dev.agora.core.raft.recovery.Standing;
+import dev.agora.core.raft.replication.IncomingSnapshots;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Repeats;
@@ -103,17 +104,18 @@ final class NodeDriver implements Joining.Hears {
         this.replicas = new OtherReplicas(directory);
         this.damaged = new DamagedReplica(applier, replica, standings, ticker);
         this.joining = new Joining(settings, directory, membership, rpc, lane, this);
-        this.arrival =
-                new Arrival(membership, parts.reads(), parts.readiness(), lane, ticker, settings.electionTimeout());
+        this.arrival = new Arrival(
+                membership, parts.reads(), parts.readiness(), lane, ticker, settings.electionTimeout(), parts.copy());
         this.formation = new FormationDriver(
                 directory, settings, rpc, lane, parts.sources().random(), this::founds);
     }
 
-    /** The lane, the state that the log builds, the replica's parts, confirmed reads, a front end's replica, where readiness is told, and what time and randomness come from. */
+    /** The lane, the state that the log builds, the replica's parts, a copy that comes, confirmed reads, a front end's replica, where readiness is told, and what time and randomness come from. */
     record Parts(
             Lane lane,
             LogApplier applier,
             Replica.Parts replica,
+            IncomingSnapshots copy,
             ReplicatedLog reads,
             ServingReplica serving,
             ReadinessBoard readiness,

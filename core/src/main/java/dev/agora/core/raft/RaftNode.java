@@ -112,7 +112,14 @@ public final class RaftNode implements AutoCloseable {
                 membership,
                 rpc,
                 new NodeDriver.Parts(
-                        lane, around.applier(), parts.replica(), proven, serving, readiness, around.sources()));
+                        lane,
+                        around.applier(),
+                        parts.replica(),
+                        parts.incoming(),
+                        proven,
+                        serving,
+                        readiness,
+                        around.sources()));
         this.keeper = new GroupKeeper(directory, settings, membership, lane, ratis, group, ticker);
         this.recovery = new Recovery(driver, rpc, lane);
         this.compaction = new LogCompaction(

@@ -21,6 +21,7 @@ import dev.agora.core.raft.log.ReplicatedLog;
 import dev.agora.core.raft.readiness.Hindrance.Kind;
 import dev.agora.core.raft.readiness.Readiness;
 import dev.agora.core.raft.readiness.ReadinessBoard;
+import dev.agora.core.raft.replication.IncomingSnapshots;
 import dev.agora.core.runtime.Lane;
 import java.time.Duration;
 import java.util.List;
@@ -42,7 +43,8 @@ class ArrivalTest {
     private final Log log = new Log();
     private final ReadinessBoard board = new ReadinessBoard(nanos::get);
     private final Lane lane = new Lane("raft-1");
-    private final Arrival arrival = new Arrival(new Alone(ReplicaKind.VOTER), log, board, lane, nanos::get, ELECTION);
+    private final Arrival arrival = new Arrival(
+            new Alone(ReplicaKind.VOTER), log, board, lane, nanos::get, ELECTION, new IncomingSnapshots(nanos::get));
 
     @AfterEach
     void close() {
@@ -116,7 +118,8 @@ class ArrivalTest {
     @Test
     void blamesNoElectionWhenAFrontEndGetsNoAnswer() {
         log.voters = List.of(new NodeId(1));
-        Arrival frontEnd = new Arrival(new Alone(ReplicaKind.NONE), log, board, lane, nanos::get, ELECTION);
+        Arrival frontEnd = new Arrival(
+                new Alone(ReplicaKind.NONE), log, board, lane, nanos::get, ELECTION, new IncomingSnapshots(nanos::get));
 
         assertThat(beat(frontEnd::member).isolation().orElseThrow())
                 .contains("no replica that knows a leader answers this front end in time; look at its links");

@@ -1,5 +1,6 @@
 package dev.agora.core.raft.replication;
 
+import dev.agora.core.disk.DiskSpace;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.log.CheckpointStorage;
 import dev.agora.core.raft.log.RatisLog;
@@ -15,6 +16,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -41,6 +43,9 @@ public final class IncomingSnapshots {
     private static final String WHOLE = "whole-";
     private static final int MOST_OFFERS = 8;
 
+    /** A transfer without a chunk for so long is not called under way. */
+    private static final Duration STALL = Duration.ofSeconds(10);
+
     private final Ticker ticker;
 
     /** The latest offers. One that its leader has given up may be answered after the next. */
@@ -48,6 +53,12 @@ public final class IncomingSnapshots {
 
     private @Nullable Promise current;
     private volatile long usedNanos; // Set by the call that answers an offer too.
+
+    /** Published to whoever asks for the progress. */
+    private volatile Received received = new Received(0, 0, 0);
+
+    /** How much of a transfer has come, and when its last chunk did. */
+    private record Received(long bytes, long totalBytes, long atNanos) {}
 
     /** An offer, the folder of its leader's whole files, and the files that this node has said to have. */
     private record Promise(SnapshotOffer offer, Path whole, List<String> names) {}
@@ -110,6 +121,7 @@ public final class IncomingSnapshots {
         }
         InstallSnapshotReplyProto reply = ratis.apply(request);
         boolean isTaken = reply.getResult() == InstallSnapshotResult.SUCCESS;
+        count(chunk);
         if (chunk.getDone()) {
             if (isTaken) {
                 syncInstalled(folder.resolveSibling("sm").resolve(target.getFileName()), chunk);
@@ -123,6 +135,23 @@ public final class IncomingSnapshots {
             }
         }
         return reply;
+    }
+
+    private void count(SnapshotChunkProto chunk) {
+        long before = chunk.getRequestIndex() == 0 ? 0 : received.bytes;
+        long more = chunk.getFileChunksList().stream()
+                .mapToLong(part -> part.getData().size())
+                .sum();
+        received = new Received(before + more, chunk.getTotalSize(), ticker.nanos());
+    }
+
+    /** How far the transfer is, as what this node does; empty when none is under way. One that resumes counts only the missing files. Does not block. */
+    public Optional<String> progress() {
+        Received now = received;
+        return now.bytes < now.totalBytes && ticker.nanos() - now.atNanos < STALL.toNanos()
+                ? Optional.of("copies the leader's store: " + 100 * now.bytes / now.totalBytes + " % of "
+                        + DiskSpace.words(now.totalBytes))
+                : Optional.empty();
     }
 
     /** Removes what a transfer has left that nobody resumed. To be called now and then. */

@@ -7,16 +7,19 @@ import dev.agora.core.raft.log.RatisGroup;
 import dev.agora.core.raft.log.RatisLog;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Repeats;
+import dev.agora.core.runtime.Ticker;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
 import org.apache.ratis.protocol.RaftClientReply;
 import org.apache.ratis.protocol.SnapshotManagementRequest;
+import org.apache.ratis.protocol.exceptions.TimeoutIOException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.storage.FileInfo;
 import org.apache.ratis.statemachine.SnapshotInfo;
+import org.apache.ratis.util.LifeCycle;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -108,7 +111,7 @@ public final class LogCompaction implements AutoCloseable {
             wantingLooks = applier.wantsCheckpoint() ? wantingLooks + 1 : 0;
             boolean isDue = isBroken || (!isNeeded && isDue(bytes, PERIOD.multipliedBy(wantingLooks), isMemberBehind));
             ratis.postponeSnapshots(isNeeded || (!isDue && isMemberBehind && maySpareCopy(division)));
-            if (isDue) {
+            if (isDue && division.getInfo().getLifeCycleState() == LifeCycle.State.RUNNING) { // A joiner takes none.
                 takeSnapshot(division);
             }
         } catch (IOException failed) {
@@ -152,6 +155,18 @@ public final class LogCompaction implements AutoCloseable {
 
     private void takeSnapshot(RaftServer.Division division) throws IOException {
         applier.prepareCheckpoint();
+        long begun = Ticker.system().nanos();
+        try {
+            requestSnapshot(division);
+        } catch (TimeoutIOException late) {
+            if (Ticker.system().nanos() - begun > SNAPSHOT_LIMIT.toNanos() / 2) {
+                throw late;
+            }
+            log.debug("Ratis has ended the wait for a snapshot by the timer of an earlier one");
+        }
+    }
+
+    private void requestSnapshot(RaftServer.Division division) throws IOException {
         RaftClientReply reply = ratis.server()
                 .snapshotManagement(SnapshotManagementRequest.newCreate(
                         ratis.client(),

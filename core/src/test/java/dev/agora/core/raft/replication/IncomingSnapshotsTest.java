@@ -16,6 +16,7 @@ import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto.SnapshotChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotResult;
+import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -60,8 +61,10 @@ class IncomingSnapshotsTest {
                 .setSnapshotChunk(SnapshotChunkProto.newBuilder()
                         .setRequestId(transfer)
                         .setRequestIndex(index)
+                        .setTotalSize(4 << 20)
                         .addFileChunks(FileChunkProto.newBuilder()
                                 .setFilename("sm/snapshot.0_0/" + name)
+                                .setData(ByteString.copyFrom(new byte[1 << 20]))
                                 .setDone(true)))
                 .build();
         incoming.take(folder(), request, _ -> {
@@ -143,5 +146,18 @@ class IncomingSnapshotsTest {
 
         assertThat(folder()).doesNotExist();
         assertThatIOException().isThrownBy(() -> send("first", 1, "b.sst")).withMessageContaining("is over");
+    }
+
+    @Test
+    void tellsHowFarATransferIsWhileChunksCome() throws IOException {
+        send("first", 1, "b.sst");
+        assertThat(incoming.progress()).contains("copies the leader's store: 50 % of 4 MiB");
+
+        nanos.set(IncomingSnapshots.PATIENCE.toNanos());
+        assertThat(incoming.progress()).isEmpty();
+
+        offer(LEADER, "second", STAMP);
+        send("second", 0, "c.sst");
+        assertThat(incoming.progress()).contains("copies the leader's store: 25 % of 4 MiB");
     }
 }
