@@ -8,6 +8,7 @@ import dev.agora.core.certificate.acme.AcmeState.Issued;
 import dev.agora.core.certificate.acme.AcmeState.OpenOrder;
 import dev.agora.core.certificate.acme.Renewal.Decision;
 import dev.agora.core.config.AcmeConfig;
+import dev.agora.core.config.Secrets;
 import dev.agora.core.role.Task;
 import dev.agora.core.role.TaskName;
 import dev.agora.core.role.Tenure;
@@ -152,7 +153,7 @@ public final class AcmeRenewal implements Task.Work {
             log.info(
                     "a certificate for {} is ordered from {}",
                     String.join(", ", settings.names()),
-                    settings.directory());
+                    Secrets.withoutQuery(settings.directory().toString()));
             state = state.beforeOrder(wish, parts.sources.clock().instant());
             // An open order may be older than the wish, and its key may be what is to be replaced.
             long granted = state.order().isPresent() ? state.wish() : wish;
@@ -210,7 +211,8 @@ public final class AcmeRenewal implements Task.Work {
                 AcmeKey key = AcmeKey.create();
                 Login login = server.login(key);
                 note(state.withAccount(key));
-                log.warn("a new account was made at {}: {}", settings.directory(), closed.getMessage());
+                log.warn(
+                        "a new account was made at {}: {}", settings.directory().getHost(), closed.getMessage());
                 return login;
             }
         }

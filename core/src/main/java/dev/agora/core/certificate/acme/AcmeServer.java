@@ -3,6 +3,7 @@ package dev.agora.core.certificate.acme;
 import dev.agora.core.certificate.KeyedChain;
 import dev.agora.core.certificate.acme.Suggestion.Window;
 import dev.agora.core.config.AcmeConfig;
+import dev.agora.core.config.Secrets;
 import dev.agora.core.crypto.TrustAnchors;
 import dev.agora.core.runtime.Causes;
 import java.io.IOException;
@@ -181,7 +182,8 @@ final class AcmeServer implements AutoCloseable {
                 new AcmeFailure(host + " refused: " + words(refused.getProblem()), refused, Optional.empty());
             case AcmeException other ->
                 new AcmeFailure(
-                        settings.directory() + " does not answer as an ACME server should (" + other.getMessage()
+                        Secrets.withoutQuery(settings.directory().toString())
+                                + " does not answer as an ACME server should (" + other.getMessage()
                                 + "): look at acme.directory, and whether the authority is down",
                         other,
                         Optional.empty());

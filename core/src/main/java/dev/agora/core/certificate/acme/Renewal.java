@@ -1,6 +1,7 @@
 package dev.agora.core.certificate.acme;
 
 import dev.agora.core.certificate.KeyedChain;
+import dev.agora.core.config.Secrets;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -47,7 +48,8 @@ record Renewal(List<String> names, String directory) {
         }
         Optional<AcmeState.Issued> issued = state.issued(present.get());
         if (issued.filter(last -> !last.directory().equals(directory)).isPresent()) {
-            return new Decision.Order("the one before came from " + issued.get().directory());
+            return new Decision.Order("the one before came from "
+                    + Secrets.withoutQuery(issued.get().directory()));
         }
         if (state.setback().isPresent()) {
             return new Decision.Order("the last order had failed");

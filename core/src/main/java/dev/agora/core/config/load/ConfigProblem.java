@@ -14,8 +14,11 @@ import java.util.regex.Pattern;
  * @param message what is wrong and what is allowed
  */
 public record ConfigProblem(String where, String key, String value, String message) {
-    /** A user and a password in an address that may be malformed: it has no scheme, or a blank. */
-    private static final Pattern LOGIN = Pattern.compile("^(\\w+://)?+[^:@]*:.*@");
+    /** A login in an address that may lack its scheme, or have a blank: a user and a password, or a token before a host with a port. */
+    private static final Pattern LOGIN = Pattern.compile("^(\\w+://)?+(?:[^:@]*:.*@|.*@(?=[^@]*:\\d))");
+
+    /** Nobody can tell whether the {@code ?} is a part of a password, or the {@code @} a part of a query. */
+    private static final Pattern LOGIN_OR_QUERY = Pattern.compile("^(\\w+://)?+[^?]*\\?.*@.*");
 
     static ConfigProblem of(RawSetting given, String message) {
         String shown = Secrets.looksSecret(given.name())
@@ -27,8 +30,9 @@ public record ConfigProblem(String where, String key, String value, String messa
 
     /** A refused value as it may be shown: without what could be a password in an address. */
     public static String withoutLogin(String value) {
-        String shown = LOGIN.matcher(Secrets.withoutCredentials(value)).replaceFirst("$1" + Secrets.HIDDEN + "@");
-        return shown.contains("://") ? Secrets.withoutQuery(shown) : shown;
+        String certain = LOGIN_OR_QUERY.matcher(value).replaceFirst("$1" + Secrets.HIDDEN);
+        return Secrets.withoutQuery(
+                LOGIN.matcher(Secrets.withoutCredentials(certain)).replaceFirst("$1" + Secrets.HIDDEN + "@"));
     }
 
     /** A problem of no single setting. */

@@ -4,6 +4,7 @@ import dev.agora.core.config.Secrets;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.store.row.StoredTask.Outcome;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.config.InvalidConfigurationException;
 import io.micrometer.core.ipc.http.HttpUrlConnectionSender;
 import io.micrometer.registry.otlp.OtlpConfig;
 import io.micrometer.registry.otlp.OtlpHttpMetricsSender;
@@ -112,6 +113,18 @@ final class OtlpOutlet implements OtlpMetricsSender {
             attributes.putIfAbsent("service.name", "agora");
             attributes.putIfAbsent("service.instance.id", node.toString());
             return attributes;
+        }
+
+        /** Micrometer would log the variable with its login. */
+        @Override
+        public Map<String, String> headers() {
+            try {
+                return OtlpConfig.super.headers();
+            } catch (InvalidConfigurationException undecodable) {
+                log.warn(
+                        "metrics are posted without the headers of OTEL_EXPORTER_OTLP_HEADERS: write a % in it as %25");
+                return Map.of();
+            }
         }
 
         @Override

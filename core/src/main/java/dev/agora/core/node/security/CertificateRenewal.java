@@ -11,6 +11,7 @@ import dev.agora.core.certificate.acme.AcmeMemory;
 import dev.agora.core.certificate.acme.AcmeMemory.Outlook;
 import dev.agora.core.certificate.acme.AcmeRenewal;
 import dev.agora.core.config.AcmeConfig;
+import dev.agora.core.config.Secrets;
 import dev.agora.core.event.ClusterEvent;
 import dev.agora.core.event.ClusterEvent.SettingsChanged;
 import dev.agora.core.model.CommitOutcome;
@@ -107,8 +108,9 @@ final class CertificateRenewal implements BusListener, AutoCloseable {
     private Optional<String> otherDirectory(Outlook outlook) {
         return outlook.directory()
                 .filter(last -> !last.equals(settings.directory().toString()))
-                .map(last -> "the last certificate came from " + last + ", but this node would order from "
-                        + settings.directory()
+                .map(last -> "the last certificate came from " + Secrets.withoutQuery(last)
+                        + ", but this node would order from "
+                        + Secrets.withoutQuery(settings.directory().toString())
                         + ": set the same acme.directory on all nodes; if this stays, run 'agora certificate renew'");
     }
 

@@ -38,6 +38,7 @@ class LoginInAddressTest {
     @ValueSource(
             strings = {
                 "--smtp.smarthost=me:sesame@smtp.example.org:587",
+                "--metrics.otlp-url=sesame@otel.example.org:4318",
                 "--metrics.otlp-url=me:sesame@otel.example.org",
                 "--metrics.otlp-url=https://me:open sesame@otel.example.org"
             })
@@ -56,5 +57,20 @@ class LoginInAddressTest {
 
         assertThat(loaded.config().metrics().otlpUrl()).hasValue(URI.create(url));
         assertThat(loaded.config().effective().toString()).contains("https://").doesNotContain("sesame");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "otel.example.org/?token=sesame",
+                "ftp://me:pw@otel.example.org/?user=me@example.org&token=sesame",
+                "ftp://me:sesame?@otel.example.org"
+            })
+    void hidesTheQueryOfAUrlThatItRefuses(String url) {
+        assertThat(((LoadResult.Problems) load("--metrics.otlp-url=" + url))
+                        .problems()
+                        .toString())
+                .contains("metrics.otlp-url")
+                .doesNotContain("sesame");
     }
 }
