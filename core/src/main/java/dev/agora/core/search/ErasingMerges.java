@@ -1,9 +1,7 @@
 package dev.agora.core.search;
 
 import java.io.IOException;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import org.apache.lucene.index.FilterMergePolicy;
 import org.apache.lucene.index.MergeTrigger;
 import org.apache.lucene.index.SegmentCommitInfo;
@@ -16,8 +14,11 @@ import org.jspecify.annotations.Nullable;
  * are left, which takes hours in a large index. Lucene calls it under the lock of its writer, and again after each merge.
  */
 final class ErasingMerges extends FilterMergePolicy {
-    /** The names of the segments that held removed messages when the last erasure began. */
-    private final Set<String> due = new HashSet<>();
+    /**
+     * Segments below this number are due if they hold removed messages; 0 when no erasure is under way. A merge that ran at the beginning copies removed messages, and
+     * has the number of its result already. Published to the lane.
+     */
+    private volatile long dueBelow;
 
     ErasingMerges() {
         super(new TieredMergePolicy());
@@ -25,12 +26,7 @@ final class ErasingMerges extends FilterMergePolicy {
 
     @Override
     public @Nullable MergeSpecification findForcedDeletesMerges(SegmentInfos segments, MergeContext context) {
-        due.clear();
-        for (SegmentCommitInfo segment : segments) {
-            if (context.numDeletedDocs(segment) > 0) {
-                due.add(segment.info.name);
-            }
-        }
+        dueBelow = segments.counter;
         return next(segments, context);
     }
 
@@ -41,10 +37,21 @@ final class ErasingMerges extends FilterMergePolicy {
         return usual != null ? usual : next(segments, context);
     }
 
+    boolean isErasing() {
+        return dueBelow > 0;
+    }
+
+    private static long number(SegmentCommitInfo segment) {
+        return Long.parseLong(segment.info.name.substring(1), Character.MAX_RADIX);
+    }
+
     private @Nullable MergeSpecification next(SegmentInfos segments, MergeContext context) {
         List<SegmentCommitInfo> left = segments.asList().stream()
-                .filter(segment -> due.contains(segment.info.name))
+                .filter(segment -> number(segment) < dueBelow && context.numDeletedDocs(segment) > 0)
                 .toList();
+        if (left.isEmpty()) {
+            dueBelow = 0;
+        }
         if (left.isEmpty() || left.stream().anyMatch(context.getMergingSegments()::contains)) {
             return null;
         }

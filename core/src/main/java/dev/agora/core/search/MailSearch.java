@@ -26,8 +26,6 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +37,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.stream.Gatherers;
 import org.apache.lucene.index.CorruptIndexException;
 import org.apache.lucene.index.IndexFormatTooNewException;
 import org.apache.lucene.index.IndexFormatTooOldException;
@@ -61,7 +58,6 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
 
     private static final Duration REST = Duration.ofSeconds(1);
     private static final Duration REST_AFTER_FAILURES = Duration.ofMinutes(1);
-    private static final Duration REST_AFTER_FAILED_ERASURES = Duration.ofHours(6);
     private static final Duration BETWEEN_SAVES = Duration.ofMinutes(1);
     /** How much longer than a portion took it rests in busy times: the index takes a tenth of one processor then. */
     private static final int BUSY_REST = 9;
@@ -97,6 +93,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
     private final Repeats failures = new Repeats(Duration.ofHours(1));
     private final Quarantine quarantine;
     private final UnreadMail unread;
+    private final IndexErasure erasure;
     private final Lane checks = new Lane("search-check");
 
     /** Published to searching threads; null until it was needed. */
@@ -117,6 +114,8 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
         this.source = source;
         this.quarantine = new Quarantine(folder);
         this.unread = new UnreadMail(store, source, quarantine, lane, searched::remove);
+        this.erasure = new IndexErasure(folder, store, lane, this::open, this::forget);
+        var _ = lane.after(start, erasure::resume);
         var _ = lane.after(start, this::follow);
         var _ = lane.every(BETWEEN_SAVES, this::save);
         var _ = checks.every(BETWEEN_CHECKS, this::verify);
@@ -255,15 +254,10 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
             // An InternalError is a bad sector of a mapped file.
             log.warn("the search index stays behind: {}", failed.toString());
             isBegun = false;
-            rest = restAfterFailure(REST_AFTER_FAILURES);
+            rest = failures.next() > 0 ? REST : REST_AFTER_FAILURES;
         } finally {
             var _ = lane.after(rest, this::follow);
         }
-    }
-
-    /** One failure an hour is tried again at once. */
-    private Duration restAfterFailure(Duration otherwise) {
-        return failures.next() > 0 ? REST : otherwise;
     }
 
     private static Duration restAfter(Duration portion) {
@@ -321,63 +315,14 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
         return waiting.isEmpty() ? null : waiting.removeFirst();
     }
 
-    /**
-     * Begins to take the words of deleted mail off the disk. The log of changes does not name all such mail: it says nothing of a deleted account, and has
-     * forgotten what went while this node was away for long. Returns at once.
-     */
+    /** Begins to take the words of deleted mail off the disk, and does not wait for it. */
     public void erase() {
-        erasing(open -> {
-            open.show();
-            eraseNext(open.accounts().iterator());
-        });
+        erasure.begin();
     }
 
-    /** One account with each task, so that searches get their turn. */
-    private void eraseNext(Iterator<AccountId> accounts) {
-        erasing(open -> {
-            if (accounts.hasNext()) {
-                removeGone(open, accounts.next());
-                eraseNext(accounts);
-            } else {
-                open.dropRemoved();
-                lane.execute(this::save);
-            }
-        });
-    }
-
-    private void removeGone(WordIndex open, AccountId account) throws IOException {
-        if (store.read(reads -> reads.account(account)).isEmpty()) {
-            open.remove(account);
-            searched.remove(account);
-            complete.remove(account);
-            return;
-        }
-        Iterator<List<EmailId>> portions =
-                open.emails(account).gather(Gatherers.windowFixed(Portion.SIZE)).iterator();
-        while (portions.hasNext()) {
-            List<EmailId> indexed = portions.next();
-            Set<EmailId> gone = new HashSet<>(indexed);
-            store.read(reads -> reads.messages(account).emails(indexed)).forEach(kept -> gone.remove(kept.id()));
-            for (EmailId email : gone) {
-                open.remove(account, email);
-            }
-        }
-    }
-
-    private void erasing(Step step) {
-        lane.execute(() -> {
-            try {
-                step.run(open());
-            } catch (IOException | UncheckedIOException | UnavailableException | AlreadyClosedException failed) {
-                log.warn("words of deleted mail stay in the search index, it is tried again: {}", failed.toString());
-                var _ = lane.after(restAfterFailure(REST_AFTER_FAILED_ERASURES), this::erase);
-            }
-        });
-    }
-
-    /** A part of {@link #erase}. */
-    private interface Step {
-        void run(WordIndex open) throws IOException;
+    private void forget(AccountId account) {
+        searched.remove(account);
+        complete.remove(account);
     }
 
     private void save() {

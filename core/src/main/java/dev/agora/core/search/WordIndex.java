@@ -290,6 +290,12 @@ final class WordIndex implements AutoCloseable {
         var _ = writer.forceMergeDeletes(false);
     }
 
+    /** Whether {@link #dropRemoved} has parts left. */
+    boolean isDropping() throws IOException {
+        writer.maybeMerge();
+        return ((ErasingMerges) writer.getConfig().getMergePolicy()).isErasing();
+    }
+
     /** Lets {@link #find} see what was written. */
     void show() throws IOException {
         searchers.maybeRefreshBlocking();

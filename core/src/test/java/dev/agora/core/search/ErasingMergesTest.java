@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.lucene.document.Field;
 import org.apache.lucene.document.StringField;
@@ -31,18 +32,47 @@ final class ErasingMergesTest {
                 super.merge(merge);
             }
         }) {
-            for (int segment = 0; segment < 3; segment++) {
-                for (int number = 0; number < 50; number++) {
-                    writer.addDocument(List.of(new StringField("number", Integer.toString(number), Field.Store.NO)));
-                }
-                writer.commit();
-            }
+            addThreeSegments(writer);
             writer.deleteDocuments(new Term("number", "0"));
 
             var _ = writer.forceMergeDeletes(false);
 
             await().atMost(Duration.ofSeconds(30)).until(() -> writer.getDocStats().maxDoc == 3 * 49);
             assertThat(merging).containsExactly(1, 1, 1);
+        }
+    }
+
+    @Test
+    void rewritesTheResultOfAMergeThatWasUnderWay() throws IOException {
+        CompletableFuture<Void> copied = new CompletableFuture<>();
+        CompletableFuture<Void> erasing = new CompletableFuture<>();
+        IndexWriterConfig config = new IndexWriterConfig()
+                .setMergePolicy(new ErasingMerges())
+                .setMergedSegmentWarmer(_ -> {
+                    copied.complete(null);
+                    erasing.join();
+                });
+        try (IndexWriter writer = new IndexWriter(new ByteBuffersDirectory(), config)) {
+            addThreeSegments(writer);
+            writer.deleteDocuments(new Term("number", "0"));
+            var _ = writer.forceMergeDeletes(false);
+            copied.join();
+
+            writer.deleteDocuments(new Term("number", "1"));
+            var _ = writer.forceMergeDeletes(false);
+            erasing.complete(null);
+
+            await().atMost(Duration.ofSeconds(30))
+                    .untilAsserted(() -> assertThat(writer.getDocStats().maxDoc).isEqualTo(3 * 48));
+        }
+    }
+
+    private static void addThreeSegments(IndexWriter writer) throws IOException {
+        for (int segment = 0; segment < 3; segment++) {
+            for (int number = 0; number < 50; number++) {
+                writer.addDocument(List.of(new StringField("number", Integer.toString(number), Field.Store.NO)));
+            }
+            writer.commit();
         }
     }
 }

@@ -10,10 +10,12 @@ import dev.agora.core.store.CountingStore;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.remote.StoreUnreachableException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.lucene.index.DirectoryReader;
 import org.apache.lucene.index.MultiTerms;
 import org.apache.lucene.index.TermsEnum;
@@ -84,14 +86,34 @@ final class IndexErasureTest extends OnSearchIndex {
         assertThat(find(Words.Field.TEXT, "more")).hasSize(15);
     }
 
-    /** Erases again and again, because each time the merges that have ended are saved. */
+    @Test
+    void goesOnErasingAfterARestart() throws IOException {
+        store("Subject: one\n\nzyxwvu");
+        assertThat(find(Words.Field.TEXT, "zyxwvu")).containsExactly(1L);
+        search.close();
+        node.write(new Command.DeleteAccount("anna"));
+        AtomicBoolean hasBegun = new AtomicBoolean();
+        CountingStore away = new CountingStore(node.store);
+        away.afterRead = _ -> {
+            hasBegun.set(true);
+            throw new StoreUnreachableException("no replica answers");
+        };
+        search = new MailSearch(folder.resolve("search"), away, _ -> Optional.empty(), Duration.ofDays(1));
+        search.erase();
+        await().atMost(Duration.ofSeconds(30)).untilTrue(hasBegun);
+        search.close();
+        assertThat(words()).contains("zyxwvu");
+
+        search = new MailSearch(folder.resolve("search"), node.store, _ -> Optional.empty(), Duration.ZERO);
+
+        awaitErased("zyxwvu");
+        await().atMost(Duration.ofSeconds(30)).until(() -> Files.notExists(folder.resolve("search/erasing")));
+    }
+
     private void awaitErased(String word) {
         await().atMost(Duration.ofSeconds(30))
                 .ignoreExceptionsInstanceOf(IOException.class)
-                .until(() -> {
-                    search.erase();
-                    return !words().contains(word);
-                });
+                .until(() -> !words().contains(word));
     }
 
     /** The words of bodies in the files of the index, also those of messages that were taken out. */
