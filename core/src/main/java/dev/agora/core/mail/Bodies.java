@@ -6,6 +6,7 @@ import dev.agora.core.mail.MessageRead.Unavailable;
 import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.mime.Summary;
 import dev.agora.core.model.BlobId;
+import dev.agora.core.runtime.BadSectors;
 import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.blob.BlobCondition;
@@ -14,6 +15,7 @@ import dev.agora.core.store.blob.Blobs;
 import dev.agora.core.store.command.Body;
 import dev.agora.core.store.command.NewMessage;
 import dev.agora.core.store.row.LargeBlob;
+import dev.agora.core.store.row.StoredEmail;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -113,12 +115,7 @@ public final class Bodies {
         for (int tries = 0; tries < TRIES_OF_A_FILE; tries++) {
             Path copy = blobs.newTemporary();
             try {
-                if (isOwn) {
-                    DurableFiles.linkOrCopy(file, copy);
-                } else {
-                    Files.copy(file, copy);
-                }
-                if (!digest.equals(BlobFiles.digest(copy))) {
+                if (!copiesSound(file, copy, digest, isOwn)) {
                     return Optional.empty();
                 }
                 MessageBytes mapped = mapped(copy);
@@ -130,6 +127,31 @@ public final class Bodies {
             }
         }
         throw new IOException("message " + digest + " did not reach a majority of the voters: try again");
+    }
+
+    private static boolean copiesSound(Path file, Path copy, BlobId digest, boolean isOwn) throws IOException {
+        try {
+            if (isOwn) {
+                DurableFiles.linkOrCopy(file, copy);
+            } else {
+                Files.copy(file, copy);
+            }
+            return digest.equals(BlobFiles.digest(copy));
+        } catch (IOException failed) {
+            // The first look keeps the words of a full disk; the second outlasts a hiccup.
+            if (BadSectors.areIn(file) && BadSectors.haveCaused(failed, file)) {
+                return false;
+            }
+            throw failed;
+        }
+    }
+
+    /** The bytes of a message, for whoever keeps what it makes of them; empty when they are missing or damaged. */
+    public Optional<MessageBytes> readIntact(StoredEmail email) {
+        return read(new MessageRow.Source(
+                        email.content().blob(), email.content().header()))
+                .intact()
+                .found();
     }
 
     /** Gives the file of a large message a second name, see {@link Blobs#link}. */

@@ -7,6 +7,6 @@ import java.util.Optional;
 /** Gives the bytes of messages. May wait while they are fetched from another node. */
 @FunctionalInterface
 public interface MessageSource {
-    /** The bytes of a message; empty when it is gone, or no node gave them. */
+    /** The bytes of a message; empty when it is gone, or no node gave sound ones. */
     Optional<MessageBytes> read(StoredEmail email);
 }

@@ -149,13 +149,7 @@ public final class SingleNodeMail implements AutoCloseable {
         objects = new MailObjects(counted, writer, bodies, () -> noSpace);
         delivery = new ReplicatedDelivery(counted, writer, bodies, () -> noSpace, loss::isImportDue);
         Bodies uncounted = new Bodies(store, blobs);
-        search = new MailSearch(
-                folder.resolve("index"),
-                store,
-                email -> uncounted
-                        .read(new MessageRow.Source(
-                                email.content().blob(), email.content().header()))
-                        .found());
+        search = new MailSearch(folder.resolve("index"), store, uncounted::readIntact);
         accounts = new ReplicatedAccounts(
                 counted, writer, RandomSource.secure(), ReplicatedAccounts.Policy.STANDARD, loss::isImportDue);
         jobs = new JobKeeper(log, store, writer);

@@ -1,7 +1,6 @@
 package dev.agora.core.search;
 
 import dev.agora.core.mail.MailService;
-import dev.agora.core.mail.MessageRow;
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.FlagMode;
@@ -47,13 +46,7 @@ abstract class OnSearchIndex {
     }
 
     MailSearch search(Path index) {
-        return new MailSearch(
-                index,
-                node.store,
-                email -> node.bodies
-                        .read(new MessageRow.Source(
-                                email.content().blob(), email.content().header()))
-                        .found());
+        return new MailSearch(index, node.store, node.bodies::readIntact);
     }
 
     void store(String message) {

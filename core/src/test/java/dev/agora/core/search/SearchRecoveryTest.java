@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.mail.MailService;
-import dev.agora.core.mail.MessageRow;
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BlobId;
@@ -25,6 +24,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -165,6 +165,24 @@ final class SearchRecoveryTest {
         }
     }
 
+    @Test
+    void readsALargeMessageOnceItIsRepaired() throws IOException {
+        try (SingleNodeMail node = new SingleNodeMail(data)) {
+            AccountId account = accountWith(node, "filler\r\n".repeat(10_000) + "harbour");
+            Path file = Damage.largest(data.resolve("blobs"), "");
+            Damage.flip(file, -5);
+            Files.setLastModifiedTime(file, FileTime.fromMillis(0));
+            try (MailSearch early = search(node, source(node))) {
+                assertThat(finds(early, account, "harbour")).isFalse();
+            }
+            Damage.flip(file, -5);
+
+            try (MailSearch search = search(node, source(node))) {
+                await().atMost(LONG).until(() -> finds(search, account, "harbour"));
+            }
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
     void passesOverAMessageOnlyWhenTheNodeEndedTwiceWithIt(int ends) throws IOException {
@@ -193,10 +211,7 @@ final class SearchRecoveryTest {
     }
 
     private static MessageSource source(SingleNodeMail node) {
-        return email -> node.bodies
-                .read(new MessageRow.Source(
-                        email.content().blob(), email.content().header()))
-                .found();
+        return node.bodies::readIntact;
     }
 
     private static AccountId accountWith(SingleNodeMail node, String word) {

@@ -1,0 +1,40 @@
+package dev.agora.core.mail.importing;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.agora.core.mail.SingleNodeMail;
+import dev.agora.core.model.ClusterId;
+import dev.agora.core.raft.log.UnusedReplica;
+import dev.agora.core.store.command.Command;
+import dev.agora.core.store.rocks.Damage;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An import from a data directory on a failing disk. */
+final class BadSectorImportTest {
+    private static final String ANN = "ann@example.org";
+
+    /** Each read of a directory fails, as that of a bad sector does. */
+    @Test
+    void leavesOutALargeMessageWithABadSectorAndImportsTheRest(@TempDir Path home) throws IOException {
+        try (SingleNodeMail old = new SingleNodeMail(home.resolve("old"))) {
+            old.write(new Command.CreateAccount(ANN, "hash"));
+            old.deliver(ANN, "x".repeat(100_000));
+            old.deliver(ANN, "small");
+        }
+        Path file = Damage.largest(home.resolve("old/blobs"), "");
+        Files.delete(file);
+        Files.createDirectory(file);
+        try (SingleNodeMail kept = new SingleNodeMail(home.resolve("kept"))) {
+            UnusedReplica old = new UnusedReplica(home.resolve("old"), new ClusterId(1, 2), Optional.empty());
+
+            String told = new DirectoryImport(kept.importTarget(), Progress.NONE).run(old, Optional.empty());
+
+            assertThat(told).contains("1 messages stored", "1 left out");
+        }
+    }
+}
