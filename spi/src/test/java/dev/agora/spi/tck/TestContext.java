@@ -41,6 +41,7 @@ public final class TestContext implements CoordinatorContext, AutoCloseable {
         this.localAddress = localAddress;
         this.scheduler = new ScheduledThreadPoolExecutor(
                 1, Thread.ofPlatform().daemon().name("test-context-" + nodeId).factory());
+        scheduler.setRemoveOnCancelPolicy(true); // A timer that is cancelled late is no leak.
     }
 
     /** A node without peers on a free port of 127.0.0.1, with settings validated against the provider's table. */
