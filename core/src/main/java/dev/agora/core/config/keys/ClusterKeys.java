@@ -84,7 +84,7 @@ final class ClusterKeys {
                                 "cluster.zone",
                                 KeyType.TEXT,
                                 "",
-                                "Failure zone of this node, such as a rack; voters are spread over zones.")
+                                "Failure zone of this node, such as a rack. Choose the voters by cluster.replica.")
                         .between(1, 64)
                         .waitsFor("spreading of voters over zones"));
     }

@@ -34,7 +34,7 @@ final class NodeKeys {
                                 "data.erase-interval",
                                 KeyType.DURATION,
                                 "30d",
-                                "How often a replica writes its store and search index anew, so that deleted mail leaves the disk; counted in whole days, 0 = never.")
+                                "How often a replica writes its store and search index anew, so that deleted mail leaves the disk; counted in whole days. With 0 it only frees the space of much deleted mail.")
                         .between(0, 31_536_000_000L)
                         .effects("the disk is busy with rewriting", "deleted mail stays on the disk for long"),
                 row(

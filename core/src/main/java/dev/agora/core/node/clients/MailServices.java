@@ -4,7 +4,6 @@ import dev.agora.core.config.AgoraConfig;
 import dev.agora.core.crypto.WebPushKey;
 import dev.agora.core.mail.Bodies;
 import dev.agora.core.mail.DeliveryService;
-import dev.agora.core.mail.MessageRow;
 import dev.agora.core.mail.ReplicatedDelivery;
 import dev.agora.core.mail.ReplicatedMail;
 import dev.agora.core.mail.objects.MailObjects;
@@ -18,7 +17,6 @@ import dev.agora.core.push.PushClient;
 import dev.agora.core.push.Pushers;
 import dev.agora.core.runtime.Closing;
 import dev.agora.core.runtime.Sources;
-import dev.agora.core.search.MessageSource;
 import dev.agora.core.search.WordSearch;
 import dev.agora.core.security.AddressRanges;
 import dev.agora.core.security.Authenticator;
@@ -53,12 +51,15 @@ public record MailServices(
         Store store = replication.served();
         WebPushKey pushKey = replication.secret().pushKey(store);
         MailObjects objects = new MailObjects(store, parts.writer, parts.bodies, replication::noSpace);
-        MessageSource source = email -> parts.bodies
-                .read(new MessageRow.Source(
-                        email.content().blob(), email.content().header()))
-                .found();
-        WordSearch search =
-                replication.rows().search(config, closing, source, parts.relay, replication::isShortOfSpace);
+        WordSearch search = replication
+                .rows()
+                .search(
+                        config,
+                        closing,
+                        parts.bodies::readIntact,
+                        parts.relay,
+                        parts.writer,
+                        replication::isShortOfSpace);
         DeliveryService delivery = new ReplicatedDelivery(
                 store,
                 parts.writer,

@@ -22,6 +22,7 @@ import dev.agora.core.store.Store;
 import dev.agora.core.store.remote.ReadServer;
 import dev.agora.core.store.remote.RemoteStore;
 import dev.agora.core.store.rocks.RocksStore;
+import dev.agora.core.store.write.OperationWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -55,7 +56,13 @@ public record ServedRows(
             Path folder = config.dataPath().resolve(DataDirectory.STORE);
             Erasure erasure = closing.add(
                     "erasure",
-                    new Erasure(folder, node, config.eraseInterval(), own, DiskGauge.of(folder), sources.clock()));
+                    new Erasure(
+                            folder,
+                            node,
+                            new Erasure.Settings(config.eraseInterval(), config.minFreeBytes()),
+                            own,
+                            DiskGauge.of(folder),
+                            sources.clock()));
             return new ServedRows(own, raft, Optional.empty(), Optional.of(erasure), timeout);
         }
         if (own.lastApplied().index() > 0) {
@@ -106,6 +113,7 @@ public record ServedRows(
             Closing closing,
             MessageSource source,
             ChangeRelay relay,
+            OperationWriter writer,
             BooleanSupplier isShortOfSpace) {
         if (remote.isPresent()) {
             return new RemoteSearch(remote.get(), timeout);
@@ -114,7 +122,7 @@ public record ServedRows(
                 closing.add("search", new MailSearch(config.dataPath().resolve(DataDirectory.SEARCH), store, source));
         search.spareSpaceWhile(isShortOfSpace);
         relay.tellOfMail(search);
-        erasure.ifPresent(ofReplica -> ofReplica.start(search::erase));
+        erasure.ifPresent(ofReplica -> ofReplica.start(search::erase, writer));
         RemoteSearch.serve(raft.rpc(), search, store);
         return search;
     }

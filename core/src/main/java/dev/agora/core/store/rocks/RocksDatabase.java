@@ -180,19 +180,13 @@ final class RocksDatabase {
         });
     }
 
-    /** See {@link Upkeep#weighGarbage}. */
-    boolean weighGarbage() {
-        return use("tuned", false, upkeep::weighGarbage);
-    }
-
-    /** Writes all files anew without what was deleted; slow. Returns false when that was cancelled, or something is damaged. */
-    boolean rewrite() {
-        if (damage != null || repair.unreadable() > 0) {
-            return false;
-        }
-        verify();
-        flush(); // RocksDB's own log goes only when all tables are flushed.
-        return use("written anew", false, () -> upkeep.rewrite(handles.values()));
+    /** Its rewrite, which tells {@code rewritten} whenever old files were let go. */
+    Rewrite rewrite(Rewrite.Listener rewritten) {
+        List<ColumnFamilyHandle> rows = Stream.of(Table.values())
+                .filter(table -> table != Table.BLOBS)
+                .map(this::handle)
+                .toList();
+        return new Rewrite(path, this, upkeep, rows, rewritten);
     }
 
     /** Ends a {@link #rewrite} or {@link #verify} that is under way, and all later ones. */
@@ -226,11 +220,6 @@ final class RocksDatabase {
         return upkeep.isChecked();
     }
 
-    /** See {@link Upkeep#wantsRewrite}. */
-    boolean wantsRewrite() {
-        return upkeep.wantsRewrite();
-    }
-
     /** See {@link Upkeep#isSound}. */
     boolean isSound(Path file) {
         return use("checked", false, () -> upkeep.isSound(file));
@@ -259,7 +248,7 @@ final class RocksDatabase {
     }
 
     /** Does work as a user of the database; gives {@code whenClosed} when there can be none any more. */
-    private <T> T use(String tried, T whenClosed, Work<T> work) {
+    <T> T use(String tried, T whenClosed, Work<T> work) {
         if (!enter()) {
             return whenClosed;
         }
@@ -274,7 +263,7 @@ final class RocksDatabase {
 
     /** Calls of RocksDB. */
     @FunctionalInterface
-    private interface Work<T> {
+    interface Work<T> {
         T run() throws RocksDBException;
     }
 

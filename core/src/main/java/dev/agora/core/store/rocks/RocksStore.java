@@ -208,9 +208,8 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
         return database.isSound(file);
     }
 
-    /** Weighs the garbage, asks again for unreadable messages, and checks the store if that is due. */
+    /** Asks again for unreadable messages, and checks the store if that is due. */
     void lookAfter() {
-        var _ = database.weighGarbage(); // First, for it ends a collection that would run into known damage.
         repairFrom(copies);
         if (isCheckDue()) {
             verify();
@@ -231,18 +230,9 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
         return database.bytes();
     }
 
-    /** Writes all files anew without what was deleted; slow. Returns false when that was cancelled, or the store is known to be damaged. */
-    public boolean rewrite() throws IOException {
-        boolean isDone = database.rewrite();
-        if (isDone) {
-            directory.noteRewritten(true);
-        }
-        return isDone;
-    }
-
-    /** Whether a {@link #rewrite} would take a damaged file away. */
-    public boolean wantsRewrite() {
-        return database.wantsRewrite();
+    /** The rewrite of its present files. Not to be kept: another node's copy may replace them. */
+    public Rewrite rewrite() {
+        return database.rewrite(() -> directory.noteRewritten(true));
     }
 
     /** Ends a {@link #rewrite} or {@link #verify} that is under way, and all later ones. */

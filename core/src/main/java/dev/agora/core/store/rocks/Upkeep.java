@@ -2,8 +2,12 @@ package dev.agora.core.store.rocks;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.CompactRangeOptions.BottommostLevelCompaction;
@@ -11,20 +15,23 @@ import org.rocksdb.MutableColumnFamilyOptions;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
+import org.rocksdb.SstFileMetaData;
 import org.rocksdb.SstFileReader;
+import org.rocksdb.TableProperties;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks the files of a database, and decides when those of messages are rewritten. The two belong together: after a compaction has met damage, RocksDB refuses all
+ * Checks the files of a database, and compacts them for a {@link Rewrite}. The two belong together: after a compaction has met damage, RocksDB refuses all
  * writes. Safe for all threads, which take turns.
  */
 final class Upkeep implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Upkeep.class);
-    private static final double GARBAGE_SHARE = 0.2;
 
-    /** The share of the files of messages, the oldest first, that RocksDB's own collection takes; its default. */
-    private static final double USUAL_SHARE = 0.25;
+    /** Larger than any table. RocksDB would split a compaction, and choose the oldest files anew for each part. */
+    private static final long UNSPLIT_BYTES = 1L << 50;
+
+    private static final double ROUNDING = 0.01;
 
     private final RocksDB db;
     private final ColumnFamilyHandle messages;
@@ -41,10 +48,8 @@ final class Upkeep implements AutoCloseable {
     /** RocksDB's sequence number after the last repairs. An older snapshot keeps the damaged rows alive. */
     private long soundSince;
 
-    /** Published to all threads. */
-    private volatile boolean hasDamagedFile;
-
-    private double collectedShare;
+    /** Files of messages that failed the last whole check; published to all threads. */
+    private volatile List<String> damagedFiles = List.of();
 
     Upkeep(RocksDB db, ColumnFamilyHandle messages, MessageRepair repair) {
         this.db = db;
@@ -57,9 +62,9 @@ final class Upkeep implements AutoCloseable {
         return checkedAt == repair.repaired();
     }
 
-    /** Whether a damaged file is left, whose damaged messages are all repaired. One with a bad sector cannot be copied to a backup or a new node. */
-    boolean wantsRewrite() {
-        return hasDamagedFile && repair.unreadable() == 0;
+    /** Whether the database or its last copy has a damaged file, whose messages are all repaired. One with a bad sector cannot be copied to a backup or a new node. */
+    boolean hasRepairedFile() {
+        return repair.unreadable() == 0 && !damagedFiles.isEmpty();
     }
 
     /**
@@ -70,26 +75,39 @@ final class Upkeep implements AutoCloseable {
      */
     synchronized void check(Runnable readMessages) throws RocksDBException {
         long repaired = repair.repaired();
-        boolean isSound = true;
+        List<String> damaged = new ArrayList<>();
         for (String file : db.getLiveFiles(false).files) {
             if (isCancelled()) {
                 return;
             }
             if (!isSoundOrGone(file)) {
-                isSound = false;
-                collect(0);
+                damaged.add(file);
             }
         }
-        if (!isSound) {
+        if (!damaged.isEmpty()) {
             readMessages.run();
             repaired = repair.repaired();
             soundSince = db.getLatestSequenceNumber();
-            compact(List.of(messages)); // Until then, older rows point at the damage that newer ones have replaced.
+            compact(messages); // Until then, older rows point at the damage that newer ones have replaced.
         }
         if (!isCancelled()) {
             checkedAt = repaired;
-            hasDamagedFile = !isSound;
+            damagedFiles = damaged;
         }
+    }
+
+    /** Checks only what {@link #moveMessages} reads for these files. That also brings them into memory in one run, for a compaction reads them in turns. */
+    boolean areSound(List<Path> messageFiles) throws RocksDBException {
+        Stream<String> tables = db.getColumnFamilyMetaData(messages).levels().stream()
+                .flatMap(level -> level.files().stream())
+                .map(SstFileMetaData::fileName);
+        for (String file : Stream.concat(tables, messageFiles.stream().map(path -> "/" + path.getFileName()))
+                .toList()) {
+            if (isCancelled() || !isSoundOrGone(file)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** A file that is gone was merged into another one meanwhile. */
@@ -131,34 +149,64 @@ final class Upkeep implements AutoCloseable {
         }
     }
 
-    /**
-     * Has compactions rewrite the oldest files of messages only while a fifth of all their bytes is garbage, and returns whether they do. By itself RocksDB rewrites
-     * a quarter of all mail with each compaction, also when nothing was ever deleted.
-     */
-    synchronized boolean weighGarbage() throws RocksDBException {
-        boolean collects = mayMoveMessages()
-                && db.getLongProperty(messages, "rocksdb.live-blob-file-garbage-size")
-                        > GARBAGE_SHARE * db.getLongProperty(messages, "rocksdb.live-blob-file-size");
-        collect(collects ? USUAL_SHARE : 0);
-        return collects;
+    /** The files of messages, by their numbers: the oldest first. */
+    NavigableMap<Long, Path> messageFiles() throws RocksDBException {
+        NavigableMap<Long, Path> files = new TreeMap<>();
+        for (String file : db.getLiveFiles(false).files) {
+            if (file.endsWith(".blob")) {
+                files.put(Long.valueOf(file.substring(1, file.indexOf('.'))), Path.of(db.getName(), file));
+            }
+        }
+        return files;
     }
 
-    /**
-     * Writes all files of these tables anew, without the rows that were deleted. By itself RocksDB drops such a row only when later writes happen to need a
-     * compaction of its file. Returns false when it was cancelled, or a message is damaged.
-     */
+    /** The size of the table that says where each message is. It also holds the smallest ones. */
+    long indexBytes() throws RocksDBException {
+        return db.getLongProperty(messages, "rocksdb.live-sst-files-size");
+    }
+
+    /** The size of the files of messages. */
+    long messageBytes() throws RocksDBException {
+        return db.getLongProperty(messages, "rocksdb.live-blob-file-size");
+    }
+
+    /** Estimates the bytes of deleted messages. RocksDB counts them only in a compaction, and without new mail none comes; until then each counts as an average one. */
+    long garbageBytes() throws RocksDBException {
+        long rows = db.getLongProperty(messages, "rocksdb.num-entries-active-mem-table");
+        long deletions = db.getLongProperty(messages, "rocksdb.num-deletes-active-mem-table");
+        for (TableProperties file : db.getPropertiesOfAllTables(messages).values()) {
+            rows += file.getNumEntries();
+            deletions += file.getNumDeletions();
+        }
+        long counted = db.getLongProperty(messages, "rocksdb.live-blob-file-garbage-size");
+        double share = Math.min(1, deletions / Math.max(1.0, rows - deletions));
+        return counted + (long) (share * (messageBytes() - counted));
+    }
+
+    /** Writes all files of these tables anew, without deleted rows. Returns false when it was cancelled. */
     synchronized boolean rewrite(Collection<ColumnFamilyHandle> tables) throws RocksDBException {
+        for (ColumnFamilyHandle table : tables) {
+            compact(table);
+        }
+        return !isCancelled();
+    }
+
+    /** Moves the messages out of so many of the oldest files, and writes their table anew. Returns false when it was cancelled, or a message is damaged. */
+    synchronized boolean moveMessages(int files) throws RocksDBException {
         if (!mayMoveMessages()) {
             return false;
         }
-        double before = collectedShare;
-        collect(1);
+        long usualBytes = db.getOptions(messages).maxCompactionBytes();
         try {
-            compact(tables);
-            hasDamagedFile &= isCancelled();
+            // RocksDB rounds down, and counts the file that it flushes first.
+            collect(Math.min(1, (files + ROUNDING) / messageFiles().size()), UNSPLIT_BYTES);
+            compact(messages);
+            damagedFiles = damagedFiles.stream()
+                    .filter(db.getLiveFiles(false).files::contains)
+                    .toList();
             return !isCancelled();
         } finally {
-            collect(before);
+            collect(0, usualBytes);
         }
     }
 
@@ -167,32 +215,28 @@ final class Upkeep implements AutoCloseable {
         return isChecked() && repair.unreadable() == 0 && (oldest == 0 || oldest >= soundSince);
     }
 
-    private void compact(Collection<ColumnFamilyHandle> tables) throws RocksDBException {
-        for (ColumnFamilyHandle table : tables) {
-            try {
-                if (!isCancelled()) {
-                    db.compactRange(table, null, null, compaction);
-                }
-            } catch (RocksDBException failed) {
-                if (!isCancelled()) {
-                    throw failed;
-                }
+    private void compact(ColumnFamilyHandle table) throws RocksDBException {
+        try {
+            if (!isCancelled()) {
+                db.compactRange(table, null, null, compaction);
+            }
+        } catch (RocksDBException failed) {
+            if (!isCancelled()) {
+                throw failed;
             }
         }
     }
 
     /** Has compactions move the messages out of this share of the files. */
-    private void collect(double share) throws RocksDBException {
-        if (share != collectedShare) {
-            db.setOptions(
-                    messages,
-                    MutableColumnFamilyOptions.builder()
-                            .setDisableAutoCompactions(share == 1) // Each would move the newest messages once more.
-                            .setEnableBlobGarbageCollection(share > 0)
-                            .setBlobGarbageCollectionAgeCutoff(share)
-                            .build());
-            collectedShare = share;
-        }
+    private void collect(double share, long compactionBytes) throws RocksDBException {
+        db.setOptions(
+                messages,
+                MutableColumnFamilyOptions.builder()
+                        .setDisableAutoCompactions(share > 0) // Each would move the next oldest messages.
+                        .setMaxCompactionBytes(compactionBytes)
+                        .setEnableBlobGarbageCollection(share > 0)
+                        .setBlobGarbageCollectionAgeCutoff(share)
+                        .build());
     }
 
     /** Ends the check or rewrite that is under way, and all later ones. */

@@ -203,13 +203,18 @@ public final class OperationWriter implements AutoCloseable {
         if (!hasGivenUp.getAndSet(false)) {
             return true;
         }
-        Operation nothing = operation(new Command.FormatVersion(LogFormats.FIRST));
-        if (submit(nothing, deadline()) instanceof CommitOutcome.Committed<Applied>(Applied applied)
-                && store.awaitApplied(applied.entryIndex(), times.whole())) {
+        if (writeNoOp()) {
             return true;
         }
         hasGivenUp.set(true);
         return false;
+    }
+
+    /** Writes an entry that changes nothing, and returns whether this replica has applied it. */
+    public boolean writeNoOp() {
+        Operation nothing = operation(new Command.FormatVersion(LogFormats.FIRST));
+        return submit(nothing, deadline()) instanceof CommitOutcome.Committed<Applied>(Applied applied)
+                && store.awaitApplied(applied.entryIndex(), times.whole());
     }
 
     /**

@@ -10,10 +10,12 @@ import dev.agora.core.model.AccountId;
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.Sha256;
+import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.OperationResult;
+import dev.agora.core.store.rocks.Damage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -22,8 +24,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -35,6 +39,7 @@ import org.junit.jupiter.api.io.TempDir;
 class ErasureTest {
     private static final Duration DAY = Duration.ofDays(1);
     private static final Duration WEEK = Duration.ofDays(7);
+    private static final long RESERVE = 512L << 20;
 
     @TempDir
     private Path folder = Path.of("");
@@ -43,7 +48,10 @@ class ErasureTest {
     private final List<Instant> erased = new ArrayList<>();
     private Instant now = Instant.parse("2026-01-01T12:00:00Z");
     private Duration interval = WEEK;
-    private long freeBytes = Long.MAX_VALUE;
+
+    /** Beyond the reserve. */
+    private long freeBytes = Long.MAX_VALUE / 2;
+
     private SingleNodeMail node;
 
     @BeforeEach
@@ -62,9 +70,7 @@ class ErasureTest {
         List<byte[]> deleted = fill("ann@example.org", List.of(1000, 10_000));
         List<byte[]> kept = fill("bob@example.org", List.of(1000, 10_000, 60_000, 60_000));
         node.store.prepareCheckpoint();
-        node.write(new Command.DeleteAccount("ann@example.org"));
-        await().atMost(Duration.ofSeconds(30))
-                .until(() -> node.store.read(MailReads::jobs).isEmpty());
+        delete("ann@example.org");
         look(1);
         assertThat(deleted).allMatch(this::isOnDisk);
 
@@ -74,10 +80,7 @@ class ErasureTest {
         await().atMost(Duration.ofSeconds(30))
                 .ignoreExceptionsInstanceOf(UncheckedIOException.class)
                 .until(() -> deleted.stream().noneMatch(this::isOnDisk));
-        for (byte[] message : kept) {
-            Optional<byte[]> stored = node.store.read(reads -> reads.blob(BlobId.of(Sha256.of(message))));
-            assertThat(stored).contains(message);
-        }
+        assertStored(kept);
     }
 
     @Test
@@ -160,14 +163,97 @@ class ErasureTest {
         assertThat(folder.resolve("ERASED")).hasContent(before);
     }
 
+    @Test
+    void freesTheSpaceOfMuchDeletedMailWithoutAnIntervalOrNewMail() throws IOException {
+        interval = Duration.ZERO;
+        fill("ann@example.org", Collections.nCopies(320, 60_000));
+        fill("bob@example.org", List.of(60_000));
+        node.store.verify();
+        look(1);
+        assertThat(node.store.wantsCheckpoint()).as("nothing was deleted").isFalse();
+        node.store.prepareCheckpoint();
+        delete("ann@example.org");
+
+        look(1);
+
+        await().atMost(Duration.ofSeconds(30)).until(() -> node.store.bytes() < 5_000_000);
+        assertThat(erased).as("the index waits for its interval").isEmpty();
+    }
+
+    /** The node restarts after each step. */
+    @Test
+    void erasesInStepsWhereTheStoreDoesNotFitTwice(@TempDir Path snapshots) throws IOException {
+        List<byte[]> deleted = new ArrayList<>();
+        List<byte[]> kept = new ArrayList<>();
+        for (int file = 0; file < 6; file++) {
+            deleted.addAll(fill("ann" + file + "@example.org", List.of(10_000)));
+            kept.addAll(fill("bob" + file + "@example.org", Collections.nCopies(40, 60_000)));
+            node.store.prepareCheckpoint();
+            delete("ann" + file + "@example.org");
+        }
+        look(1);
+        now = now.plus(WEEK);
+        freeBytes = node.store.bytes() / 2;
+        look(1);
+
+        for (int step = 1; step <= 6; step++) {
+            node.store.checkpoint(snapshots.resolve("before-" + step));
+            look(1);
+            look(1); // Waits for a snapshot.
+            stop();
+            start();
+            node.store.verify();
+            assertThat(deleted.stream().filter(this::isOnDisk)).hasSize(6 - step);
+        }
+
+        assertThat(node.store.rewrite().isUnderWay()).isFalse();
+        assertThat(erased).hasSize(1);
+        assertStored(kept);
+    }
+
+    @Test
+    void beginsAgainWhenItsMarkIsDamaged() throws IOException {
+        List<byte[]> kept = fill("ann@example.org", List.of(10_000));
+        assertThat(node.store.rewrite().beginAll()).isTrue();
+        Files.writeString(Damage.largest(folder, "REWRITING"), "?");
+
+        look(1);
+
+        assertThat(node.store.rewrite().isUnderWay()).isFalse();
+        assertStored(kept);
+    }
+
+    @Test
+    void usesTheReserveOfAFullDiskOnlyToMakeRoom(@TempDir Path copies) throws IOException {
+        fill("ann@example.org", List.of(10_000));
+        node.store.prepareCheckpoint();
+        fill("bob@example.org", List.of(60_000, 60_000));
+        node.store.verify();
+        assertThat(node.store.rewrite().beginMessages()).isTrue();
+        node.store.checkpoint(copies.resolve("snapshot"));
+        freeBytes = -1;
+        look(1);
+        assertThat(node.store.wantsCheckpoint()).as("nothing was deleted").isFalse();
+        delete("ann@example.org");
+        delete("bob@example.org");
+        node.store.copyTo(copies.resolve("backup"));
+        look(1);
+        assertThat(node.store.wantsCheckpoint()).as("a backup holds the files").isFalse();
+        DurableFiles.deleteTree(copies.resolve("backup"));
+
+        look(1);
+
+        assertThat(node.store.wantsCheckpoint()).isTrue();
+    }
+
     /** Each look is that of another start of the node. Its lane never runs, so there is nothing to close. */
     private void look(int id) {
         new Erasure(
                         folder,
                         new NodeId(id),
-                        interval,
+                        new Erasure.Settings(interval, OptionalLong.of(RESERVE)),
                         node.store,
-                        () -> new DiskSpace(freeBytes, Long.MAX_VALUE),
+                        () -> new DiskSpace(RESERVE + freeBytes, Long.MAX_VALUE),
                         () -> now)
                 .look(() -> erased.add(now));
     }
@@ -195,6 +281,19 @@ class ErasureTest {
             return false;
         } catch (IOException removedMeanwhile) {
             throw new UncheckedIOException(removedMeanwhile);
+        }
+    }
+
+    private void delete(String address) {
+        node.write(new Command.DeleteAccount(address));
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> node.store.read(MailReads::jobs).isEmpty());
+    }
+
+    private void assertStored(List<byte[]> messages) {
+        for (byte[] message : messages) {
+            Optional<byte[]> stored = node.store.read(reads -> reads.blob(BlobId.of(Sha256.of(message))));
+            assertThat(stored).contains(message);
         }
     }
 }

@@ -87,9 +87,9 @@ class MessageRepairTest {
         database.takeCopiesFrom(MessageCopies.NONE);
         assertThat(database.damagedMessages().repaired()).isPositive();
         assertThat(readAll()).containsExactlyElementsOf(sent.values());
-        assertThat(database.wantsRewrite()).isTrue();
-        assertThat(database.rewrite()).isTrue();
-        assertThat(database.wantsRewrite()).isFalse();
+        assertThat(database.rewrite(() -> {}).hasRepairedFile()).isTrue();
+        assertThat(rewriteAll()).isTrue();
+        assertThat(database.rewrite(() -> {}).hasRepairedFile()).isFalse();
         database.checkpoint(copies.resolve("copy"));
         assertThat(copies.resolve("copy").resolve(file.getFileName())).doesNotExist();
         assertThat(database.damage()).isEmpty();
@@ -131,7 +131,7 @@ class MessageRepairTest {
     void servesTheOthersAndRewritesNothingUntilThereIsACopy() throws IOException {
         damage(IN_A_MESSAGE);
 
-        assertThat(database.rewrite()).isFalse();
+        assertThat(rewriteAll()).isFalse();
         assertThat(readAll()).hasSize(MESSAGES - 1);
         assertThat(database.damage()).isEmpty();
         assertThatThrownBy(() -> database.tryRead(MessageRepairTest::scan)).hasMessageContaining("sound copy: 1");
@@ -139,7 +139,7 @@ class MessageRepairTest {
         database.repairFrom(peer);
 
         assertThat(database.damagedMessages().trouble()).isEmpty();
-        assertThat(database.rewrite()).isTrue();
+        assertThat(rewriteAll()).isTrue();
     }
 
     @Test
@@ -149,11 +149,11 @@ class MessageRepairTest {
         RocksDatabase.Held held = database.hold().orElseThrow();
         try {
             assertThat(scan(held)).containsExactlyInAnyOrderElementsOf(sent.values());
-            assertThat(database.rewrite()).isFalse();
+            assertThat(rewriteAll()).isFalse();
         } finally {
             held.release();
         }
-        assertThat(database.rewrite()).isTrue();
+        assertThat(rewriteAll()).isTrue();
     }
 
     @Test
@@ -170,6 +170,25 @@ class MessageRepairTest {
 
         assertThat(readAll()).hasSize(MESSAGES - 1);
         assertThat(database.damagedMessages().unreadable()).isZero();
+    }
+
+    /** The damage comes after the check with which the rewrite began. */
+    @Test
+    void checksTheFilesOfAStepBeforeItMovesThem() throws IOException {
+        Rewrite rewrite = database.rewrite(() -> {});
+        assertThat(rewrite.beginAll()).isTrue();
+        Damage.flip(file, IN_A_MESSAGE);
+        database.takeCopiesFrom(peer);
+
+        assertThat(rewrite.take(rewrite.plan(Long.MAX_VALUE))).isTrue();
+
+        assertThat(database.damagedMessages()).isEqualTo(new DamagedMessages(1, 0));
+        assertThat(database.damage()).isEmpty();
+    }
+
+    private boolean rewriteAll() throws IOException {
+        Rewrite rewrite = database.rewrite(() -> {});
+        return rewrite.beginAll() && rewrite.take(rewrite.plan(Long.MAX_VALUE));
     }
 
     private void damage(int offset) throws IOException {

@@ -26,18 +26,18 @@ class RocksDatabaseTest {
     private final RandomSource random = RandomSource.seeded(1);
 
     @Test
-    void collectsGarbageOnlyOnceThereIsMuch(@TempDir Path folder) {
+    void countsTheGarbageThatCompactionsFind(@TempDir Path folder) {
         RocksDatabase database = RocksDatabase.open(folder, new SpaceWait());
         try {
             write(database, 100);
-            database.verify();
-            assertThat(database.weighGarbage()).isFalse();
+            Rewrite rewrite = database.rewrite(() -> {});
+            assertThat(rewrite.garbageBytes()).isZero();
 
             for (int time = 0; time < 3; time++) {
                 write(database, 90);
             }
 
-            await().atMost(Duration.ofSeconds(60)).until(database::weighGarbage);
+            await().atMost(Duration.ofSeconds(60)).until(() -> rewrite.garbageBytes() > 90 * 10_000);
         } finally {
             database.close();
         }
