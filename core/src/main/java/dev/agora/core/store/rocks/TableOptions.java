@@ -41,6 +41,12 @@ final class TableOptions implements AutoCloseable {
     /** Twice RocksDB's number. Messages fill the memory, so a flush brings each other table a small file, and merging that rewrites a whole level (ADR 95). */
     private static final int FLUSHES_FOR_COMPACTION = 8;
 
+    /** Each merge of flushes rewrites this level, so it should be about their size. RocksDB's 256 MiB are meant for flushes of 64 MiB (ADR 105). */
+    private static final long FIRST_LEVEL_BYTES = 4 * MIB;
+
+    private static final Set<Table> LONG_ROWS = Set.of(Table.EMAILS, Table.SUMMARIES);
+    private static final long LONG_ROWS_FIRST_LEVEL_BYTES = 32 * MIB;
+
     /** Flushes of messages that may wait for a long compaction of their table. RocksDB would hold all writes up at 20. */
     private static final int MOST_WAITING_FILES = 1000;
 
@@ -82,7 +88,9 @@ final class TableOptions implements AutoCloseable {
                     .setBlobCompressionType(CompressionType.LZ4_COMPRESSION);
         } else {
             // Not for messages: only a compaction gives the space of deleted ones back.
-            family.setLevel0FileNumCompactionTrigger(FLUSHES_FOR_COMPACTION);
+            family.setLevel0FileNumCompactionTrigger(FLUSHES_FOR_COMPACTION)
+                    .setMaxBytesForLevelBase(
+                            LONG_ROWS.contains(table) ? LONG_ROWS_FIRST_LEVEL_BYTES : FIRST_LEVEL_BYTES);
         }
         return family;
     }
