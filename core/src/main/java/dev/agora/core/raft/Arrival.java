@@ -186,7 +186,7 @@ final class Arrival {
 
     private void say(String wait) {
         String alone = membership.loneliness();
-        String reason = copy.progress().orElse(alone.isEmpty() ? wait : wait + "; " + alone);
+        String reason = copy.progress().orElse(wait) + (alone.isEmpty() ? "" : "; " + alone);
         readiness.hinder(Kind.JOINING, reason);
         if (!reason.equals(said) || ticker.nanos() - saidNanos > REPORT.toNanos()) {
             said = reason;

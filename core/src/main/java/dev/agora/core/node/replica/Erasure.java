@@ -63,6 +63,9 @@ public final class Erasure implements AutoCloseable {
     /** Looks until garbage may call for the next rewrite. What a long reader still sees outlives one. */
     private int restingLooks;
 
+    /** Whether an entry was written after the last step. Ratis takes no snapshot without a new entry. */
+    private boolean hasNewEntry;
+
     /**
      * What the operator has set.
      *
@@ -91,12 +94,11 @@ public final class Erasure implements AutoCloseable {
     private void run(Runnable index, OperationWriter writer) {
         Duration rest = LOOK;
         try {
-            boolean hasWaited = store.wantsCheckpoint();
-            long applied = store.appliedIndex();
             look(index);
-            // Ratis takes no snapshot without a new entry.
-            boolean maySnapshot = store.wantsCheckpoint() && (store.appliedIndex() > applied || writer.writeNoOp());
-            rest = maySnapshot && !hasWaited ? BETWEEN_STEPS : LOOK;
+            if (store.wantsCheckpoint() && !hasNewEntry) {
+                hasNewEntry = writer.writeNoOp();
+                rest = BETWEEN_STEPS;
+            }
         } finally {
             var _ = lane.after(rest, () -> run(index, writer));
         }
@@ -124,6 +126,7 @@ public final class Erasure implements AutoCloseable {
             if (!rewrite.beginAll()) {
                 return;
             }
+            hasNewEntry = false;
             index.run();
         }
         DurableFiles.replace(file, turn.getBytes(StandardCharsets.US_ASCII));
@@ -141,6 +144,7 @@ public final class Erasure implements AutoCloseable {
         // A full disk has only its reserve to make room with.
         boolean makesRoom = rewrite.garbageBytes() > step.bytes() && !rewrite.isHeldByBackup();
         requireWritable(step.bytes(), makesRoom ? Reserve.LEAST_BYTES : reserveBytes());
+        hasNewEntry = false;
         if (rewrite.take(step)) {
             restingLooks = LOOKS_OF_REST;
             log.info("the store was written anew without deleted mail, and has {} now", DiskSpace.words(store.bytes()));

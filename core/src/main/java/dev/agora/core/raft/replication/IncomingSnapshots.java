@@ -121,7 +121,9 @@ public final class IncomingSnapshots {
         }
         InstallSnapshotReplyProto reply = ratis.apply(request);
         boolean isTaken = reply.getResult() == InstallSnapshotResult.SUCCESS;
-        count(chunk);
+        if (isTaken) {
+            count(chunk);
+        }
         if (chunk.getDone()) {
             if (isTaken) {
                 syncInstalled(folder.resolveSibling("sm").resolve(target.getFileName()), chunk);
