@@ -37,6 +37,7 @@ final class Faults {
             new CutAtFirstStart(),
             new DiskWiped(),
             new SlowJoiner(),
+            new LargeStore(),
             new DisksSlow(),
             new CopyRestored(),
             new CopyIncomplete(),
