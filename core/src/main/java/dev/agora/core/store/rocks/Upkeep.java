@@ -179,7 +179,7 @@ final class Upkeep implements AutoCloseable {
             deletions += file.getNumDeletions();
         }
         long counted = db.getLongProperty(messages, "rocksdb.live-blob-file-garbage-size");
-        double share = Math.min(1, deletions / Math.max(1.0, rows - deletions));
+        double share = Math.min(1, (double) deletions / Math.max(1, rows - deletions));
         return counted + (long) (share * (messageBytes() - counted));
     }
 
