@@ -31,6 +31,7 @@ import dev.agora.core.raft.readiness.ReadinessBoard;
 import dev.agora.core.raft.reads.ProvenLog;
 import dev.agora.core.raft.reads.ReadIndex;
 import dev.agora.core.raft.reads.ServingReplica;
+import dev.agora.core.raft.replication.IncomingSnapshots;
 import dev.agora.core.raft.replication.NextEntry;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.rpc.RpcException;
@@ -136,6 +137,7 @@ class NodeDriverTest {
                         lane,
                         applier,
                         new Replica.Parts(log, new RatisGroup(log), mark, Optional.empty()),
+                        new IncomingSnapshots(Ticker.system()),
                         new ProvenLog(
                                 log,
                                 log::status,

@@ -31,6 +31,7 @@ final class Upkeep implements AutoCloseable {
     /** Larger than any table. RocksDB would split a compaction, and choose the oldest files anew for each part. */
     private static final long UNSPLIT_BYTES = 1L << 50;
 
+    /** Keeps a share of the files from being rounded down to one file fewer. */
     private static final double ROUNDING = 0.01;
 
     private final RocksDB db;
