@@ -31,29 +31,20 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Fetches the blobs that this replica's rows refer to and its disk lacks, or holds damaged. It asks the nearest node first and retries for ever, with
- * pauses that grow to {@value #LONGEST_PAUSE_MILLIS} ms, or further after damaged copies. The table is derived from rows and files and not stored. Safe
+ * pauses that grow to {@value MissingBlob#LONGEST_PAUSE_MILLIS} ms, or further after damaged copies. The table is derived from rows and files and not stored. Safe
  * for all threads.
  */
 final class BlobFetcher {
-    static final int LONGEST_PAUSE_MILLIS = 30_000;
-
-    /** An upload that is under way to this node usually comes first. */
-    private static final int FIRST_PAUSE_MILLIS = 500;
-
-    /** Where other nodes send damaged copies, the pause grows further, to 17 minutes. */
-    private static final int MOST_DOUBLINGS = 11;
-
     /** Fetches that nobody waits for. The {@link FetchWindow} decides how many of them use the link. */
     private static final int MOST_UNASKED = 16;
 
@@ -61,9 +52,6 @@ final class BlobFetcher {
     private static final int MOST_ASKED = 4;
 
     private static final int MOST_WAITS = 10;
-    /** One try may fail because a node restarts. */
-    private static final int FAILURES_TO_TELL = 3;
-
     private static final Logger log = LoggerFactory.getLogger(BlobFetcher.class);
 
     private final BlobFiles files;
@@ -74,17 +62,22 @@ final class BlobFetcher {
     private final Lane lane;
     private final ChunkCalls calls;
     private final Repeats ownFailures = new Repeats(Duration.ofSeconds(10));
+    private final Repeats misses = new Repeats(Duration.ofSeconds(10));
+    private final Repeats arrivals = new Repeats(Duration.ofSeconds(10));
     private final Semaphore fetches = new Semaphore(MOST_ASKED, true);
     private final AtomicLong copiedOfAll = new AtomicLong();
 
     /** Blobs whose next try is due and that nobody waits for. Confined to the lane, as is the number of their tries under way. */
-    private final SequencedSet<Missing> due = new LinkedHashSet<>();
+    private final SequencedSet<MissingBlob> due = new LinkedHashSet<>();
 
     private int unasked;
     /** Looks again whether the disk has room for them. */
     private @Nullable LaneTimer nextLook;
 
-    private final Map<BlobId, Missing> missing = new ConcurrentHashMap<>();
+    private final Map<BlobId, MissingBlob> missing = new ConcurrentHashMap<>();
+
+    /** Those of them that have a damaged file. The inventory would not find them again. */
+    private final Set<BlobId> damaged = ConcurrentHashMap.newKeySet();
 
     /** Damaged blobs that the others were asked for in vain: not each reader is to wait for that again. */
     private final Cache<BlobId, Boolean> asked =
@@ -115,8 +108,8 @@ final class BlobFetcher {
 
     /** That blobs were tried in vain several times, with the cause and its remedy; empty when there are none. */
     Optional<String> trouble() {
-        List<Missing> lacking =
-                missing.values().stream().filter(Missing::isUnobtainable).toList();
+        List<MissingBlob> lacking =
+                missing.values().stream().filter(MissingBlob::isUnobtainable).toList();
         if (lacking.isEmpty()) {
             return Optional.empty();
         }
@@ -131,20 +124,40 @@ final class BlobFetcher {
         return Optional.of("large messages that cannot be read, because " + cause);
     }
 
+    /** Takes up a blob that is not here, unless {@code most} others are being fetched; returns whether it did. */
+    boolean offer(LargeBlob blob, int most) {
+        if (missing.size() - damaged.size() >= most) {
+            return missing.containsKey(blob.blob());
+        }
+        want(blob);
+        return true;
+    }
+
+    /** Ends the tries for the absent blobs that have not come several times. Before that, {@code lackedBy} hears for each which nodes lack it too. */
+    void dropUnobtainable(Consumer<Set<NodeId>> lackedBy) {
+        for (MissingBlob wanted : missing.values()) {
+            if (wanted.isUnobtainable() && !wanted.isAwaited() && !damaged.contains(wanted.blob.blob())) {
+                lackedBy.accept(Set.copyOf(wanted.lackedBy));
+                missing.remove(wanted.blob.blob(), wanted);
+                wanted.arrived.complete(false);
+            }
+        }
+    }
+
     /** Notes a blob that is not here, and begins to fetch it after a pause. */
-    Missing want(LargeBlob blob) {
-        Missing added = new Missing(blob);
-        Missing present = missing.putIfAbsent(blob.blob(), added);
+    private MissingBlob want(LargeBlob blob) {
+        MissingBlob added = new MissingBlob(blob);
+        MissingBlob present = missing.putIfAbsent(blob.blob(), added);
         if (present != null) {
             return present;
         }
-        later(added, FIRST_PAUSE_MILLIS);
+        later(added, MissingBlob.FIRST_PAUSE_MILLIS);
         return added;
     }
 
     /** Waits for a blob that is missing, and has it fetched at once; whether it is here. The limit counts silence, and ten times it is the end. */
     boolean await(LargeBlob blob, Duration limit) {
-        Missing wanted = want(blob);
+        MissingBlob wanted = want(blob);
         wanted.readers.incrementAndGet();
         try {
             // What all were asked for in vain gets one try: an index or an export would wait for each such blob.
@@ -158,7 +171,7 @@ final class BlobFetcher {
         return files.has(blob.blob(), blob.octets());
     }
 
-    private void awaitWhileItComes(Missing wanted, CompletableFuture<?> end, Duration limit) {
+    private void awaitWhileItComes(MissingBlob wanted, CompletableFuture<?> end, Duration limit) {
         for (int round = 0; round < MOST_WAITS; round++) {
             long before = progress(wanted);
             if (Deadline.endsWithin(limit, end) || progress(wanted) == before) {
@@ -168,15 +181,15 @@ final class BlobFetcher {
     }
 
     /** A fetch that waits for its turn gets nearer with each chunk of the others. */
-    private long progress(Missing wanted) {
+    private long progress(MissingBlob wanted) {
         return wanted.copied.get() + (wanted.isQueued ? copiedOfAll.get() : 0);
     }
 
-    private void later(Missing wanted, int millis) {
+    private void later(MissingBlob wanted, int millis) {
         wanted.plan(() -> lane.after(Duration.ofMillis(millis), () -> becomesDue(wanted)));
     }
 
-    private void becomesDue(Missing wanted) {
+    private void becomesDue(MissingBlob wanted) {
         if (wanted.isAwaited()) {
             var _ = attempt(wanted, () -> {});
         } else {
@@ -190,7 +203,7 @@ final class BlobFetcher {
             if (nextLook != null) {
                 nextLook.cancel();
             }
-            nextLook = lane.after(Duration.ofMillis(FIRST_PAUSE_MILLIS), this::attemptDue);
+            nextLook = lane.after(Duration.ofMillis(MissingBlob.FIRST_PAUSE_MILLIS), this::attemptDue);
             return;
         }
         while (unasked < MOST_UNASKED && !due.isEmpty()) {
@@ -206,7 +219,7 @@ final class BlobFetcher {
     }
 
     /** Begins a try, and runs {@code after} behind it; false when one runs already. */
-    private boolean attempt(Missing wanted, Runnable after) {
+    private boolean attempt(MissingBlob wanted, Runnable after) {
         if (!wanted.begin()) {
             return false;
         }
@@ -233,7 +246,7 @@ final class BlobFetcher {
     }
 
     /** Whether another node sends the blob at the moment: more of it has come since the last try. */
-    private boolean isComing(Missing wanted) {
+    private boolean isComing(MissingBlob wanted) {
         try {
             long octets = files.incomingOctets(wanted.blob.blob());
             return wanted.noteComing(octets);
@@ -243,15 +256,16 @@ final class BlobFetcher {
         }
     }
 
-    private void ended(Missing wanted, boolean isOver, boolean isComing) {
+    private void ended(MissingBlob wanted, boolean isOver, boolean isComing) {
         if (isOver) {
+            damaged.remove(wanted.blob.blob());
             missing.remove(wanted.blob.blob(), wanted);
             wanted.arrived.complete(true);
             files.dropIncoming(wanted.blob.blob());
         } else if (isComing) {
-            later(wanted, FIRST_PAUSE_MILLIS);
+            later(wanted, MissingBlob.FIRST_PAUSE_MILLIS);
         } else {
-            if (wanted.isFirstFailure() && wanted.ownFailure.isEmpty()) {
+            if (wanted.isFirstFailure() && wanted.ownFailure.isEmpty() && misses.next() > 0) {
                 log.warn(
                         "blob {} is missing or damaged here and on every node that answers; tried again until one has it",
                         wanted.blob.blob());
@@ -262,17 +276,17 @@ final class BlobFetcher {
     }
 
     /** Whether the blob has come by itself or nobody names it any more. */
-    private boolean isOver(Missing wanted) {
+    private boolean isOver(MissingBlob wanted) {
         BlobId blob = wanted.blob.blob();
         return (files.has(blob, wanted.blob.octets()) && !files.isDamaged(blob))
                 || replica.served().read(reads -> reads.largeBlob(blob)).isEmpty();
     }
 
-    private boolean fetch(Missing wanted) {
+    private boolean fetch(MissingBlob wanted) {
         return wanted.isAwaited() ? fetchForReader(wanted) : fetchFromAny(wanted, wanted::isAwaited);
     }
 
-    private boolean fetchForReader(Missing wanted) {
+    private boolean fetchForReader(MissingBlob wanted) {
         wanted.isQueued = true;
         try {
             fetches.acquire();
@@ -288,16 +302,15 @@ final class BlobFetcher {
         }
     }
 
-    private boolean fetchFromAny(Missing wanted, BooleanSupplier isAwaited) {
+    private boolean fetchFromAny(MissingBlob wanted, BooleanSupplier isAwaited) {
         files.expect(wanted.blob.blob());
         try {
             for (NodeId holder : holders()) {
                 if (download(wanted, holder, chunk -> calls.readInTurn(holder, chunk, isAwaited))) {
-                    log.info(
-                            "blob {} of {} octets fetched from node {}",
-                            wanted.blob.blob(),
-                            wanted.blob.octets(),
-                            holder);
+                    long count = arrivals.next();
+                    if (count > 0) {
+                        log.info("{} large blobs fetched, the last from node {}", count, holder);
+                    }
                     return true;
                 }
             }
@@ -308,7 +321,7 @@ final class BlobFetcher {
         return false;
     }
 
-    private void failedHere(Missing wanted, Exception failed) {
+    private void failedHere(MissingBlob wanted, Exception failed) {
         wanted.ownFailure = Optional.of(failed.toString());
         if (ownFailures.next() > 0) {
             log.warn("blob {} could not be fetched: {}; tried again", wanted.blob.blob(), failed.toString());
@@ -324,10 +337,11 @@ final class BlobFetcher {
             return false;
         }
         log.warn("blob {} is damaged here; another node is asked for it. Look at this node's disk", blob.blob());
-        boolean isMended = fetchForReader(new Missing(blob));
+        boolean isMended = fetchForReader(new MissingBlob(blob));
         if (!isMended && !Thread.currentThread().isInterrupted()) {
             asked.put(blob.blob(), true);
             log.error("no node gave a sound copy; if none comes, put {} back from a backup", files.path(blob.blob()));
+            damaged.add(blob.blob());
             want(blob);
         }
         return isMended;
@@ -337,12 +351,12 @@ final class BlobFetcher {
     void forget(BlobId blob) {
         files.forgetVerdict(blob);
         asked.invalidate(blob);
-        Optional.ofNullable(missing.get(blob)).ifPresent(wanted -> later(wanted, FIRST_PAUSE_MILLIS));
+        Optional.ofNullable(missing.get(blob)).ifPresent(wanted -> later(wanted, MissingBlob.FIRST_PAUSE_MILLIS));
     }
 
     /** Fetches a blob from one node, whether this replica names it or not. Blocks; returns whether it is here now. */
     boolean fetchFrom(NodeId holder, LargeBlob blob) throws IOException {
-        return download(new Missing(blob), holder, chunk -> calls.read(holder, chunk));
+        return download(new MissingBlob(blob), holder, chunk -> calls.read(holder, chunk));
     }
 
     private List<NodeId> holders() {
@@ -358,7 +372,7 @@ final class BlobFetcher {
         return sorted;
     }
 
-    private boolean download(Missing missing, NodeId holder, Chunks chunks) throws IOException {
+    private boolean download(MissingBlob missing, NodeId holder, Chunks chunks) throws IOException {
         LargeBlob wanted = missing.blob;
         Path file = files.newTemporary();
         try {
@@ -378,7 +392,7 @@ final class BlobFetcher {
         }
     }
 
-    private boolean copy(Missing missing, NodeId holder, Chunks chunks, Path file) throws IOException {
+    private boolean copy(MissingBlob missing, NodeId holder, Chunks chunks, Path file) throws IOException {
         LargeBlob wanted = missing.blob;
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
             long offset = 0;
@@ -412,80 +426,5 @@ final class BlobFetcher {
     /** One of the ways of {@link ChunkCalls} to ask one node. */
     private interface Chunks {
         Optional<ByteBuffer> read(BlobCodec.Wanted chunk);
-    }
-
-    /** A blob that is missing; its state is guarded by itself. */
-    static final class Missing {
-        private final LargeBlob blob;
-        private final CompletableFuture<Boolean> arrived = new CompletableFuture<>();
-        private final AtomicInteger readers = new AtomicInteger();
-        /** Chunks that came, of all tries. */
-        private final AtomicLong copied = new AtomicLong();
-
-        /** Nodes that have answered, and had no sound file. */
-        private final Set<NodeId> lackedBy = ConcurrentHashMap.newKeySet();
-
-        /** Why the last try failed on this node itself; published to all threads. */
-        private volatile Optional<String> ownFailure = Optional.empty();
-
-        /** Whether its try waits for a place; published to its readers. */
-        private volatile boolean isQueued;
-
-        /** Whether a try has carried the whole blob in vain; published to all threads. */
-        private volatile boolean cameDamaged;
-
-        private boolean isRunning;
-        private int failures;
-        private long coming;
-        private @Nullable LaneTimer next;
-
-        private Missing(LargeBlob blob) {
-            this.blob = blob;
-        }
-
-        private boolean isAwaited() {
-            return readers.get() > 0;
-        }
-
-        /** Replaces the next try. Else each reader that failed would leave retries of its own behind, for ever. */
-        private synchronized void plan(Supplier<LaneTimer> timer) {
-            if (next != null) {
-                next.cancel();
-            }
-            next = timer.get();
-        }
-
-        private synchronized boolean begin() {
-            boolean mayBegin = !isRunning && !arrived.isDone();
-            isRunning |= mayBegin;
-            return mayBegin;
-        }
-
-        private synchronized void end() {
-            isRunning = false;
-        }
-
-        private synchronized boolean noteComing(long octets) {
-            boolean isMore = octets > coming;
-            coming = octets;
-            if (isMore) {
-                copied.addAndGet(1);
-            }
-            return isMore;
-        }
-
-        private synchronized boolean isUnobtainable() {
-            return failures >= FAILURES_TO_TELL;
-        }
-
-        private synchronized boolean isFirstFailure() {
-            return failures == 0;
-        }
-
-        private synchronized int nextPause() {
-            failures++;
-            int pause = FIRST_PAUSE_MILLIS << Math.min(failures, MOST_DOUBLINGS);
-            return cameDamaged ? pause : Math.min(LONGEST_PAUSE_MILLIS, pause);
-        }
     }
 }

@@ -59,7 +59,7 @@ public final class BlobFiles {
     private volatile Map<Version, Long> unchangedSince = Map.of();
 
     /** When files were last put or found; guarded by itself where a file is removed. */
-    private final Map<BlobId, Long> pins = new ConcurrentHashMap<>();
+    private final Pins pins;
 
     /** Blobs whose name may not be on the disk yet. */
     private final Set<BlobId> unsynced = ConcurrentHashMap.newKeySet();
@@ -93,6 +93,7 @@ public final class BlobFiles {
         this.temporary = root.resolve("tmp");
         this.ticker = ticker;
         this.started = ticker.nanos();
+        this.pins = new Pins(ticker);
     }
 
     /** Opens the directory, creating it where absent, and removes what an earlier process left unfinished. */
@@ -241,7 +242,7 @@ public final class BlobFiles {
         synchronized (pins) {
             boolean isHere = hasDurably(blob, octets);
             if (isHere) {
-                pins.put(blob, ticker.nanos());
+                pins.add(blob);
             }
             return isHere;
         }
@@ -255,10 +256,10 @@ public final class BlobFiles {
 
     /** Pins a blob that is about to come. */
     void expect(BlobId blob) {
-        pins.put(blob, ticker.nanos());
+        pins.add(blob);
     }
 
-    /** As {@link #place} without the pin, which takes memory: a joining node fetches millions, and sweeps none meanwhile. */
+    /** As {@link #place} without the pin: a joining node fetches millions, and sweeps none meanwhile. */
     void placeUnpinned(Path whole, BlobId blob) throws IOException {
         try {
             DurableFiles.sync(whole);
@@ -313,7 +314,6 @@ public final class BlobFiles {
             return 0;
         }
         // These come first, for a folder may fail in each sweep.
-        pins.values().removeIf(pinned -> pinned < oldest);
         int removed = sweepTemporary(oldest);
         List<Path> folders = DurableFiles.entries(root, DIGIT.repeat(PREFIX));
         int seen = 0;
@@ -322,15 +322,10 @@ public final class BlobFiles {
             for (Path file : DurableFiles.entries(folder, DIGIT.repeat(2 * BlobId.BYTES - PREFIX))) {
                 BlobId blob = blobAt(file);
                 seen++;
-                removed += !isPinned(blob, oldest) && !isNamed.test(blob) && remove(blob, oldest) ? 1 : 0;
+                removed += !pins.hasSince(blob, oldest) && !isNamed.test(blob) && remove(blob, oldest) ? 1 : 0;
             }
         }
         return removed;
-    }
-
-    private boolean isPinned(BlobId blob, long oldest) {
-        Long pinned = pins.get(blob);
-        return pinned != null && pinned >= oldest;
     }
 
     /** Removes a blob although it may be pinned. Whoever has its file open reads on. */
@@ -340,7 +335,7 @@ public final class BlobFiles {
 
     private boolean remove(BlobId blob, long oldest) {
         synchronized (pins) {
-            if (isPinned(blob, oldest)) {
+            if (pins.hasSince(blob, oldest)) {
                 return false;
             }
             try {

@@ -20,8 +20,6 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -30,7 +28,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +37,6 @@ import org.slf4j.LoggerFactory;
 /** Stores and serves the large blobs of one node, and fetches missing ones. Safe for all threads; may block. */
 public final class Blobs implements BlobListener, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(Blobs.class);
-    private static final Duration AFTER_FAILED_LOOK = Duration.ofSeconds(10);
     private static final Duration CLOSE_LIMIT = Duration.ofSeconds(5);
 
     private final BlobFiles files;
@@ -51,6 +47,7 @@ public final class Blobs implements BlobListener, AutoCloseable {
             Thread.ofVirtual().name("blob-", 0).factory());
     private final BlobUpload upload;
     private final BlobFetcher fetcher;
+    private final BlobInventory inventory;
     private final BlobSweeper sweeper;
     private final BlobPrefetch prefetch;
     private final BlobScrub scrub;
@@ -59,9 +56,6 @@ public final class Blobs implements BlobListener, AutoCloseable {
 
     private final Repeats failedReads = new Repeats(Duration.ofSeconds(10));
     private final AtomicBoolean isSweeping = new AtomicBoolean();
-    /** Looks for missing files that are under way. Until they end, the fetcher does not know of all. */
-    private final AtomicInteger looks = new AtomicInteger();
-
     /** Serves other nodes at once, and lists its blobs for joiners while it {@code isInGroup}. {@link #start} does the rest. */
     public Blobs(BlobFiles files, Replica replica, BlobSettings settings, Sources sources, BooleanSupplier isInGroup) {
         this.files = files;
@@ -69,6 +63,7 @@ public final class Blobs implements BlobListener, AutoCloseable {
         this.settings = settings;
         this.upload = new BlobUpload(files, replica, sources.ticker(), settings, threads);
         this.fetcher = new BlobFetcher(files, replica, sources, settings, threads, lane);
+        this.inventory = new BlobInventory(store, files, fetcher, settings);
         this.sweeper = new BlobSweeper(files, store, replica.log, replica.writer, sources.clock(), settings);
         new BlobServer(files, settings.callTimeout(), threads).serve(replica.rpc);
         this.prefetch = new BlobPrefetch(files, fetcher, replica.rpc, settings.callTimeout(), threads);
@@ -168,7 +163,7 @@ public final class Blobs implements BlobListener, AutoCloseable {
         if (files.has(blob.blob(), blob.octets()) || !isNamed(blob)) {
             return BlobCondition.WHOLE;
         }
-        fetcher.want(blob);
+        inventory.require(blob);
         return mayWait && fetcher.await(blob, settings.readWait()) ? BlobCondition.FETCHED : BlobCondition.MISSING;
     }
 
@@ -186,10 +181,11 @@ public final class Blobs implements BlobListener, AutoCloseable {
 
     /** Why this node cannot do without the files of {@code holder} yet; empty when it can. Does not block. */
     public Optional<String> needOf(NodeId holder) {
-        if (looks.get() > 0) {
+        boolean wasComplete = inventory.isCompleteFor(holder);
+        int missing = fetcher.missing(holder);
+        if (!wasComplete || !inventory.isCompleteFor(holder)) { // Blobs pass between the two, both ways.
             return Optional.of("still looks which large messages it lacks");
         }
-        int missing = fetcher.missing(holder);
         return missing == 0
                 ? Optional.empty()
                 : Optional.of("still fetches " + missing + " large messages, which only node " + holder + " may have");
@@ -202,35 +198,12 @@ public final class Blobs implements BlobListener, AutoCloseable {
 
     @Override
     public void named(LargeBlob blob) {
-        if (!isHere(blob)) {
-            fetcher.want(blob);
-        }
-    }
-
-    private boolean isHere(LargeBlob blob) {
-        try {
-            return files.has(blob.blob(), blob.octets());
-        } catch (UncheckedIOException unreadable) {
-            // Fetching finds out whether the disk mends.
-            log.warn("blob {} is taken for missing: {}", blob.blob(), unreadable.toString());
-            return false;
-        }
+        inventory.require(blob);
     }
 
     @Override
     public void replaced() {
-        looks.incrementAndGet();
-        run(this::lookUntilDone);
-    }
-
-    private void lookUntilDone() {
-        try {
-            lookForMissing();
-            looks.decrementAndGet();
-        } catch (RuntimeException failed) {
-            var _ = lane.after(AFTER_FAILED_LOOK, () -> run(this::lookUntilDone));
-            throw failed;
-        }
+        inventory.requestRound();
     }
 
     /** Whether a blob is here, once it was mended or fetched where that was needed. */
@@ -253,25 +226,6 @@ public final class Blobs implements BlobListener, AutoCloseable {
 
     private boolean isNamed(LargeBlob blob) {
         return store.read(reads -> reads.largeBlob(blob.blob())).isPresent();
-    }
-
-    private void lookForMissing() {
-        List<LargeBlob> lacking = new ArrayList<>();
-        int[] named = {0};
-        store.<Boolean>read(reads -> {
-            reads.largeBlobs(blob -> {
-                named[0]++;
-                if (!isHere(blob)) {
-                    lacking.add(blob);
-                }
-            });
-            return true;
-        });
-        lacking.forEach(fetcher::want);
-        if (!lacking.isEmpty()) {
-            log.info(
-                    "{} of {} large blobs are missing here and are fetched from other nodes", lacking.size(), named[0]);
-        }
     }
 
     private void sweep() {
@@ -302,6 +256,7 @@ public final class Blobs implements BlobListener, AutoCloseable {
     @Override
     public void close() {
         lane.close();
+        inventory.close();
         scrub.close();
         Closing.stop("work on blobs", threads, CLOSE_LIMIT);
     }

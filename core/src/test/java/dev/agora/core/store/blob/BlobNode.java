@@ -47,18 +47,28 @@ final class BlobNode implements ReplicatedLog {
 
     BlobNode(Path directory, InProcessNodes wire, NodeId self, Duration callTimeout, Duration silence, Ticker ofFiles)
             throws IOException {
+        this(
+                directory,
+                wire,
+                self,
+                new BlobSettings(
+                        callTimeout,
+                        silence,
+                        self.value() == 1 ? Duration.ofMillis(100) : Duration.ofSeconds(20),
+                        Duration.ofHours(1),
+                        Duration.ofHours(1),
+                        Duration.ofHours(1),
+                        20_000),
+                ofFiles);
+    }
+
+    BlobNode(Path directory, InProcessNodes wire, NodeId self, BlobSettings settings, Ticker ofFiles)
+            throws IOException {
         this.store = RocksStore.open(directory.resolve("store-" + self), (account, types, position) -> {});
         this.files = BlobFiles.open(directory.resolve("blobs-" + self), ofFiles);
         Sources sources = Sources.system();
         OperationWriter.Times times = new OperationWriter.Times(Duration.ofSeconds(1), Duration.ofSeconds(1));
         this.writer = new OperationWriter(this, wire.of(self), self, store, times, sources);
-        BlobSettings settings = new BlobSettings(
-                callTimeout,
-                silence,
-                self.value() == 1 ? Duration.ofMillis(100) : Duration.ofSeconds(20),
-                Duration.ofHours(1),
-                Duration.ofHours(1),
-                Duration.ofHours(1));
         this.replica = new Blobs.Replica(self, store, store, this, wire.of(self), writer, Optional.empty());
         this.blobs = new Blobs(
                 files,

@@ -64,7 +64,7 @@ class BlobSweeperTest {
                 new OperationWriter.Times(Duration.ofSeconds(30), Duration.ofSeconds(30)),
                 new Sources(now::get, Ticker.system(), RandomSource.secure()));
         files = BlobFiles.open(directory.resolve("blobs"), ticks::get);
-        BlobSettings settings = new BlobSettings(HOUR, HOUR, HOUR, HOUR, HOUR, HOUR);
+        BlobSettings settings = new BlobSettings(HOUR, HOUR, HOUR, HOUR, HOUR, HOUR, 1);
         sweeper = new BlobSweeper(files, store, log, writer, now::get, settings);
         Path file = files.newTemporary();
         Files.write(file, new byte[100_000]);
