@@ -31,7 +31,7 @@ public final class PositionNotifier {
     private final AppliedPositions applied;
     private final Executor executor;
     private final FirstFeed firstFeed = new FirstFeed();
-    private final Map<AccountId, List<Telling>> listeners = new ConcurrentHashMap<>();
+    private final Map<AccountId, Audience> listeners = new ConcurrentHashMap<>();
     private final AtomicLongArray first = new AtomicLongArray(Feed.values().length);
     private final AtomicLongArray late = new AtomicLongArray(Feed.values().length);
     private final Set<Feed> cut = ConcurrentHashMap.newKeySet();
@@ -60,20 +60,15 @@ public final class PositionNotifier {
         }
         Set<ChangeType> news = firstFeed.advance(account, types, position);
         (news.isEmpty() ? late : first).incrementAndGet(feed.ordinal());
-        List<Telling> told = listeners.get(account);
-        if (told == null || told.isEmpty()) {
+        Audience audience = listeners.get(account);
+        if (audience == null) {
             return;
         }
         if (!news.isEmpty()) {
-            applied.whenApplied(account, position, () -> told.forEach(telling -> telling.tell(news, position)));
+            audience.news.add(new Move(news, position));
         }
         if (!news.equals(types) && heard(account).isAfter(position)) {
-            Runnable overtaken = () -> {
-                if (!servesWhatItHeard(account)) {
-                    told.forEach(telling -> telling.tell(types, position));
-                }
-            };
-            applied.whenApplied(account, position, () -> executor.execute(overtaken));
+            audience.overtaken.add(new Move(types, position));
         }
     }
 
@@ -93,15 +88,15 @@ public final class PositionNotifier {
     public Registration listen(AccountId account, Listener listener) {
         Telling telling = new Telling(listener, executor);
         listeners.compute(account, (id, present) -> {
-            List<Telling> all = present == null ? new CopyOnWriteArrayList<>() : present;
-            all.add(telling);
+            Audience all = present == null ? new Audience(account) : present;
+            all.tellings.add(telling);
             return all;
         });
         Registration registration = () -> {
             telling.end();
             listeners.computeIfPresent(account, (id, present) -> {
-                present.remove(telling);
-                return present.isEmpty() ? null : present;
+                present.tellings.remove(telling);
+                return present.tellings.isEmpty() ? null : present;
             });
         };
         try {
@@ -118,7 +113,7 @@ public final class PositionNotifier {
         Position served = applied.applied(account);
         firstFeed.positions(account).forEach((type, position) -> {
             if (position.isAfter(served)) {
-                applied.whenApplied(account, position, () -> telling.tell(EnumSet.of(type), position));
+                applied.whenApplied(account, position, () -> telling.tell(new Move(EnumSet.of(type), position)));
             }
         });
     }
@@ -136,7 +131,7 @@ public final class PositionNotifier {
      */
     public void reread() {
         executor.execute(() -> {
-            for (Map.Entry<AccountId, List<Telling>> listening : listeners.entrySet()) {
+            for (Map.Entry<AccountId, Audience> listening : listeners.entrySet()) {
                 try {
                     compare(listening.getKey(), listening.getValue());
                 } catch (UnavailableException away) {
@@ -148,14 +143,14 @@ public final class PositionNotifier {
         });
     }
 
-    private void compare(AccountId account, List<Telling> told) {
+    private void compare(AccountId account, Audience audience) {
         Position served = applied.applied(account);
         // Type by type: word of a later change of an identity does not make up for lost word of mail.
         Set<ChangeType> all = EnumSet.allOf(ChangeType.class);
         Set<ChangeType> moved = firstFeed.advance(account, all, served);
         Set<ChangeType> news = heard(account).isAfter(served) ? all : moved;
         if (!news.isEmpty()) {
-            told.forEach(telling -> telling.tell(news, served));
+            audience.tell(new Move(news, served));
         }
     }
 
@@ -192,6 +187,30 @@ public final class PositionNotifier {
     /** How many positions each feed brought first, and how many it brought late. */
     public record FeedCounts(long logFirst, long busFirst, long logLate, long busLate) {}
 
+    /** The listeners of one account, and the moves that they are still to be told. */
+    private final class Audience {
+        private final List<Telling> tellings = new CopyOnWriteArrayList<>();
+        private final AwaitedMoves news;
+        private final AwaitedMoves overtaken;
+
+        Audience(AccountId account) {
+            news = new AwaitedMoves(account, applied, executor, this::tell);
+            overtaken = new AwaitedMoves(
+                    account,
+                    applied,
+                    executor,
+                    move -> executor.execute(() -> {
+                        if (!servesWhatItHeard(account)) {
+                            tell(move);
+                        }
+                    }));
+        }
+
+        void tell(Move move) {
+            tellings.forEach(telling -> telling.tell(move));
+        }
+    }
+
     /** A listener and its pending changes, which merge while the listener is busy. */
     private static final class Telling {
         private final Listener listener;
@@ -205,8 +224,7 @@ public final class PositionNotifier {
             this.executor = executor;
         }
 
-        void tell(Set<ChangeType> types, Position position) {
-            Move move = new Move(types, position);
+        void tell(Move move) {
             waiting.accumulateAndGet(move, Move::merged);
             if (running.compareAndSet(false, true)) {
                 executor.execute(this::drain);
@@ -235,18 +253,6 @@ public final class PositionNotifier {
             } catch (RuntimeException failure) {
                 log.warn("a listener of notifications failed at position {}", move.position(), failure);
             }
-        }
-    }
-
-    /** Several moves as one: all their types, the last position. */
-    private record Move(Set<ChangeType> types, Position position) {
-        static Move merged(@Nullable Move before, Move now) {
-            if (before == null) {
-                return now;
-            }
-            Set<ChangeType> types = EnumSet.copyOf(before.types());
-            types.addAll(now.types());
-            return new Move(types, now.position().isAfter(before.position()) ? now.position() : before.position());
         }
     }
 }

@@ -185,6 +185,26 @@ class PositionNotifierTest {
     }
 
     @Test
+    void mergesMovesWhileTheStoreLags() {
+        listen();
+        for (int position = 2; position <= 1000; position += 2) {
+            notifier.advance(ACCOUNT, EMAIL, new Position(position), Feed.BUS);
+            notifier.advance(ACCOUNT, EMAIL, new Position(position - 1), Feed.BUS);
+        }
+        notifier.advance(ACCOUNT, EnumSet.of(ChangeType.MAILBOX), new Position(500), Feed.BUS);
+        assertThat(store.waiting.size()).isEqualTo(2);
+
+        store.apply(2);
+        run();
+        assertThat(told).startsWith("[EMAIL]@2").noneMatch(move -> move.endsWith("@1000"));
+        store.apply(1000);
+        run();
+
+        assertThat(told).endsWith("[MAILBOX, EMAIL]@1000");
+        assertThat(store.waiting).isEmpty();
+    }
+
+    @Test
     void ignoresACutFeed() {
         store.apply(20);
         listen();

@@ -184,6 +184,9 @@ public final class RemoteStore implements Store, AutoCloseable {
                     log.debug("position {} of account {} is waited for", position, account, again);
                 } catch (StoreClosedException stopping) {
                     return;
+                } catch (RuntimeException failed) { // Later changes of the account wait behind this one.
+                    log.warn("position {} of account {} is asked for again: {}", position, account, failed.toString());
+                    LockSupport.parkNanos(timeout.toNanos());
                 }
             }
         });

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class RowCache {
     private static final Set<Table> UNCHANGING = Set.of(Table.BLOBS, Table.SUMMARIES, Table.UIDS);
-    private static final long MOST_OCTETS = 64L << 20;
+    private static final long MOST_OCTETS =
+            Math.min(64L << 20, Runtime.getRuntime().maxMemory() / 8);
     /** What an entry costs beside its value. */
     private static final int ENTRY_OCTETS = 200;
 
