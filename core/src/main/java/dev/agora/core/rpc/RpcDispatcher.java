@@ -6,6 +6,7 @@ import dev.agora.core.runtime.Closing;
 import dev.agora.core.runtime.Repeats;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -14,6 +15,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -26,6 +29,9 @@ import org.slf4j.LoggerFactory;
 public final class RpcDispatcher implements AutoCloseable {
     /** Calls that may run at once. */
     static final int MAX_RUNNING = 4096;
+
+    /** Bytes of the requests of one method that may run at once. A handler that waits for a hanging disk keeps its request, whatever the caller does. */
+    static final long MAX_BYTES = 32L << 20;
 
     private static final Logger log = LoggerFactory.getLogger(RpcDispatcher.class);
     private static final Duration CLOSE_LIMIT = Duration.ofSeconds(3);
@@ -40,10 +46,8 @@ public final class RpcDispatcher implements AutoCloseable {
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(
             Thread.ofVirtual().name("rpc-", 0).factory());
 
-    /** Begins a call, which ends in {@link RpcDispatcher#end}. */
-    private interface Method {
-        void begin(Call call);
-    }
+    /** Begins calls, which end in {@link RpcDispatcher#end}, and counts the bytes of their requests meanwhile. */
+    private record Method(Consumer<Call> begin, AtomicLong bytes) {}
 
     private record Call(NodeId caller, String method, byte[] request, CompletableFuture<byte[]> answer) {}
 
@@ -60,8 +64,8 @@ public final class RpcDispatcher implements AutoCloseable {
                         .whenComplete((reply, failure) -> end(call, reply, failure)));
     }
 
-    private void register(String method, Method served) {
-        if (methods.putIfAbsent(method, served) != null) {
+    private void register(String method, Consumer<Call> begin) {
+        if (methods.putIfAbsent(method, new Method(begin, new AtomicLong())) != null) {
             throw new IllegalStateException("method '" + method + "' is served already");
         }
     }
@@ -80,14 +84,18 @@ public final class RpcDispatcher implements AutoCloseable {
         if (threads.isShutdown()) {
             return refused("the node stops");
         }
+        if (served.bytes.get() > MAX_BYTES) {
+            return refused("calls of '" + method + "' with " + served.bytes + " bytes run already");
+        }
         if (!running.tryAcquire()) {
             return refused(MAX_RUNNING + " calls run already");
         }
         Call call = new Call(caller, method, request, new CompletableFuture<>());
+        served.bytes.addAndGet(request.length);
         try {
-            served.begin(call);
+            served.begin.accept(call);
         } catch (RejectedExecutionException closed) {
-            running.release();
+            release(call);
             return refused("the node stops");
         } catch (RuntimeException | Error failure) {
             end(call, null, failure);
@@ -109,8 +117,13 @@ public final class RpcDispatcher implements AutoCloseable {
         }
     }
 
-    private void end(Call call, byte @Nullable [] reply, @Nullable Throwable failure) {
+    private void release(Call call) {
         running.release();
+        Objects.requireNonNull(methods.get(call.method)).bytes.addAndGet(-call.request.length);
+    }
+
+    private void end(Call call, byte @Nullable [] reply, @Nullable Throwable failure) {
+        release(call);
         if (failure != null) {
             call.answer.completeExceptionally(failed(call, Causes.unwrapped(failure)));
         } else if (reply != null) {

@@ -128,4 +128,21 @@ class LateCallsTest {
 
         assertThat(log.all()).singleElement().asString().endsWith(": broken");
     }
+
+    @Test
+    void refusesAMethodWhileItsHangingCallsHoldTooManyBytes() {
+        CompletableFuture<byte[]> disk = new CompletableFuture<>();
+        dispatcher.serveAsync("write", (_, _) -> disk);
+        dispatcher.serve("echo", (_, request) -> request);
+        byte[] chunk = new byte[8 << 20];
+        for (long bytes = 0; bytes <= RpcDispatcher.MAX_BYTES; bytes += chunk.length) {
+            assertThat(dispatcher.dispatch(TWO, "write", chunk).cancel(true)).isTrue();
+        }
+
+        assertThat(dispatcher.dispatch(TWO, "write", chunk)).isCompletedExceptionally();
+        assertThat(dispatcher.dispatch(TWO, "echo", chunk)).succeedsWithin(LONG);
+
+        disk.complete(new byte[0]);
+        assertThat(dispatcher.dispatch(TWO, "write", chunk)).isCompleted();
+    }
 }

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
 import org.apache.ratis.proto.RaftProtos.FileChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -47,6 +48,9 @@ public final class IncomingSnapshots {
     private static final Duration STALL = Duration.ofSeconds(10);
 
     private final Ticker ticker;
+
+    /** While the disk hangs, the leader begins one transfer after another. Each would keep a thread and a chunk. */
+    private final Semaphore callers = new Semaphore(MOST_OFFERS);
 
     /** The latest offers. One that its leader has given up may be answered after the next. */
     private final Queue<Promise> promises = new ConcurrentLinkedQueue<>();
@@ -102,7 +106,22 @@ public final class IncomingSnapshots {
      *
      * @throws IOException when the disk fails, or the transfer cannot become whole; the leader then begins another one
      */
-    synchronized InstallSnapshotReplyProto take(
+    InstallSnapshotReplyProto take(
+            Path folder,
+            InstallSnapshotRequestProto request,
+            CheckedFunction<InstallSnapshotRequestProto, InstallSnapshotReplyProto, IOException> ratis)
+            throws IOException {
+        if (!callers.tryAcquire()) {
+            throw new IOException("this node is still writing chunks of earlier transfers; its disk may hang");
+        }
+        try {
+            return takeInTurn(folder, request, ratis);
+        } finally {
+            callers.release();
+        }
+    }
+
+    private synchronized InstallSnapshotReplyProto takeInTurn(
             Path folder,
             InstallSnapshotRequestProto request,
             CheckedFunction<InstallSnapshotRequestProto, InstallSnapshotReplyProto, IOException> ratis)

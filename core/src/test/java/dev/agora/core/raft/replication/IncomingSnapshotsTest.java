@@ -2,15 +2,21 @@ package dev.agora.core.raft.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.model.NodeId;
 import dev.agora.core.wireformat.raft.SnapshotOffer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.apache.ratis.proto.RaftProtos.FileChunkProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotReplyProto;
 import org.apache.ratis.proto.RaftProtos.InstallSnapshotRequestProto;
@@ -159,5 +165,25 @@ class IncomingSnapshotsTest {
         offer(LEADER, "second", STAMP);
         send("second", 0, "c.sst");
         assertThat(incoming.progress()).contains("copies the leader's store: 25 % of 4 MiB");
+    }
+
+    @Test
+    void refusesFurtherChunksWhileItsDiskHangs() {
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            synchronized (incoming) { // As the thread does that waits for the disk.
+                List<Future<?>> chunks = IntStream.range(0, 20)
+                        .<Future<?>>mapToObj(index -> threads.submit(() -> {
+                            send("first", 1 + index, "file" + index);
+                            return index;
+                        }))
+                        .toList();
+
+                await().atMost(Duration.ofSeconds(30))
+                        .until(() -> chunks.stream()
+                                        .filter(chunk -> chunk.state() == Future.State.FAILED)
+                                        .count()
+                                == 12);
+            }
+        }
     }
 }
