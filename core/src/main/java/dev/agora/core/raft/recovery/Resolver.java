@@ -65,11 +65,32 @@ public final class Resolver {
         if (!led.isEmpty()) {
             boolean leaderAnswered =
                     led.stream().anyMatch(heard -> heard.standing().stage() == Stage.LEADS);
-            return leaderAnswered || self.stage() == Stage.LEADERLESS
+            return leaderAnswered
+                            || self.stage() == Stage.LEADERLESS
+                            || (hasUnreadyLeader(self, applied, same)
+                                    && withoutLeader(self, next, others, same) instanceof Use)
                     ? new Use()
                     : new Wait("waits for an answer of the leader of cluster " + cluster);
         }
         return withoutLeader(self, next, others, same);
+    }
+
+    /**
+     * Whether a node was elected and still waits for its first commit: its log is the newest, and a follower has no entry of that term. It may have to send gigabytes, and this
+     * replica may give it a majority at once.
+     */
+    private static boolean hasUnreadyLeader(Standing self, long applied, List<Heard> same) {
+        List<Standing> all = same.stream().map(Heard::standing).toList();
+        Standing.Last end = Collections.max(all, Standing.BY_LOG).last();
+        return same.stream().noneMatch(Heard::isForked)
+                && end.term() > self.last().term()
+                && end.index() > applied
+                && all.stream()
+                        .anyMatch(other -> other.stage() == Stage.LEADERLESS
+                                && other.last().equals(end))
+                && all.stream()
+                        .anyMatch(other ->
+                                other.stage() == Stage.FOLLOWS && other.last().term() < end.term());
     }
 
     /**

@@ -356,6 +356,34 @@ class ResolverTest {
         assertThat(winners).allMatch(winner -> decide(standing(2, Stage.LEADS, 90), winner) instanceof SetAside);
     }
 
+    @Test
+    void helpsALeaderWhoseOnlyFollowerIsFarBehind() {
+        Standing self = standing(1, Stage.CLOSED, 9000);
+        Standing behind = standing(3, Stage.FOLLOWS, 7);
+
+        assertThat(decide(self, elected(9001), behind)).isEqualTo(new Use());
+        assertThat(decide(self, behind)).as("the leader is silent").isInstanceOf(Wait.class);
+        assertThat(decide(self, elected(9000), behind))
+                .as("it lacks an applied entry")
+                .isInstanceOf(Wait.class);
+        assertThat(Resolver.decide(
+                        self, 9000, List.of(), List.of(new Heard(elected(9001), 8, true, false), heard(behind, 7))))
+                .as("it has other entries")
+                .isInstanceOf(Wait.class);
+    }
+
+    private static Standing elected(long last) {
+        return new Standing(
+                founder(2),
+                true,
+                Optional.of(CLUSTER),
+                0,
+                Stage.LEADERLESS,
+                new Standing.Last(2, last),
+                THREE,
+                new Standing.Counted(5, Instant.EPOCH));
+    }
+
     private static Standing alone(long epoch, long last) {
         return standing(founder(1), CLUSTER, epoch, Stage.LEADS, last, List.of(founder(1)));
     }
