@@ -7,7 +7,10 @@ import static org.awaitility.Awaitility.await;
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.model.ReplicaKind;
+import dev.agora.core.raft.log.LogCache;
 import dev.agora.core.raft.log.LogStatus;
+import dev.agora.core.raft.log.RatisLog;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -18,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.apache.ratis.server.RaftServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -211,6 +215,32 @@ class RaftNodeIT {
             cluster.commit("after");
             entries.add("after");
             cluster.awaitEntries(entries.toArray(String[]::new));
+        }
+    }
+
+    /** Each entry fills a segment. The term goes on, and nothing is written after the restart, so no further segment is closed. */
+    @Test
+    void replaysItsLogWithoutKeepingItOnTheHeap() throws IOException {
+        try (TestCluster cluster = new TestCluster(home, 1000)) {
+            cluster.start(1, "n1", List.of());
+            awaitVoters(cluster, 1);
+            cluster.kind = ReplicaKind.READ_ONLY;
+            ListApplier applier = cluster.start(2, "n2", seeds(1)).applier();
+            for (int entry = 0; entry < 7; entry++) {
+                cluster.commit(Integer.toString(entry).repeat(4_300_000));
+            }
+            await().atMost(LONG).until(() -> applier.entries().size() >= 7);
+            cluster.stop(2);
+
+            RaftNode again = cluster.start(2, "n2", seeds(1)).node();
+
+            RatisLog ratis = (RatisLog) assertThat(again).extracting("ratis").actual();
+            RaftServer.Division division = await().atMost(LONG).until(ratis::division, Objects::nonNull);
+            await().atMost(LONG)
+                    .until(() -> ratis.passedIndex() >= applier.lastApplied().index());
+            await().atMost(LONG)
+                    .untilAsserted(() ->
+                            assertThat(LogCache.segments(division.getRaftLog())).isLessThan(6));
         }
     }
 }

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.regex.Pattern;
 
-/** Log and store outgrow the heap while a follower is down. It catches up, and later copies the store to an empty disk. Then most of the mail is deleted, and each node must free that space. */
+/** Log and store outgrow the heap while a follower is down. After an outage of all it catches up, and later copies the store to an empty disk. Then most of the mail is deleted, and each node must free that space. */
 final class LargeStore implements Fault {
     private static final String ACCOUNT = "archive@agora.example";
     private static final int MAILS = 7_000;
@@ -54,8 +54,7 @@ final class LargeStore implements Fault {
         long full = (long) MAILS * RANDOM_BYTES;
         victim.kill();
         fill(operator, leader, scene.random());
-        victim.start();
-        scene.awaitCaughtUp(victim);
+        catchUpAfterOutage(scene, leader, victim);
         scene.awaitFile(leader, Pattern.compile("raft/[^/]+/sm/snapshot.*"));
 
         victim.kill();
@@ -79,6 +78,18 @@ final class LargeStore implements Fault {
         scene.awaitAlike();
         scene.tell(DiskSpace.words(copied) + " of messages were copied, " + DiskSpace.words(messageBytes(leader))
                 + " are left");
+    }
+
+    /** The leader commits nothing until the victim has its whole log. */
+    private static void catchUpAfterOutage(Scene scene, NodeProcess leader, NodeProcess victim) throws IOException {
+        NodeProcess third = scene.others(leader).getLast();
+        third.kill();
+        leader.kill();
+        leader.start();
+        victim.start();
+        scene.awaitCaughtUp(victim);
+        third.start();
+        scene.awaitCaughtUp(third);
     }
 
     private static void fill(Operator operator, NodeProcess node, Random random) throws IOException {

@@ -16,6 +16,8 @@ import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
 import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftGroupMemberId;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
@@ -50,6 +52,7 @@ public final class ApplierStateMachine extends BaseStateMachine {
     private volatile @Nullable String failure; // Set by the updater thread, published to all.
     private volatile @Nullable String divergence; // Set by Ratis' threads, read by the raft lane.
     private volatile boolean postponesSnapshots; // Set by the lane of LogCompaction and the updater thread.
+    private final AtomicBoolean hadLeader = new AtomicBoolean();
     private final AtomicBoolean logFailed = new AtomicBoolean();
     private volatile boolean isClosing; // Set by the thread that closes the replica, read by the updater thread.
 
@@ -143,6 +146,14 @@ public final class ApplierStateMachine extends BaseStateMachine {
     @Override
     public @Nullable SnapshotInfo getLatestSnapshot() {
         return storage.getLatestSnapshot();
+    }
+
+    /** The first leader is known before any entry is appended, sent or replayed. */
+    @Override
+    public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId leader) {
+        if (!hadLeader.getAndSet(true)) {
+            LogCache.allowEviction(Objects.requireNonNull(division).getRaftLog());
+        }
     }
 
     @Override

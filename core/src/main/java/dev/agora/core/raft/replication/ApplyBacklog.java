@@ -9,8 +9,8 @@ import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.server.RaftServer;
 
 /**
- * Lets a follower take entries no faster than it applies them. Ratis holds each on the heap until then, without a bound, and a follower that was away may be sent
- * gigabytes (ADR 106). To the leader the wait looks like a slow link. Called by gRPC's threads; safe for all.
+ * Lets a follower take entries no faster than it applies them. One that was away may be sent gigabytes, and takes no snapshot while it works them off
+ * (ADR 106, ADR 107). To the leader the wait looks like a slow link. Called by gRPC's threads; safe for all.
  */
 final class ApplyBacklog {
     private static final Duration PAUSE = Duration.ofMillis(5);
@@ -50,8 +50,9 @@ final class ApplyBacklog {
         while (!waiting.isEmpty() && waiting.getFirst().lastIndex <= applied) {
             bytes -= waiting.removeFirst().bytes;
         }
-        if (bytes > mostBytes && applied < division.getRaftLog().getLastCommittedIndex()) {
-            return false;
+        if (bytes > mostBytes) {
+            // Not counted: once they are committed, new mail would wait until all of them are applied.
+            return applied >= division.getRaftLog().getLastCommittedIndex();
         }
         // These are sent again, or replaced.
         while (!waiting.isEmpty()

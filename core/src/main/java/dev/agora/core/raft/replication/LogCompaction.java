@@ -35,6 +35,9 @@ public final class LogCompaction implements AutoCloseable {
     /** The same while a member is behind: without these entries it would have to copy the whole store. */
     static final long MOST_BYTES = 2L << 30;
 
+    /** The most entries behind the last snapshot, whoever needs them. Ratis holds some 200 bytes of heap for each. */
+    private static final long MOST_ENTRIES = Runtime.getRuntime().maxMemory() / 1000;
+
     private static final Logger log = LoggerFactory.getLogger(LogCompaction.class);
     private static final Duration PERIOD = Duration.ofSeconds(5);
     private static final Duration SNAPSHOT_LIMIT = Duration.ofMinutes(1);
@@ -101,15 +104,16 @@ public final class LogCompaction implements AutoCloseable {
             long bytes = bytesBehindSnapshot(division);
             boolean isBroken = outgoing.isDamaged(division.getStateMachine().getLatestSnapshot())
                     && applier.damage().isEmpty();
+            boolean isUrgent = isBroken || entriesBehindSnapshot(division) > MOST_ENTRIES;
             // A log that is kept for another member must not keep this one from taking mail.
             boolean hasRoom = !isShortOfSpace.getAsBoolean();
-            boolean isNeeded = !isBroken
+            boolean isNeeded = !isUrgent
                     && hasRoom
                     && group.feedsFollowerBelow(division, committedBefore, SILENCE)
                     && bytes <= Math.max(MOST_BYTES, snapshotBytes(division));
             boolean isMemberBehind = hasRoom && slowest < committedBefore;
             wantingLooks = applier.wantsCheckpoint() ? wantingLooks + 1 : 0;
-            boolean isDue = isBroken || (!isNeeded && isDue(bytes, PERIOD.multipliedBy(wantingLooks), isMemberBehind));
+            boolean isDue = isUrgent || (!isNeeded && isDue(bytes, PERIOD.multipliedBy(wantingLooks), isMemberBehind));
             ratis.postponeSnapshots(isNeeded || (!isDue && isMemberBehind && maySpareCopy(division)));
             if (isDue && division.getInfo().getLifeCycleState() == LifeCycle.State.RUNNING) { // A joiner takes none.
                 takeSnapshot(division);
@@ -137,6 +141,11 @@ public final class LogCompaction implements AutoCloseable {
         return latest != null
                 && committedBefore - latest.getIndex() < 2 * usual
                 && snapshotBytes(division) > USUAL_BYTES;
+    }
+
+    private static long entriesBehindSnapshot(RaftServer.Division division) {
+        return division.getRaftLog().getLastCommittedIndex()
+                - division.getRaftLog().getSnapshotIndex();
     }
 
     private static long bytesBehindSnapshot(RaftServer.Division division) throws IOException {

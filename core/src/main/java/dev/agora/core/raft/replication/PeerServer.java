@@ -1,5 +1,6 @@
 package dev.agora.core.raft.replication;
 
+import dev.agora.core.raft.log.LogCache;
 import dev.agora.core.raft.log.RatisThreads;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
@@ -43,11 +44,14 @@ record PeerServer(RaftServer server, ApplyBacklog backlog, DurableAppends append
         if (method.getName().equals("appendEntriesAsync")
                 && first instanceof AppendEntriesRequestProto request
                 && request.getEntriesCount() > 0) {
-            backlog.admit(request, division(request.getServerRequest()));
+            RaftServer.Division division = division(request.getServerRequest());
+            backlog.admit(request, division);
             if (request.getEntriesList().stream().anyMatch(LogEntryProto::hasConfigurationEntry)) {
-                RatisThreads.endListenersTimer(division(request.getServerRequest()));
+                RatisThreads.endListenersTimer(division);
             }
-            return appends.append(request);
+            var reply = appends.append(request);
+            LogCache.release(division, request.getEntriesList());
+            return reply;
         }
         if (first instanceof InstallSnapshotRequestProto request) {
             return snapshots.take(

@@ -7,11 +7,15 @@ import static org.awaitility.Awaitility.await;
 import dev.agora.core.config.RaftConfig;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.raft.TestRaftConfig;
+import dev.agora.core.raft.log.LogCache;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.spi.tck.TestContext;
 import java.io.IOException;
+import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.ratis.RaftConfigKeys;
@@ -186,6 +190,26 @@ class DurableAppendsTest {
         }
     }
 
+    /** After all nodes were down, nothing is committed until a follower that is far behind has the whole log. */
+    @Test
+    void keepsUncommittedEntriesOffTheHeap() throws IOException {
+        List<WeakReference<ByteString>> sent = new ArrayList<>();
+        for (int index = 1; index <= 100; index++) {
+            AppendEntriesRequestProto request = megabyte(index, -1);
+            sent.add(new WeakReference<>(
+                    request.getEntries(0).getStateMachineLogEntry().getLogData()));
+            assertConfirms(durable.appendEntriesAsync(request), index);
+        }
+
+        System.gc();
+
+        assertThat(sent.stream().filter(bytes -> bytes.get() != null).count())
+                .isLessThan(8L * (LogCache.MOST_SEGMENTS + 2));
+        disk.applies.complete(null);
+        assertConfirms(durable.appendEntriesAsync(megabyte(101, 100)), 101);
+        await().atMost(LONG).until(() -> disk.getLastAppliedTermIndex().getIndex() == 100);
+    }
+
     /** Without Ratis' own thread, the segments pile up for certain. */
     @Test
     void trimsSegmentsThatHavePiledUpInTheCache() throws IOException {
@@ -193,7 +217,7 @@ class DurableAppendsTest {
                 .filter(thread -> thread.getName().contains(GROUP + "-cacheEviction"))
                 .forEach(Thread::interrupt);
         for (int index = 1; index <= 70; index++) {
-            assertConfirms(durable.appendEntriesAsync(megabyte(index, -1)), index);
+            assertConfirms(ratis.appendEntriesAsync(megabyte(index, -1)), index);
         }
         RaftLog log = ratis.getDivision(GROUP).getRaftLog();
         assertThat(LogCache.segments(log)).isGreaterThan(LogCache.MOST_SEGMENTS);
