@@ -1,31 +1,44 @@
 package dev.agora.core.search;
 
+import dev.agora.core.runtime.Repeats;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.apache.lucene.index.FilterMergePolicy;
 import org.apache.lucene.index.MergeTrigger;
 import org.apache.lucene.index.SegmentCommitInfo;
 import org.apache.lucene.index.SegmentInfos;
 import org.apache.lucene.index.TieredMergePolicy;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Lucene's usual merge policy, but for an erasure it rewrites one segment after another. Lucene would ask for all at once and hold up the writing thread until few
  * are left, which takes hours in a large index. Lucene calls it under the lock of its writer, and again after each merge.
  */
 final class ErasingMerges extends FilterMergePolicy {
+    private static final Logger log = LoggerFactory.getLogger(ErasingMerges.class);
+
     /**
      * Segments below this number are due if they hold removed messages; 0 when no erasure is under way. A merge that ran at the beginning copies removed messages, and
      * has the number of its result already. Published to the lane.
      */
     private volatile long dueBelow;
 
-    ErasingMerges() {
+    private final LongSupplier freeBytes;
+    private final Repeats shortages = new Repeats(Duration.ofDays(1));
+
+    /** An erasure takes at most half of {@code freeBytes}: the log and the store share the disk. */
+    ErasingMerges(LongSupplier freeBytes) {
         super(new TieredMergePolicy());
+        this.freeBytes = freeBytes;
     }
 
     @Override
-    public @Nullable MergeSpecification findForcedDeletesMerges(SegmentInfos segments, MergeContext context) {
+    public @Nullable MergeSpecification findForcedDeletesMerges(SegmentInfos segments, MergeContext context)
+            throws IOException {
         dueBelow = segments.counter;
         return next(segments, context);
     }
@@ -45,7 +58,7 @@ final class ErasingMerges extends FilterMergePolicy {
         return Long.parseLong(segment.info.name.substring(1), Character.MAX_RADIX);
     }
 
-    private @Nullable MergeSpecification next(SegmentInfos segments, MergeContext context) {
+    private @Nullable MergeSpecification next(SegmentInfos segments, MergeContext context) throws IOException {
         List<SegmentCommitInfo> left = segments.asList().stream()
                 .filter(segment -> number(segment) < dueBelow && context.numDeletedDocs(segment) > 0)
                 .toList();
@@ -55,8 +68,19 @@ final class ErasingMerges extends FilterMergePolicy {
         if (left.isEmpty() || left.stream().anyMatch(context.getMergingSegments()::contains)) {
             return null;
         }
-        MergeSpecification one = new MergeSpecification();
-        one.add(new OneMerge(List.of(left.getFirst())));
-        return one;
+        long free = freeBytes.getAsLong();
+        for (SegmentCommitInfo segment : left) {
+            if (size(segment, context) <= free / 2) {
+                MergeSpecification one = new MergeSpecification();
+                one.add(new OneMerge(List.of(segment)));
+                return one;
+            }
+        }
+        if (shortages.next() > 0) {
+            log.warn(
+                    "words of deleted mail stay in the search index until {} MiB are free: make room",
+                    1 + ((2 * size(left.getFirst(), context)) >> 20));
+        }
+        return null;
     }
 }

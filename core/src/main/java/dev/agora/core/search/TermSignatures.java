@@ -32,11 +32,14 @@ final class TermSignatures {
     private static final Cache<Key, TermSignatures> KNOWN = Caffeine.newBuilder()
             .expireAfterAccess(Duration.ofDays(1))
             .maximumWeight(MOST_BLOCKS)
-            .weigher((Key _, TermSignatures kept) -> KEY_BLOCKS + kept.blocks.size())
+            .weigher((Key _, TermSignatures kept) -> KEY_BLOCKS + kept.weight)
             .executor(Runnable::run)
             .build();
 
     private final List<Block> blocks = new ArrayList<>();
+
+    /** In blocks. A long first term counts as further ones. */
+    private int weight;
 
     private record Key(org.apache.lucene.index.Terms terms, BytesRef prefix) {}
 
@@ -56,7 +59,8 @@ final class TermSignatures {
         for (; term != null && StringHelper.startsWith(term, prefix); term = terms.next()) {
             if (count++ % BLOCK_TERMS == 0) {
                 BitSet trigrams = new BitSet(1 << HASH_BITS);
-                if (blocks.size() == mostBlocks) {
+                weight += 1 + term.length / BLOCK_TERMS;
+                if (weight > mostBlocks) {
                     trigrams.set(0, 1 << HASH_BITS);
                     blocks.add(new Block(Range.from(BytesRef.deepCopyOf(term)), trigrams));
                     return;

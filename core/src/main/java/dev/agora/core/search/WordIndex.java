@@ -104,7 +104,7 @@ final class WordIndex implements AutoCloseable {
         // writer.
         Directory directory = FSDirectory.open(folder, NoLockFactory.INSTANCE);
         try {
-            IndexWriter writer = new IndexWriter(directory, config());
+            IndexWriter writer = new IndexWriter(directory, config(folder));
             try {
                 checkFormat(writer);
                 return new WordIndex(writer);
@@ -118,7 +118,7 @@ final class WordIndex implements AutoCloseable {
         }
     }
 
-    private static IndexWriterConfig config() {
+    private static IndexWriterConfig config(Path folder) {
         ConcurrentMergeScheduler merges = new ConcurrentMergeScheduler() {
             @Override
             protected void handleMergeException(Throwable failed) {
@@ -130,7 +130,7 @@ final class WordIndex implements AutoCloseable {
         return new IndexWriterConfig()
                 .setRAMBufferSizeMB(Math.min(BUFFER_MEGABYTES, heapMegabytes * PART_OF_HEAP))
                 .setMergeScheduler(merges)
-                .setMergePolicy(new ErasingMerges())
+                .setMergePolicy(new ErasingMerges(folder.toFile()::getUsableSpace))
                 .setMaxFullFlushMergeWaitMillis(0) // No search waits for a merge.
                 .setCommitOnClose(false); // That would wait for merges too.
     }

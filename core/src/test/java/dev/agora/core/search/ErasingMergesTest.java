@@ -8,11 +8,13 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.lucene.document.Field;
 import org.apache.lucene.document.StringField;
 import org.apache.lucene.index.IndexWriter;
 import org.apache.lucene.index.IndexWriterConfig;
 import org.apache.lucene.index.MergePolicy;
+import org.apache.lucene.index.SerialMergeScheduler;
 import org.apache.lucene.index.Term;
 import org.apache.lucene.store.ByteBuffersDirectory;
 import org.junit.jupiter.api.Test;
@@ -22,7 +24,7 @@ final class ErasingMergesTest {
     @Test
     void rewritesOneSegmentAfterAnotherUntilNoneHasRemovedMessages() throws IOException {
         List<Integer> merging = new CopyOnWriteArrayList<>();
-        IndexWriterConfig config = new IndexWriterConfig().setMergePolicy(new ErasingMerges());
+        IndexWriterConfig config = new IndexWriterConfig().setMergePolicy(new ErasingMerges(() -> Long.MAX_VALUE));
         try (IndexWriter writer = new IndexWriter(new ByteBuffersDirectory(), config) {
             @Override
             protected void merge(MergePolicy.OneMerge merge) throws IOException {
@@ -47,7 +49,7 @@ final class ErasingMergesTest {
         CompletableFuture<Void> copied = new CompletableFuture<>();
         CompletableFuture<Void> erasing = new CompletableFuture<>();
         IndexWriterConfig config = new IndexWriterConfig()
-                .setMergePolicy(new ErasingMerges())
+                .setMergePolicy(new ErasingMerges(() -> Long.MAX_VALUE))
                 .setMergedSegmentWarmer(_ -> {
                     copied.complete(null);
                     erasing.join();
@@ -64,6 +66,26 @@ final class ErasingMergesTest {
 
             await().atMost(Duration.ofSeconds(30))
                     .untilAsserted(() -> assertThat(writer.getDocStats().maxDoc).isEqualTo(3 * 48));
+        }
+    }
+
+    @Test
+    void waitsUntilASegmentFitsOnTheDisk() throws IOException {
+        AtomicLong free = new AtomicLong(100);
+        ErasingMerges merges = new ErasingMerges(free::get);
+        IndexWriterConfig config =
+                new IndexWriterConfig().setMergePolicy(merges).setMergeScheduler(new SerialMergeScheduler());
+        try (IndexWriter writer = new IndexWriter(new ByteBuffersDirectory(), config)) {
+            addThreeSegments(writer);
+            writer.deleteDocuments(new Term("number", "0"));
+
+            var _ = writer.forceMergeDeletes(false);
+            assertThat(writer.getDocStats().maxDoc).isEqualTo(3 * 50);
+            assertThat(merges.isErasing()).isTrue();
+
+            free.set(1 << 20);
+            writer.maybeMerge();
+            assertThat(writer.getDocStats().maxDoc).isEqualTo(3 * 49);
         }
     }
 

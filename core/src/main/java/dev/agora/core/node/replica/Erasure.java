@@ -63,6 +63,9 @@ public final class Erasure implements AutoCloseable {
     /** Looks until garbage may call for the next rewrite. What a long reader still sees outlives one. */
     private int restingLooks;
 
+    /** The most room that was seen since the last snapshot. One may be postponed for hours, and mail needs room meanwhile, so steps take half at most. */
+    private long mostRoom;
+
     /** Whether an entry was written after the last step. Ratis takes no snapshot without a new entry. */
     private boolean hasNewEntry;
 
@@ -138,7 +141,9 @@ public final class Erasure implements AutoCloseable {
         }
         long room = (long) ((disk.read().freeBytes() - reserveBytes()) / ROOM_FACTOR);
         RewriteStep step = rewrite.plan(room);
-        if (room < SPARE_STEPS * step.bytes() && store.wantsCheckpoint()) {
+        boolean awaitsSnapshot = store.wantsCheckpoint();
+        mostRoom = awaitsSnapshot ? Math.max(mostRoom, room) : room;
+        if (awaitsSnapshot && room < Math.max(SPARE_STEPS * step.bytes(), mostRoom / 2)) {
             return;
         }
         // A full disk has only its reserve to make room with.

@@ -100,7 +100,7 @@ public final class Rewrite {
 
     /** Takes a step, and returns whether the rewrite has ended. Moves nothing when it was cancelled, or something is damaged. */
     public boolean take(RewriteStep step) throws IOException {
-        if (isDamaged() || !database.isChecked()) {
+        if (isDamaged() || !database.isChecked() || !database.use("checked", false, upkeep::mayMoveMessages)) {
             return false;
         }
         List<Path> moved = due().orElse(List.of()).stream().limit(step.files()).toList();

@@ -211,7 +211,8 @@ final class Upkeep implements AutoCloseable {
         }
     }
 
-    private boolean mayMoveMessages() throws RocksDBException {
+    /** Whether all files were checked, and no reader still sees a damaged row. */
+    synchronized boolean mayMoveMessages() throws RocksDBException {
         long oldest = db.getLongProperty("rocksdb.oldest-snapshot-sequence");
         return isChecked() && repair.unreadable() == 0 && (oldest == 0 || oldest >= soundSince);
     }
