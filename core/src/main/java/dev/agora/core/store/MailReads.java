@@ -107,11 +107,6 @@ public final class MailReads {
         return ofEachAccount(StoredAccount::id).size() < state.number(Table.META, Keys.LAST_ACCOUNT);
     }
 
-    /** All accounts in ascending order of id. They may be many: a running node takes a part of each, or a page. */
-    public List<StoredAccount> accounts() {
-        return ofEachAccount(Function.identity());
-    }
-
     /** A part of each account, in ascending order of id; the rest of its row is not kept. */
     public <T> List<T> ofEachAccount(Function<StoredAccount, T> part) {
         List<T> parts = new ArrayList<>();

@@ -31,7 +31,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -158,18 +157,19 @@ public final class DirectoryImport {
         Position sinceHere = own.map(history -> cluster.store().read(reads -> reads.parting(history, common)))
                 .orElse(Position.NONE);
         // All accounts come before any mail, which may take hours: meanwhile their new mail would bounce.
-        Map<StoredAccount, AccountId> taken = importAccounts(source, store, since, sinceHere);
+        Collection<Taken> taken = importAccounts(source, store, since, sinceHere);
         boolean mayReplace = own.isEmpty() && cluster.store().read(MailReads::hasDeletedAccounts);
         try (Appends appends = new Appends(cluster, counts)) {
-            for (Map.Entry<StoredAccount, AccountId> account : taken.entrySet()) {
-                Instant until = ImportMark.of(cluster, source.cluster(), account.getKey())
-                        .beginMail(account.getValue(), mayReplace);
-                importMail(new Origin(source, store, appends, until), account.getKey(), account.getValue(), since);
+            for (Taken ids : taken) {
+                StoredAccount account = new SourceAccounts(store).get(ids.there);
+                Instant until =
+                        ImportMark.of(cluster, source.cluster(), account).beginMail(ids.here, mayReplace);
+                importMail(new Origin(source, store, appends, until), account, ids.here, since);
             }
             appends.finish();
         }
         if (isWhole) {
-            for (StoredAccount account : store.read(reads -> reads.accounts())) {
+            for (StoredAccount account : new SourceAccounts(store)) {
                 new AccountDetails(cluster, store, account, counts)
                         .grant(
                                 ImportMark.of(cluster, source.cluster(), account)
@@ -182,13 +182,16 @@ public final class DirectoryImport {
         }
     }
 
-    /** Returns the ids that the source's accounts have here, in the order of their addresses. */
-    private Map<StoredAccount, AccountId> importAccounts(
-            UnusedReplica source, Store store, Position since, Position sinceHere) throws IOException {
-        Map<StoredAccount, AccountId> taken = new ConcurrentSkipListMap<>(Comparator.comparing(StoredAccount::address));
+    /** The ids of an account in the source and in the cluster. */
+    private record Taken(AccountId there, AccountId here) {}
+
+    /** Returns the accounts that were taken, in the order of their addresses. */
+    private Collection<Taken> importAccounts(UnusedReplica source, Store store, Position since, Position sinceHere)
+            throws IOException {
+        Map<String, Taken> taken = new ConcurrentSkipListMap<>();
         AddressOwners owners = new AddressOwners(cluster.store(), counts);
         try (SideBySide steps = new SideBySide()) {
-            for (StoredAccount account : store.read(reads -> reads.accounts())) {
+            for (StoredAccount account : new SourceAccounts(store)) {
                 counts.done(0, 0); // Throws when the operator has ended the command.
                 ImportMark mark = ImportMark.of(cluster, source.cluster(), account);
                 if (!isAsked && owners.wasDeleted(account, mark)) {
@@ -196,11 +199,12 @@ public final class DirectoryImport {
                 } else if (owners.belongsHere(account, AddressOwners.isOlder(account, store, since), sinceHere)
                         && !owners.divertsMail(account.address(), store)
                         && (!isWhole || owners.mayRestore(account, mark))) {
-                    steps.add(() -> taken.put(account, importAccount(store, account, mark)));
+                    steps.add(() ->
+                            taken.put(account.address(), new Taken(account.id(), importAccount(store, account, mark))));
                 }
             }
         }
-        return taken;
+        return List.copyOf(taken.values());
     }
 
     /** The account of this cluster that got the details of one of the source, while it exists. */

@@ -7,10 +7,10 @@ import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.LogFormats;
 import dev.agora.core.store.rocks.RocksStore;
 import dev.agora.core.store.rocks.StoreException;
+import dev.agora.core.store.row.StoredAccount;
 import java.io.IOException;
 import java.util.List;
-import java.util.OptionalLong;
-import java.util.stream.LongStream;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -58,14 +58,16 @@ record RememberedIds(MessageImport.Target cluster, RocksStore source) {
 
     /** Clients remember the ids that the source has given out, so none of them may name something else here. */
     void skip() throws IOException {
-        OptionalLong highest = source.read(reads -> reads.accounts()).stream()
-                .flatMapToLong(account -> LongStream.of(
-                        account.id().value(),
-                        account.counters().mailbox(),
-                        account.counters().email()))
-                .max();
+        Optional<Long> highest = source.read(reads -> reads.ofEachAccount(RememberedIds::highest)).stream()
+                .max(Long::compare);
         if (highest.isPresent()) {
-            var _ = Appends.write(cluster.writer(), new Command.SkipIds(highest.getAsLong()));
+            var _ = Appends.write(cluster.writer(), new Command.SkipIds(highest.get()));
         }
+    }
+
+    private static long highest(StoredAccount account) {
+        return Math.max(
+                account.id().value(),
+                Math.max(account.counters().mailbox(), account.counters().email()));
     }
 }

@@ -27,7 +27,7 @@ record UidClashes(Store cluster, Store directory, Position since) {
     /** The commands that make clients forget those UIDs. */
     List<Command.RaiseUidValidity> remedies() {
         List<Command.RaiseUidValidity> remedies = new ArrayList<>();
-        for (StoredAccount account : directory.read(MailReads::accounts)) {
+        for (StoredAccount account : new SourceAccounts(directory)) {
             if (!since.isAfter(account.position())) {
                 remedies.addAll(directory.read(there -> cluster.read(here -> remedies(account, there, here))));
             }

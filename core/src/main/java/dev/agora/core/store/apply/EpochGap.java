@@ -1,9 +1,11 @@
 package dev.agora.core.store.apply;
 
+import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.Uid;
 import dev.agora.core.store.LostPositions;
 import dev.agora.core.store.MailReads;
+import dev.agora.core.store.StateReader;
 import dev.agora.core.store.command.CoordinatorCodec;
 import dev.agora.core.store.row.Keys;
 import dev.agora.core.store.row.RowCodec;
@@ -13,6 +15,7 @@ import dev.agora.core.store.row.StoredMailbox;
 import dev.agora.core.store.row.Table;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.stream.Stream;
 
 /**
  * Skips UIDs and ids when a cluster goes on from one replica. Entries that this replica lacks may have given out the next ones, and a client that remembers them would take new mail
@@ -24,9 +27,12 @@ public final class EpochGap {
 
     private EpochGap() {}
 
-    /** Moves the counters of all accounts and mailboxes on, and by one more for each second of the epoch that ends: whichever copy goes on later skips more.
-     * {@code epoch} opens with entry {@code index}. */
-    public static void leave(WriteSet writes, long epoch, long index, Instant now) {
+    /**
+     * The rows that begin an epoch, to be written in one batch; those of an account are made when they are asked for. They move the counters of all accounts and mailboxes on, and by one more for each second of the epoch that ends: whichever copy goes on later skips more.
+     * {@code epoch} opens with entry {@code index}.
+     */
+    public static Stream<WriteSet> leave(StateReader state, long epoch, long index, Instant now) {
+        WriteSet writes = new WriteSet(state);
         writes.put(Table.META, Keys.LOST_POSITIONS, LostPositions.rowWith(writes, epoch, index));
         MailReads reads = new MailReads(writes);
         long gap = LEAST
@@ -37,20 +43,28 @@ public final class EpochGap {
                 DeletedAccounts.firstCounters(writes, SkippedIds.read(writes)).email();
         writes.put(Table.META, Keys.SKIPPED_IDS, Keys.number(firstId + gap)); // For accounts that are made later.
         reads.coordinator().ifPresent(row -> outdate(writes, row, Math.max(row.revision() + gap, now.toEpochMilli())));
-        for (StoredAccount account : reads.accounts()) {
-            for (StoredMailbox listed : reads.mailboxes(account.id())) {
-                StoredMailbox mailbox = reads.mailbox(account.id(), listed.id()).orElseThrow();
-                StoredMailbox.Uids uids = mailbox.uids();
-                long next = uids.next() + Math.min(gap, Math.max(0, Uid.MAX - uids.next()) / 2);
-                StoredMailbox moved =
-                        mailbox.withUids(new StoredMailbox.Uids(uids.validity(), next, uids.firstRecent()));
-                writes.put(Table.MAILBOXES, Keys.mailbox(account.id(), mailbox.id()), RowCodec.encode(moved));
-            }
-            StoredAccount.Counters last = account.counters();
-            StoredAccount.Counters counters = new StoredAccount.Counters(
-                    last.mailbox() + gap, last.email() + gap, last.uidValidity(), last.mailboxes());
-            writes.put(Table.ACCOUNTS, Keys.account(account.id()), RowCodec.encode(account.withCounters(counters)));
+        writes.put(Table.META, Keys.EPOCH, Keys.number(epoch));
+        return Stream.concat(
+                Stream.of(writes),
+                reads.ofEachAccount(StoredAccount::id).stream().map(id -> skip(state, id, gap)));
+    }
+
+    private static WriteSet skip(StateReader state, AccountId id, long gap) {
+        WriteSet writes = new WriteSet(state);
+        MailReads reads = new MailReads(state);
+        StoredAccount account = reads.account(id).orElseThrow();
+        for (StoredMailbox listed : reads.mailboxes(account.id())) {
+            StoredMailbox mailbox = reads.mailbox(account.id(), listed.id()).orElseThrow();
+            StoredMailbox.Uids uids = mailbox.uids();
+            long next = uids.next() + Math.min(gap, Math.max(0, Uid.MAX - uids.next()) / 2);
+            StoredMailbox moved = mailbox.withUids(new StoredMailbox.Uids(uids.validity(), next, uids.firstRecent()));
+            writes.put(Table.MAILBOXES, Keys.mailbox(account.id(), mailbox.id()), RowCodec.encode(moved));
         }
+        StoredAccount.Counters last = account.counters();
+        StoredAccount.Counters counters = new StoredAccount.Counters(
+                last.mailbox() + gap, last.email() + gap, last.uidValidity(), last.mailboxes());
+        writes.put(Table.ACCOUNTS, Keys.account(account.id()), RowCodec.encode(account.withCounters(counters)));
+        return writes;
     }
 
     /** When the last epoch with an operation had its first one. All its copies agree on that. */

@@ -1,5 +1,6 @@
 package dev.agora.core.store.apply;
 
+import dev.agora.core.model.AccountId;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.OperationResult;
@@ -28,7 +29,9 @@ final class SkippedIds {
         long known = Math.max(read(writes), command.highest());
         long skipped = Math.max(known + EpochGap.LEAST, nowMillis * IDS_PER_MILLISECOND);
         writes.put(Table.META, Keys.SKIPPED_IDS, Keys.number(skipped));
-        for (StoredAccount account : new MailReads(writes).accounts()) {
+        MailReads reads = new MailReads(writes);
+        for (AccountId id : reads.ofEachAccount(StoredAccount::id)) {
+            StoredAccount account = reads.account(id).orElseThrow();
             StoredAccount.Counters last = account.counters();
             StoredAccount.Counters raised = new StoredAccount.Counters(
                     Math.max(last.mailbox(), skipped),

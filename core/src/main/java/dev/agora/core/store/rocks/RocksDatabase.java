@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -132,18 +133,16 @@ final class RocksDatabase {
 
     /** Stores a write set in one batch. The log is fsynced, so the batch is not: what a crash takes is applied again. */
     void write(WriteSet writes) {
+        write(List.of(writes).iterator());
+    }
+
+    /** The same for several sets. Only one of them needs to be on the heap at a time. */
+    void write(Iterator<WriteSet> parts) {
         writing.lock();
         try (WriteBatch batch = new WriteBatch();
                 WriteOptions unsynced = new WriteOptions()) {
-            for (Table table : Table.values()) {
-                for (Map.Entry<byte[], Optional<byte[]>> row :
-                        writes.writes(table).entrySet()) {
-                    if (row.getValue().isPresent()) {
-                        batch.put(handle(table), row.getKey(), row.getValue().get());
-                    } else {
-                        batch.delete(handle(table), row.getKey());
-                    }
-                }
+            while (parts.hasNext()) {
+                add(batch, parts.next());
             }
             space.run(() -> db.write(unsynced, batch), this::hasRoom);
         } catch (RocksDBException failed) {
@@ -152,6 +151,18 @@ final class RocksDatabase {
             throw failure;
         } finally {
             writing.unlock();
+        }
+    }
+
+    private void add(WriteBatch batch, WriteSet writes) throws RocksDBException {
+        for (Table table : Table.values()) {
+            for (Map.Entry<byte[], Optional<byte[]>> row : writes.writes(table).entrySet()) {
+                if (row.getValue().isPresent()) {
+                    batch.put(handle(table), row.getKey(), row.getValue().get());
+                } else {
+                    batch.delete(handle(table), row.getKey());
+                }
+            }
         }
     }
 

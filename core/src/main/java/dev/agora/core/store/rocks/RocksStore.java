@@ -232,7 +232,7 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
 
     /** The rewrite of its present files. Not to be kept: another node's copy may replace them. */
     public Rewrite rewrite() {
-        return database.rewrite(() -> directory.noteRewritten(true));
+        return database.rewrite(directory::noteRewritten);
     }
 
     /** Ends a {@link #rewrite} or {@link #verify} that is under way, and all later ones. */
@@ -295,13 +295,11 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
     public void beginEpoch(long epoch, Instant now) {
         repairFrom(copies); // The others are about to set their copies aside.
         readState(state -> {
-            WriteSet writes = new WriteSet(state);
             if (epochOf(state) != epoch) { // Once, however often the opening is tried.
-                EpochGap.leave(writes, epoch, lastApplied().index() + 1, now);
+                database.write(EpochGap.leave(state, epoch, lastApplied().index() + 1, now)
+                        .iterator());
             }
-            writes.writes(Table.META).put(Keys.EPOCH, Optional.of(Keys.number(epoch)));
-            database.write(writes);
-            return writes;
+            return epoch;
         });
     }
 
@@ -372,9 +370,10 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
     @Override
     public AppliedEntry checkpoint(Path target) throws IOException {
         AppliedEntry contained = applied;
+        directory.beginCheckpoint();
         database.checkpoint(target);
         CheckpointList.write(target);
-        directory.noteRewritten(false);
+        directory.endCheckpoint();
         log.info("store copied to {} at entry {}", target, contained.index());
         return contained;
     }

@@ -28,6 +28,9 @@ final class StoreDirectory implements AutoCloseable {
     /** Published to all threads. */
     private volatile boolean isRewritten;
 
+    /** Guarded by this. */
+    private boolean isRewrittenSinceCheckpointBegan;
+
     private StoreDirectory(Path root, FileChannel channel, String active) {
         this.root = root;
         this.channel = channel;
@@ -91,11 +94,20 @@ final class StoreDirectory implements AutoCloseable {
     }
 
     /** Sets {@link #isRewritten}, also for later starts. */
-    void noteRewritten(boolean now) throws IOException {
-        isRewritten = now;
-        if (now) {
-            write(REWRITTEN, "");
-        } else {
+    synchronized void noteRewritten() throws IOException {
+        isRewritten = true;
+        isRewrittenSinceCheckpointBegan = true;
+        write(REWRITTEN, "");
+    }
+
+    synchronized void beginCheckpoint() {
+        isRewrittenSinceCheckpointBegan = false;
+    }
+
+    /** Clears {@link #isRewritten}, unless the checkpoint may hold files that were let go while it was taken. */
+    synchronized void endCheckpoint() throws IOException {
+        if (!isRewrittenSinceCheckpointBegan) {
+            isRewritten = false;
             Files.deleteIfExists(root.resolve(REWRITTEN));
         }
     }

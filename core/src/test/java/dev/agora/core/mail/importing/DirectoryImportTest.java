@@ -23,7 +23,6 @@ import dev.agora.core.security.AdminRole;
 import dev.agora.core.security.AppPasswords;
 import dev.agora.core.security.Authenticator.LoginOutcome;
 import dev.agora.core.security.ReplicatedAccounts.Sharing;
-import dev.agora.core.store.MailReads;
 import dev.agora.core.store.MessageReads;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.row.MailboxTree;
@@ -420,7 +419,7 @@ class DirectoryImportTest {
 
             run(kept, Optional.of(kept.store.history()));
 
-            List<StoredAccount> accounts = kept.store.read(MailReads::accounts);
+            List<StoredAccount> accounts = kept.store.read(reads -> reads.ofEachAccount(row -> row));
             assertThat(accounts).map(StoredAccount::address).containsExactly("new@example.org");
         }
     }

@@ -99,13 +99,14 @@ class RemoteStoreTest {
         first.write(new Command.CreateAccount("ada@example.org", "hash"));
 
         List<Integer> counts = remote.read(reads -> {
-            int before = reads.accounts().size();
+            int before = reads.ofEachAccount(row -> row).size();
             first.write(new Command.CreateAccount("bob@example.org", "hash"));
-            return List.of(before, reads.accounts().size());
+            return List.of(before, reads.ofEachAccount(row -> row).size());
         });
 
         assertThat(counts).containsExactly(1, 1);
-        assertThat(remote.read(MailReads::accounts)).hasSize(2);
+        List<String> addresses = remote.read(reads -> reads.ofEachAccount(StoredAccount::address));
+        assertThat(addresses).hasSize(2);
     }
 
     @Test
@@ -131,7 +132,7 @@ class RemoteStoreTest {
         List<String> found = remote.read(reads -> {
             reads.hasAccounts();
             wire.cut.add(new NodeId(1));
-            return reads.accounts().stream().map(StoredAccount::address).toList();
+            return reads.ofEachAccount(StoredAccount::address);
         });
 
         assertThat(found).containsExactly("ada@example.org");
@@ -186,7 +187,7 @@ class RemoteStoreTest {
         List<StoredAccount> found = remote.read(reads -> {
             reads.hasAccounts();
             await().pollDelay(TIMEOUT.multipliedBy(2)).until(() -> true);
-            return reads.accounts();
+            return reads.ofEachAccount(row -> row);
         });
 
         assertThat(found).hasSize(1);
@@ -204,7 +205,7 @@ class RemoteStoreTest {
                 await().pollDelay(TIMEOUT.multipliedBy(2)).until(() -> true);
                 wire.cut.clear();
             }
-            return reads.accounts();
+            return reads.ofEachAccount(row -> row);
         });
 
         assertThat(found).hasSize(1);

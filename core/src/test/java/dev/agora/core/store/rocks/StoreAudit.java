@@ -51,7 +51,7 @@ public final class StoreAudit {
     /** Checks all accounts. */
     public static void check(RocksStore store) {
         store.readState(state -> {
-            List<StoredAccount> accounts = new MailReads(state).accounts();
+            List<StoredAccount> accounts = new MailReads(state).ofEachAccount(row -> row);
             accounts.forEach(account -> new StoreAudit(state, account).check());
             return accounts;
         });
