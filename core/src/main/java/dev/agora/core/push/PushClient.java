@@ -7,6 +7,7 @@ import dev.agora.core.crypto.TrustAnchors;
 import dev.agora.core.crypto.WebPushCipher;
 import dev.agora.core.crypto.WebPushKey;
 import dev.agora.core.runtime.Deadline;
+import dev.agora.core.runtime.Places;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.security.AddressRanges;
 import java.io.IOException;
@@ -21,6 +22,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.X509TrustManager;
@@ -49,6 +51,9 @@ public final class PushClient implements AutoCloseable {
     private static final Duration SIGNED_FOR = Duration.ofHours(12);
     private static final int MOST_CONNECTIONS = 256;
     static final int MOST_FOR_ONE = 32;
+
+    /** Posts to one host that run or wait for a connection. Each holds two threads, and a silent service would gather one for each subscription. */
+    static final int MOST_UNDER_WAY = 1024;
     /** A user chooses who answers, and the library's default keeps a header of any size in memory. */
     private static final Http1Config ANSWER_BOUNDS = Http1Config.custom()
             .setMaxLineLength(8 * 1024)
@@ -58,6 +63,7 @@ public final class PushClient implements AutoCloseable {
     private static final Base64.Encoder BASE64 = Base64.getUrlEncoder().withoutPadding();
 
     private final CloseableHttpClient client;
+    private final Places underWay = new Places(MOST_UNDER_WAY);
     private final WebPushKey key;
     private final Sources sources;
 
@@ -116,6 +122,20 @@ public final class PushClient implements AutoCloseable {
 
     /** Posts for the account with this address; returns the status of the answer. @throws IOException when there was none */
     int post(String address, Subscription subscription, JsonNode message) throws IOException {
+        Semaphore ofHost =
+                underWay.of(String.valueOf(URI.create(subscription.url()).getRawAuthority()));
+        if (!ofHost.tryAcquire()) {
+            throw new IOException(MOST_UNDER_WAY + " posts wait for that service already");
+        }
+        try {
+            HttpPost post = request(address, subscription, message);
+            return Deadline.within(POST_LIMIT, () -> status(post));
+        } finally {
+            ofHost.release();
+        }
+    }
+
+    private HttpPost request(String address, Subscription subscription, JsonNode message) {
         HttpPost post = new HttpPost(subscription.url());
         byte[] clear = message.toString().getBytes(StandardCharsets.UTF_8);
         byte[] body = clear;
@@ -133,7 +153,7 @@ public final class PushClient implements AutoCloseable {
         post.setHeader("Urgency", "normal");
         post.setHeader(
                 HttpHeaders.AUTHORIZATION, "vapid t=" + token(subscription.url(), address) + ", k=" + key.publicKey());
-        return Deadline.within(POST_LIMIT, () -> status(post));
+        return post;
     }
 
     private int status(HttpPost post) throws IOException {

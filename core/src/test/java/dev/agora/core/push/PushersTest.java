@@ -31,6 +31,7 @@ import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.OperationResult;
 import dev.agora.spi.tck.LogLines;
 import java.io.IOException;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -44,8 +45,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.AfterEach;
@@ -422,6 +427,35 @@ class PushersTest {
             two.hangOther();
 
             assertThat(receiver.await(0).json().path("changed").asText()).isEqualTo("{EMAIL=6}");
+        }
+    }
+
+    @Test
+    void failsAtOnceWhileManyPostsWaitForASilentService() throws IOException {
+        ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+        try (ServerSocket silent = new ServerSocket(0);
+                PushClient client = client()) {
+            Subscription subscription = new Subscription(
+                    "device",
+                    "https://127.0.0.1:" + silent.getLocalPort(),
+                    Optional.empty(),
+                    "code",
+                    true,
+                    Instant.now(),
+                    Set.of(),
+                    "first");
+
+            List<Future<Integer>> posts = Stream.generate(
+                            () -> threads.submit(() -> client.post("", subscription, words(Map.of()))))
+                    .limit(2L * PushClient.MOST_UNDER_WAY)
+                    .toList();
+
+            await().atMost(LONG)
+                    .until(() -> posts.stream()
+                            .anyMatch(post -> post.state() == Future.State.FAILED
+                                    && post.exceptionNow().toString().contains("wait for that service")));
+        } finally {
+            threads.shutdownNow();
         }
     }
 }
