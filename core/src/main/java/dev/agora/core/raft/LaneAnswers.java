@@ -2,6 +2,7 @@ package dev.agora.core.raft;
 
 import dev.agora.core.runtime.Causes;
 import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.Ticker;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -18,10 +19,14 @@ record LaneAnswers(Lane lane) {
         return of(USUAL_LIMIT, decide);
     }
 
-    /** The same for work that may take up to {@code limit}. */
+    /** The same for work that may take up to {@code limit}. Work that has not begun by then is dropped, for its caller was told that it failed. */
     <T> T of(Duration limit, Supplier<T> decide) {
         CompletableFuture<T> decided = new CompletableFuture<>();
+        long deadline = Ticker.system().nanos() + limit.toNanos();
         lane.execute(() -> {
+            if (Ticker.system().nanos() - deadline > 0) {
+                return;
+            }
             try {
                 decided.complete(decide.get());
             } catch (RuntimeException failure) {

@@ -107,7 +107,8 @@ public final class RpcDispatcher implements AutoCloseable {
         Thread own = Thread.currentThread();
         var _ = call.answer.whenComplete((_, _) -> {
             if (call.answer.isCancelled()) {
-                own.interrupt();
+                // Not on the connection's thread: an interrupt waits until a write to a file has ended.
+                Thread.ofVirtual().name("rpc-cancel").start(own::interrupt);
             }
         });
         try {

@@ -61,8 +61,12 @@ final class LateWords {
     /** Waits for the replica to catch up, on a thread of its own, and tells then. */
     void look() {
         if (wanted.getAndIncrement() == 0) {
-            Thread.ofVirtual().name("blocks-late").start(this::catchUp);
+            begin();
         }
+    }
+
+    private void begin() {
+        Thread.ofVirtual().name("blocks-late").start(this::catchUp);
     }
 
     private void catchUp() {
@@ -70,8 +74,7 @@ final class LateWords {
         do {
             seen = wanted.get();
             if (!tell()) {
-                wanted.set(0);
-                var _ = lane.after(RETRY, this::look);
+                var _ = lane.after(RETRY, this::begin);
                 return;
             }
         } while (!wanted.compareAndSet(seen, 0));

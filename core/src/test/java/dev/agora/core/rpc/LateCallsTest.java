@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.model.NodeId;
 import dev.agora.spi.tck.LogLines;
+import java.nio.channels.spi.AbstractInterruptibleChannel;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -144,5 +145,37 @@ class LateCallsTest {
 
         disk.complete(new byte[0]);
         assertThat(dispatcher.dispatch(TWO, "write", chunk)).isCompleted();
+    }
+
+    @Test
+    void cancelsACallWithoutWaitingForItsDisk() {
+        HangingFile file = new HangingFile();
+        dispatcher.serve("write", (_, _) -> file.write());
+        CompletableFuture<byte[]> call = dispatcher.dispatch(TWO, "write", new byte[0]);
+        assertThat(file.begun).succeedsWithin(LONG);
+
+        try {
+            assertThat(CompletableFuture.supplyAsync(() -> call.cancel(true))).succeedsWithin(LONG);
+            await().atMost(LONG).until(() -> !file.isOpen());
+        } finally {
+            file.written.complete(new byte[0]);
+        }
+    }
+
+    /** As with a real file, an interrupt closes it, and that waits for the write. */
+    private static final class HangingFile extends AbstractInterruptibleChannel {
+        private final CompletableFuture<Void> begun = new CompletableFuture<>();
+        private final CompletableFuture<byte[]> written = new CompletableFuture<>();
+
+        byte[] write() {
+            begin();
+            begun.complete(null);
+            return written.join();
+        }
+
+        @Override
+        protected void implCloseChannel() {
+            var _ = written.join();
+        }
     }
 }

@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,11 +34,15 @@ final class BlobServer {
     static final String WRITE = "blob-write";
     static final String READ = "blob-read";
 
+    /** So many chunks, and as many checks, may use the disk at once. While it hangs, each holds one of the 256 carriers that all virtual threads share. */
+    static final int MOST_ON_DISK = 64;
+
     private static final Logger log = LoggerFactory.getLogger(BlobServer.class);
 
     private final BlobFiles files;
     private final Duration patience;
     private final Executor checkers;
+    private final AtomicInteger writes = new AtomicInteger();
     private final Map<Path, CompletableFuture<Boolean>> checks = new ConcurrentHashMap<>();
 
     BlobServer(BlobFiles files, Duration callTimeout, Executor checkers) {
@@ -52,6 +57,18 @@ final class BlobServer {
     }
 
     WriteState write(NodeId caller, Chunk chunk) {
+        try {
+            if (writes.incrementAndGet() > MOST_ON_DISK || checks.size() >= MOST_ON_DISK) {
+                throw new IllegalStateException(
+                        MOST_ON_DISK + " blobs wait for the disk already; look at the device under data.path");
+            }
+            return take(caller, chunk);
+        } finally {
+            writes.decrementAndGet();
+        }
+    }
+
+    private WriteState take(NodeId caller, Chunk chunk) {
         Path incoming = files.incoming(chunk.blob(), caller);
         CompletableFuture<Boolean> running =
                 checks.get(incoming); // Asked first: it may store the blob and end meanwhile.

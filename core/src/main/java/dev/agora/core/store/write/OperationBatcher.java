@@ -30,7 +30,7 @@ final class OperationBatcher {
     /** Operations that may wait; more are not tried. */
     static final int MAX_WAITING = 10_000;
     /** Bytes of operations that may wait. */
-    static final long MAX_WAITING_BYTES = 64L * 1024 * 1024;
+    static final long MAX_WAITING_BYTES = Math.clamp(Runtime.getRuntime().maxMemory() / 8, 16L << 20, 64L << 20);
     /** Bytes that a batch of several operations may have. A narrow link must carry it before a forwarded call times out. */
     static final int MAX_BATCH_BYTES = 1024 * 1024;
 

@@ -1,0 +1,40 @@
+package dev.agora.core.store.blob;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.agora.core.model.BlobId;
+import dev.agora.core.model.NodeId;
+import dev.agora.core.model.Sha256;
+import dev.agora.core.runtime.Ticker;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A node whose disk takes writes, and completes no sync. */
+class BlobServerTest {
+    @Test
+    void refusesBlobsUntilEarlierOnesAreOnTheDisk(@TempDir Path folder) throws IOException {
+        Queue<Runnable> checks = new ArrayDeque<>();
+        BlobServer server = new BlobServer(BlobFiles.open(folder, Ticker.system()), Duration.ZERO, checks::add);
+        for (int octets = 1; octets <= BlobServer.MOST_ON_DISK; octets++) {
+            assertThat(send(server, octets)).isEqualTo(BlobCodec.WriteState.CHECKING);
+        }
+
+        assertThatThrownBy(() -> send(server, 1000)).hasMessageContaining("wait for the disk");
+
+        checks.remove().run();
+        assertThat(send(server, 1000)).isEqualTo(BlobCodec.WriteState.CHECKING);
+    }
+
+    private static BlobCodec.WriteState send(BlobServer server, int octets) {
+        byte[] bytes = new byte[octets];
+        return server.write(
+                new NodeId(2), new BlobCodec.Chunk(BlobId.of(Sha256.of(bytes)), octets, 0, ByteBuffer.wrap(bytes)));
+    }
+}
