@@ -9,6 +9,9 @@ public record LoopDisk(Path directory) {
     /** The system property that names the file system of all such disks: {@code ext4}, which is the default, {@code xfs} or {@code btrfs}. */
     public static final String FILE_SYSTEM = "agora.file-system";
 
+    /** The system property that gives all such disks another size, in MiB. */
+    public static final String SIZE = "agora.disk-mebibytes";
+
     static final int MEBIBYTES = 400;
 
     /** {@code EXT4_IOC_SHUTDOWN} with {@code EXT4_GOING_FLAGS_NOLOGFLUSH}, as the crash tests of xfstests use it. XFS and recent Btrfs take the same numbers. */
@@ -18,7 +21,7 @@ public record LoopDisk(Path directory) {
     /** Makes it, empty, and mounts it. @throws IOException with the words of the program that refused */
     public void create() throws IOException {
         Files.createDirectories(directory);
-        Tool.run("truncate", "-s", MEBIBYTES + "M", image());
+        Tool.run("truncate", "-s", Integer.getInteger(SIZE, MEBIBYTES) + "M", image());
         Tool.run("mkfs." + fileSystem(), "-q", fileSystem().equals("ext4") ? "-m0" : "-f", image());
         mount();
     }

@@ -15,7 +15,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs faults many times over: {@code [--runs N] [--seed N] [--file-system NAME] [--explain] [--record DOCUMENT] [FAULT ...] [down-on-all]}. Without names it runs all. Exits with 1
+ * Runs faults many times over: {@code [--runs N] [--seed N] [--file-system NAME] [--explain] [--flood] [--record DOCUMENT] [FAULT ...] [down-on-all]}. Without names it runs all. Exits with 1
  * when a cluster did not keep what it had acknowledged, or a fault could not be done on this machine.
  */
 public final class FaultMatrix {
@@ -33,11 +33,15 @@ public final class FaultMatrix {
     /** Whether the nodes are asked meanwhile what is wrong, which takes some of their time. */
     private final boolean explains;
 
+    /** Whether each run has a {@link Flood}. */
+    private final boolean floods;
+
     private final LocalDate today = LocalDate.ofInstant(WallClock.system().instant(), ZoneOffset.UTC);
     private final AtomicReference<@Nullable Trial> open = new AtomicReference<>();
     private boolean allKept = true;
 
-    private FaultMatrix(Path folder, long seed, String document, boolean explains) {
+    private FaultMatrix(Path folder, long seed, String document, boolean explains, boolean floods) {
+        this.floods = floods;
         this.explains = explains;
         this.folder = folder;
         this.seed = seed;
@@ -52,13 +56,21 @@ public final class FaultMatrix {
         String document = option(names, "--record", "");
         System.setProperty(LoopDisk.FILE_SYSTEM, option(names, "--file-system", LoopDisk.fileSystem()));
         boolean explains = names.remove("--explain");
+        boolean floods = names.remove("--flood");
+        if (floods) {
+            System.setProperty(LoopDisk.SIZE, Integer.toString(Flood.DISK_MEBIBYTES));
+        }
         boolean measuresDown = names.remove(DOWN_ON_ALL) || names.isEmpty();
         List<Fault> faults = names.isEmpty() && !List.of(arguments).contains(DOWN_ON_ALL)
                 ? Faults.all()
                 : names.stream().map(Faults::named).toList();
+        if (floods && faults.stream().anyMatch(Fault::strikesAtFirstStart)) {
+            throw new IllegalArgumentException(
+                    "--flood needs a running cluster: name the faults, but none at the first start");
+        }
         Path folder = Files.createTempDirectory("agora-faults-");
         say("data and logs are in " + folder + "; repeat with --seed " + seed);
-        FaultMatrix matrix = new FaultMatrix(folder, seed, document, explains);
+        FaultMatrix matrix = new FaultMatrix(folder, seed, document, explains, floods);
         Runtime.getRuntime().addShutdownHook(new Thread(matrix::closeTrial, "faults-end"));
         for (Fault fault : faults) {
             matrix.run(fault, runs > 0 ? runs : fault.isDear() ? DEAR_RUNS : CHEAP_RUNS);
@@ -99,7 +111,7 @@ public final class FaultMatrix {
             say(FaultTable.line(outcome));
             outcomes.add(outcome);
             allKept &= outcome.isKept();
-            if (!outcome.isKept() || fault.strikesAtFirstStart() || trial.runs() == RUNS_OF_A_CLUSTER) {
+            if (floods || !outcome.isKept() || fault.strikesAtFirstStart() || trial.runs() == RUNS_OF_A_CLUSTER) {
                 closeTrial();
             }
         }
@@ -129,7 +141,7 @@ public final class FaultMatrix {
         closeTrial();
         Path place = Files.createDirectories(folder.resolve(fault.name() + "-" + chosen));
         try {
-            Trial fresh = Trial.open(List.of(fault), place, chosen);
+            Trial fresh = Trial.open(List.of(fault), place, chosen, floods);
             open.set(fresh);
             return fresh;
         } catch (IOException | AdminException | AssertionError | RuntimeException failed) {

@@ -21,7 +21,7 @@ class FaultsIT {
     void keepsWhatItAcknowledgedThroughOneFaultAfterAnother(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path folder)
             throws Exception {
         long seed = Long.getLong("agora.seed", new Random().nextInt(1, 1_000_000));
-        try (Trial trial = Trial.open(FAULTS, folder, seed)) {
+        try (Trial trial = Trial.open(FAULTS, folder, seed, false)) {
             for (Fault fault : FAULTS) {
                 Outcome outcome = trial.run(fault, seed);
 

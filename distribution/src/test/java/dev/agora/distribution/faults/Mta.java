@@ -39,7 +39,6 @@ final class Mta implements AutoCloseable {
     private final List<NodeProcess> nodes;
     private final List<String> recipients;
     private final Ledger ledger;
-    private final Ticker ticker = Ticker.system();
     private final Semaphore places = new Semaphore(QUEUE, true);
     private final AtomicInteger numbers = new AtomicInteger();
     private final CountDownLatch written = new CountDownLatch(1);
@@ -93,7 +92,7 @@ final class Mta implements AutoCloseable {
     private void deliver(LedgerMail mail) {
         Duration pause = FIRST_PAUSE;
         try {
-            for (int attempt = mail.number(); !isOver(mail, attempt); attempt++) {
+            for (int attempt = mail.number(); !isOver(nodes.get(attempt % nodes.size()), mail, ledger); attempt++) {
                 if (givenUp.await(pause.toMillis(), TimeUnit.MILLISECONDS)) {
                     return;
                 }
@@ -105,10 +104,10 @@ final class Mta implements AutoCloseable {
     }
 
     /** Makes one try; returns whether the mail leaves the queue. */
-    private boolean isOver(LedgerMail mail, int attempt) {
-        long begun = ticker.nanos();
+    static boolean isOver(NodeProcess node, LedgerMail mail, Ledger ledger) {
+        long begun = Ticker.system().nanos();
         try {
-            Lmtp.deliver(nodes.get(attempt % nodes.size()), mail);
+            Lmtp.deliver(node, mail);
             ledger.acknowledge(mail, begun);
             return true;
         } catch (LmtpRefusal refused) {

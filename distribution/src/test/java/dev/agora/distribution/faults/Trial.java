@@ -15,6 +15,7 @@ import java.util.Random;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,10 +28,14 @@ final class Trial implements AutoCloseable {
     /** Snapshots are taken, and the log before them is purged, some times a minute. */
     private static final String SNAPSHOT_ENTRIES = "500";
 
+    /** Many faults start a node again that has ended, which would hide this. */
+    private static final Pattern OUT_OF_MEMORY = Pattern.compile("OutOfMemory.*(heap|direct)");
+
     private final List<Fault> faults;
     private final Network network;
     private final ProcessCluster cluster;
     private final Ledger ledger = new Ledger();
+    private final boolean floods;
     private int runs;
     private final List<String> nonVoters;
     private final List<String> accounts;
@@ -38,7 +43,8 @@ final class Trial implements AutoCloseable {
     /** Null until the cluster has formed. */
     private @Nullable Users users;
 
-    private Trial(List<Fault> faults, Path folder, Network network, int size) {
+    private Trial(List<Fault> faults, Path folder, Network network, int size, boolean floods) {
+        this.floods = floods;
         this.faults = faults;
         this.network = network;
         nonVoters = faults.getFirst().nonVoters();
@@ -53,16 +59,20 @@ final class Trial implements AutoCloseable {
                 settings.add("--cluster.replica=" + nonVoters.get(node - voters - 1));
             }
             NodeProcess process = new NodeProcess(node, network.site(node), folder, "", settings);
-            process.environment("AGORA_RAFT_SNAPSHOT_ENTRIES", SNAPSHOT_ENTRIES);
+            if (floods) {
+                process.environment("AGORA_JAVA_OPTIONS", Flood.HEAP);
+            } else {
+                process.environment("AGORA_RAFT_SNAPSHOT_ENTRIES", SNAPSHOT_ENTRIES);
+            }
             nodes.add(process);
         }
         cluster = new ProcessCluster(nodes);
     }
 
-    /** Starts a cluster that all these faults can strike, with the three documented settings and no node ids, and lets mail come. */
-    static Trial open(List<Fault> faults, Path folder, long seed) throws Exception {
+    /** Starts a cluster that all these faults can strike, with the three documented settings and no node ids, and lets mail come. One that {@code floods} serves for one run. */
+    static Trial open(List<Fault> faults, Path folder, long seed, boolean floods) throws Exception {
         int size = faults.stream().mapToInt(Fault::nodes).max().orElseThrow();
-        Trial trial = new Trial(faults, folder, faults.getFirst().network(size, folder), size);
+        Trial trial = new Trial(faults, folder, faults.getFirst().network(size, folder), size, floods);
         try {
             for (Fault fault : faults) {
                 fault.prepare(trial.cluster.nodes());
@@ -116,7 +126,11 @@ final class Trial implements AutoCloseable {
         List<Long> printed = LogWords.sizes(cluster.nodes());
         int acknowledgedBefore = ledger.count();
         int deniedBefore = ledger.denials().size();
-        try {
+        if (floods) {
+            cluster.addAccount(Flood.ACCOUNT);
+        }
+        Flood flood = new Flood(floods ? cluster.nodes() : List.of());
+        try (flood) {
             fault.strike(scene);
             if (fault.strikesAtFirstStart()) {
                 takeUpService(seed);
@@ -127,12 +141,19 @@ final class Trial implements AutoCloseable {
         }
         long over = Ticker.system().nanos();
         Optional<Duration> first = first(scene);
-        Audit audit = awaitCleanAudit(scene, over);
+        Audit audit = awaitCleanAudit(scene, over, ledger, accounts);
         long checked = Ticker.system().nanos();
+        if (floods) {
+            check(flood.ledger(), scene);
+        }
+        String outOfMemory = LogWords.find(cluster.nodes(), printed, OUT_OF_MEMORY);
+        if (!outOfMemory.isEmpty()) {
+            scene.blame(outOfMemory);
+        }
         return new Outcome(
-                fault.title(),
+                fault.title() + (floods ? " with --flood" : ""),
                 seed,
-                ledger.count() - acknowledgedBefore,
+                ledger.count() - acknowledgedBefore + flood.ledger().count(),
                 audit,
                 ledger.denials().subList(deniedBefore, ledger.denials().size()),
                 scene.markedNanos(),
@@ -143,6 +164,13 @@ final class Trial implements AutoCloseable {
                 scene.problems());
     }
 
+    private void check(Ledger flood, Scene scene) {
+        Audit audit = awaitCleanAudit(scene, Ticker.system().nanos(), flood, List.of(Flood.ACCOUNT));
+        if (!audit.isClean() || !flood.denials().isEmpty()) {
+            scene.blame("of the flood: " + audit + ", " + flood.denials().size() + " bounced");
+        }
+    }
+
     private static Optional<Duration> first(Scene scene) throws InterruptedException, ExecutionException {
         try {
             return Optional.of(scene.first().get(RECOVERY_LIMIT.toSeconds(), TimeUnit.SECONDS));
@@ -151,7 +179,7 @@ final class Trial implements AutoCloseable {
         }
     }
 
-    private Audit awaitCleanAudit(Scene scene, long sinceNanos) {
+    private Audit awaitCleanAudit(Scene scene, long sinceNanos, Ledger ledger, List<String> accounts) {
         Audit last = Audit.of(ledger, cluster.nodes(), accounts);
         while (!last.isClean() && Ticker.system().nanos() - sinceNanos < RECOVERY_LIMIT.toNanos()) {
             scene.pause(BETWEEN_AUDITS);
