@@ -12,7 +12,7 @@ public record LoopDisk(Path directory) {
     /** The system property that gives all such disks another size, in MiB. */
     public static final String SIZE = "agora.disk-mebibytes";
 
-    static final int MEBIBYTES = 400;
+    private static final int MEBIBYTES = 400;
 
     /** {@code EXT4_IOC_SHUTDOWN} with {@code EXT4_GOING_FLAGS_NOLOGFLUSH}, as the crash tests of xfstests use it. XFS and recent Btrfs take the same numbers. */
     private static final String SHUT_DOWN =
@@ -21,7 +21,7 @@ public record LoopDisk(Path directory) {
     /** Makes it, empty, and mounts it. @throws IOException with the words of the program that refused */
     public void create() throws IOException {
         Files.createDirectories(directory);
-        Tool.run("truncate", "-s", Integer.getInteger(SIZE, MEBIBYTES) + "M", image());
+        Tool.run("truncate", "-s", mebibytes() + "M", image());
         Tool.run("mkfs." + fileSystem(), "-q", fileSystem().equals("ext4") ? "-m0" : "-f", image());
         mount();
     }
@@ -73,6 +73,10 @@ public record LoopDisk(Path directory) {
     /** What {@link #FILE_SYSTEM} names. */
     public static String fileSystem() {
         return System.getProperty(FILE_SYSTEM, "ext4");
+    }
+
+    static int mebibytes() {
+        return Integer.getInteger(SIZE, MEBIBYTES);
     }
 
     private String image() {

@@ -14,7 +14,6 @@ import java.util.List;
  * file system of its own and really runs full; elsewhere the nodes are told that their disk is full. Confined to the test's thread.
  */
 public final class SmallDisks implements AutoCloseable {
-    private static final int MEBIBYTES = LoopDisk.MEBIBYTES;
     /** XFS refuses a write while it still shows some room. */
     private static final int KEPT_BACK_BYTES = 1024 * 1024;
 
@@ -73,13 +72,13 @@ public final class SmallDisks implements AutoCloseable {
         }
     }
 
-    /** Writes a file until its disk, of no more than 400 MiB, takes no more; goes on while a node makes room there by removing files of its own. */
+    /** Writes a file until its disk, no larger than a {@link LoopDisk}, takes no more; goes on while a node makes room there by removing files of its own. */
     public static void fill(Path file) throws IOException {
         FileStore store = Files.getFileStore(file.toAbsolutePath().getParent());
-        IOException last = new IOException("it took " + MEBIBYTES + " MiB");
+        IOException last = new IOException("it took " + LoopDisk.mebibytes() + " MiB");
         try (OutputStream out = Files.newOutputStream(file)) {
             byte[] block = new byte[BLOCK_BYTES];
-            for (long tried = 0; tried < MEBIBYTES * 1024L * 1024L; tried += BLOCK_BYTES) {
+            for (long tried = 0; tried < LoopDisk.mebibytes() * 1024L * 1024L; tried += BLOCK_BYTES) {
                 try {
                     out.write(block);
                 } catch (IOException full) {

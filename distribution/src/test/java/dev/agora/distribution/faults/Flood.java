@@ -16,11 +16,14 @@ import java.util.stream.IntStream;
  */
 final class Flood implements AutoCloseable {
     static final String ACCOUNT = "flood@agora.example";
-    static final String HEAP = "-Xmx256m";
-    static final int DISK_MEBIBYTES = 4096;
+
+    /** What a node gets in the least memory that the guide allows. */
+    static final String HEAP = "-Xmx128m";
+
+    static final int DISK_MEBIBYTES = 3072;
 
     /** The audit holds all of it in memory. */
-    private static final int MOST_MAILS = 7_000;
+    private static final int MOST_MAILS = 5_000;
 
     private static final int CONNECTIONS_OF_NODE = 8;
     private static final int IN_LOG_CHARACTERS = 60_000;
