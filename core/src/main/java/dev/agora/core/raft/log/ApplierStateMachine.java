@@ -52,7 +52,7 @@ public final class ApplierStateMachine extends BaseStateMachine {
     private volatile @Nullable String failure; // Set by the updater thread, published to all.
     private volatile @Nullable String divergence; // Set by Ratis' threads, read by the raft lane.
     private volatile boolean postponesSnapshots; // Set by the lane of LogCompaction and the updater thread.
-    private final AtomicBoolean hadLeader = new AtomicBoolean();
+    private volatile boolean hadLeader; // Set under the lock of Ratis' server.
     private final AtomicBoolean logFailed = new AtomicBoolean();
     private volatile boolean isClosing; // Set by the thread that closes the replica, read by the updater thread.
 
@@ -151,8 +151,9 @@ public final class ApplierStateMachine extends BaseStateMachine {
     /** The first leader is known before any entry is appended, sent or replayed. */
     @Override
     public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId leader) {
-        if (!hadLeader.getAndSet(true)) {
+        if (!hadLeader) {
             LogCache.allowEviction(Objects.requireNonNull(division).getRaftLog());
+            hadLeader = true;
         }
     }
 

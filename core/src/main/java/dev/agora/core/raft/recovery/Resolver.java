@@ -77,15 +77,16 @@ public final class Resolver {
 
     /**
      * Whether a node was elected and still waits for its first commit: its log is the newest, and a follower has no entry of that term. It may have to send gigabytes, and this
-     * replica may give it a majority at once.
+     * replica may give it a majority at once. It must have applied all that this one has (ADR 26).
      */
     private static boolean hasUnreadyLeader(Standing self, long applied, List<Heard> same) {
         List<Standing> all = same.stream().map(Heard::standing).toList();
         Standing.Last end = Collections.max(all, Standing.BY_LOG).last();
         return same.stream().noneMatch(Heard::isForked)
                 && end.term() > self.last().term()
-                && end.index() > applied
-                && all.stream()
+                && same.stream()
+                        .filter(heard -> heard.common() >= applied)
+                        .map(Heard::standing)
                         .anyMatch(other -> other.stage() == Stage.LEADERLESS
                                 && other.last().equals(end))
                 && all.stream()

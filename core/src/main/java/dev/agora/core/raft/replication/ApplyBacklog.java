@@ -51,7 +51,7 @@ final class ApplyBacklog {
             bytes -= waiting.removeFirst().bytes;
         }
         if (bytes > mostBytes) {
-            // Not counted: once they are committed, new mail would wait until all of them are applied.
+            // Not counted, so that there is room for some new mail while they are applied.
             return applied >= division.getRaftLog().getLastCommittedIndex();
         }
         // These are sent again, or replaced.

@@ -135,7 +135,7 @@ final class BlobFetcher {
 
     /** Ends the tries for the absent blobs that have not come several times. Before that, {@code lackedBy} hears for each which nodes lack it too. */
     void dropUnobtainable(Consumer<Set<NodeId>> lackedBy) {
-        for (MissingBlob wanted : missing.values()) {
+        for (MissingBlob wanted : List.copyOf(missing.values())) {
             if (wanted.isUnobtainable() && !wanted.isAwaited() && !damaged.contains(wanted.blob.blob())) {
                 lackedBy.accept(Set.copyOf(wanted.lackedBy));
                 missing.remove(wanted.blob.blob(), wanted);
@@ -258,8 +258,8 @@ final class BlobFetcher {
 
     private void ended(MissingBlob wanted, boolean isOver, boolean isComing) {
         if (isOver) {
-            damaged.remove(wanted.blob.blob());
             missing.remove(wanted.blob.blob(), wanted);
+            damaged.remove(wanted.blob.blob());
             wanted.arrived.complete(true);
             files.dropIncoming(wanted.blob.blob());
         } else if (isComing) {

@@ -58,13 +58,17 @@ final class BlobServer {
 
     WriteState write(NodeId caller, Chunk chunk) {
         try {
-            if (writes.incrementAndGet() > MOST_ON_DISK || checks.size() >= MOST_ON_DISK) {
-                throw new IllegalStateException(
-                        MOST_ON_DISK + " blobs wait for the disk already; look at the device under data.path");
-            }
+            requireRoom(writes.getAndIncrement());
             return take(caller, chunk);
         } finally {
             writes.decrementAndGet();
+        }
+    }
+
+    private static void requireRoom(int waiting) {
+        if (waiting >= MOST_ON_DISK) {
+            throw new IllegalStateException(
+                    waiting + " blobs wait for the disk already; look at the device under data.path");
         }
     }
 
@@ -80,6 +84,7 @@ final class BlobServer {
                 throw new IllegalStateException(
                         "the disk is short of space; blob " + chunk.blob() + " is fetched later");
             }
+            requireRoom(checks.size());
             append(incoming, chunk);
         }
         if (!chunk.isLast()) {

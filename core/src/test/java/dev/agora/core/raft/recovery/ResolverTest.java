@@ -361,25 +361,25 @@ class ResolverTest {
         Standing self = standing(1, Stage.CLOSED, 9000);
         Standing behind = standing(3, Stage.FOLLOWS, 7);
 
-        assertThat(decide(self, elected(9001), behind)).isEqualTo(new Use());
+        assertThat(decide(self, elected(), behind)).isEqualTo(new Use());
         assertThat(decide(self, behind)).as("the leader is silent").isInstanceOf(Wait.class);
-        assertThat(decide(self, elected(9000), behind))
-                .as("it lacks an applied entry")
+        assertThat(Resolver.decide(self, 9000, List.of(), List.of(heard(elected(), 8999), heard(behind, 7))))
+                .as("it may lack an applied entry")
                 .isInstanceOf(Wait.class);
         assertThat(Resolver.decide(
-                        self, 9000, List.of(), List.of(new Heard(elected(9001), 8, true, false), heard(behind, 7))))
+                        self, 9000, List.of(), List.of(new Heard(elected(), 8, true, false), heard(behind, 7))))
                 .as("it has other entries")
                 .isInstanceOf(Wait.class);
     }
 
-    private static Standing elected(long last) {
+    private static Standing elected() {
         return new Standing(
                 founder(2),
                 true,
                 Optional.of(CLUSTER),
                 0,
                 Stage.LEADERLESS,
-                new Standing.Last(2, last),
+                new Standing.Last(2, 9001),
                 THREE,
                 new Standing.Counted(5, Instant.EPOCH));
     }

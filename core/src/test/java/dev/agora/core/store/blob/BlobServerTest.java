@@ -27,6 +27,7 @@ class BlobServerTest {
         }
 
         assertThatThrownBy(() -> send(server, 1000)).hasMessageContaining("wait for the disk");
+        assertThat(send(server, 1)).as("one that was taken").isEqualTo(BlobCodec.WriteState.CHECKING);
 
         checks.remove().run();
         assertThat(send(server, 1000)).isEqualTo(BlobCodec.WriteState.CHECKING);
