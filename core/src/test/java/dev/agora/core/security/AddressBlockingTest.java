@@ -126,6 +126,8 @@ class AddressBlockingTest {
         }
 
         Awaitility.await().atMost(LIMIT).until(() -> one.blocked().size() == networks);
+        // A block holds here before the others are told of it.
+        Awaitility.await().atMost(LIMIT).until(() -> two.blocked().size() >= 60);
         assertThat(two.blocked()).hasSizeBetween(60, 70);
     }
 
