@@ -17,6 +17,7 @@ import dev.agora.core.model.Position;
 import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Places;
+import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Repeats;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.runtime.Throttle;
@@ -335,8 +336,7 @@ public final class Pushers implements ChangeListener, AutoCloseable {
         }
         if (outcome == Outcome.FAILED) {
             posting.failures = Math.min(MOST_DOUBLINGS, posting.failures + 1);
-            Duration doubled = Duration.ofSeconds(1L << posting.failures);
-            pause = doubled.compareTo(LONGEST_PAUSE) < 0 ? doubled : LONGEST_PAUSE;
+            pause = backOff(posting.failures, parts.sources.random());
         } else if (outcome == Outcome.TAKEN) {
             posting.failures = 0;
         } else {
@@ -344,6 +344,12 @@ public final class Pushers implements ChangeListener, AutoCloseable {
         }
         posting.notBefore = parts.sources.ticker().nanos() + pause.toNanos();
         post(target, posting);
+    }
+
+    /** Doubles with each failure, give or take a half. Posts that a busy service has refused together must not come back together. */
+    static Duration backOff(int failures, RandomSource random) {
+        int millis = (int) Math.min(1000L << failures, LONGEST_PAUSE.toMillis() * 2 / 3);
+        return Duration.ofMillis(millis / 2 + (long) random.below(millis));
     }
 
     private void tidy() {

@@ -458,4 +458,14 @@ class PushersTest {
             threads.shutdownNow();
         }
     }
+
+    @Test
+    void spreadsTheRepeatsOfPostsThatFailedTogether() {
+        RandomSource random = RandomSource.seeded(1);
+
+        assertThat(Stream.generate(() -> Pushers.backOff(2, random).toSeconds()).limit(100))
+                .containsOnly(2L, 3L, 4L, 5L);
+        assertThat(Stream.generate(() -> Pushers.backOff(12, random)).limit(100))
+                .allMatch(pause -> pause.toHours() == 0);
+    }
 }

@@ -303,7 +303,6 @@ final class BlobFetcher {
     }
 
     private boolean fetchFromAny(MissingBlob wanted, BooleanSupplier isAwaited) {
-        files.expect(wanted.blob.blob());
         try {
             for (NodeId holder : holders()) {
                 if (download(wanted, holder, chunk -> calls.readInTurn(holder, chunk, isAwaited))) {
@@ -385,7 +384,7 @@ final class BlobFetcher {
                 missing.cameDamaged = true;
                 return false;
             }
-            files.placeUnpinned(file, wanted.blob());
+            files.place(file, wanted.blob());
             return true;
         } finally {
             Files.deleteIfExists(file);
