@@ -7,6 +7,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
@@ -39,9 +40,11 @@ public final class BadSectors {
         return isOfTheSystem;
     }
 
-    /** Reads the whole file, without a pause between tries. @throws IOException when it cannot be opened or the thread is interrupted, so that nothing is known */
+    /** Reads the whole file, without a pause between tries, also on an interrupted thread. @throws IOException when it cannot be opened, so that nothing is known */
     public static boolean areIn(Path file) throws IOException {
-        return areIn(file, Duration.ZERO);
+        AtomicBoolean areFound = new AtomicBoolean();
+        Uninterrupted.run(() -> areFound.set(areIn(file, Duration.ZERO)));
+        return areFound.get();
     }
 
     private static boolean areIn(Path file, Duration pause) throws IOException {

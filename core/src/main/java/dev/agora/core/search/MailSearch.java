@@ -42,6 +42,7 @@ import org.apache.lucene.index.IndexFormatTooNewException;
 import org.apache.lucene.index.IndexFormatTooOldException;
 import org.apache.lucene.index.IndexNotFoundException;
 import org.apache.lucene.store.AlreadyClosedException;
+import org.apache.lucene.util.ThreadInterruptedException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -244,7 +245,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
                 boolean isBusy = store.appliedIndex() != applied;
                 rest = isBusy ? restAfter(Duration.ofNanos(ticker.nanos() - begun)) : Duration.ZERO;
             }
-        } catch (StoreClosedException stopping) {
+        } catch (StoreClosedException | ThreadInterruptedException stopping) {
             log.debug("the search index stays behind: {}", stopping.getMessage());
         } catch (IOException
                 | UncheckedIOException

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Optional;
+import org.apache.lucene.util.ThreadInterruptedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -62,7 +63,7 @@ final class Quarantine {
         try {
             index.put(account, email.id(), email.content().received(), Optional.of(MessageText.of(bytes)));
         } catch (RuntimeException | StackOverflowError bug) {
-            if (!index.isOpen()) {
+            if (!index.isOpen() || bug instanceof ThreadInterruptedException) {
                 throw bug;
             }
             log.error("message {} of account {} is not searched; please report this", email.id(), account, bug);

@@ -161,7 +161,9 @@ final class WordIndex implements AutoCloseable {
         try {
             var _ = searching(searcher -> {
                 for (LeafReaderContext part : searcher.getIndexReader().leaves()) {
-                    part.reader().checkIntegrity();
+                    if (!Thread.currentThread().isInterrupted()) {
+                        part.reader().checkIntegrity();
+                    }
                 }
                 return true;
             });

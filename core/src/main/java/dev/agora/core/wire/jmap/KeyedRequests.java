@@ -188,6 +188,8 @@ record KeyedRequests(MailObjects mail, Sources sources) {
                         List.of(new ObjectChange(id, Optional.of(value))),
                         Optional.empty());
             }
+        } catch (UnavailableException away) {
+            log.info("an answer to account {} is not kept for a repeat: {}", account, away.getMessage());
         }
     }
 

@@ -1,6 +1,5 @@
 package dev.agora.core.wire.jmap;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.agora.core.config.JmapConfig;
 import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.security.Authenticator;
@@ -9,6 +8,7 @@ import dev.agora.core.wire.jmap.call.RequestError;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -56,7 +56,11 @@ record Requests(
             return Answer.of(Login.ended());
         }
         boolean isOnce = errand.key().isPresent() && processor.writes(errand.request());
-        return isOnce ? keyed.answer(errand, once -> carryOut(once, isConfirmed)) : carryOut(errand, isConfirmed);
+        // This read comes first. If it failed later, the client would be told to repeat what was done or claimed.
+        String sessionState = session.state(errand.user());
+        Function<Errand, Answer> carryOut = one -> new Answer(
+                200, processor.process(one.request(), one.user(), isConfirmed).put("sessionState", sessionState));
+        return isOnce ? keyed.answer(errand, carryOut) : carryOut.apply(errand);
     }
 
     private Answer markedAsOld(Answer answer) {
@@ -67,13 +71,6 @@ record Requests(
                             cutOffSince.get().truncatedTo(ChronoUnit.SECONDS).toString());
         }
         return answer;
-    }
-
-    private Answer carryOut(Errand errand, boolean isConfirmed) {
-        // This read comes first. If it failed after the calls, the client would be told to repeat them.
-        String sessionState = session.state(errand.user());
-        ObjectNode response = processor.process(errand.request(), errand.user(), isConfirmed);
-        return new Answer(200, response.put("sessionState", sessionState));
     }
 
     /** Why there was no answer. */

@@ -13,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -194,16 +195,25 @@ final class Routing {
         ObjectNode handle(JsonNode request) throws RequestError;
     }
 
+    /** A call that is given up interrupts its thread. The request has another one, or it would stop halfway, with a mail sent and not noted. */
     private void serve(String method, Handler handler) {
-        cluster.rpc().serve(method, (caller, request) -> {
-            try {
-                return Json.write(handler.handle(Json.read(request)));
-            } catch (IOException malformed) {
-                throw new UncheckedIOException(malformed);
-            } catch (RequestError unknown) {
-                throw new IllegalArgumentException("node " + caller + " understood what this one does not", unknown);
-            }
-        });
+        cluster.rpc()
+                .serve(
+                        method,
+                        (caller, request) -> CompletableFuture.supplyAsync(
+                                        () -> handle(handler, caller, request),
+                                        Thread.ofVirtual().name(method)::start)
+                                .join());
+    }
+
+    private static byte[] handle(Handler handler, NodeId caller, byte[] request) {
+        try {
+            return Json.write(handler.handle(Json.read(request)));
+        } catch (IOException malformed) {
+            throw new UncheckedIOException(malformed);
+        } catch (RequestError unknown) {
+            throw new IllegalArgumentException("node " + caller + " understood what this one does not", unknown);
+        }
     }
 
     private JsonNode call(NodeId node, String method, ObjectNode request, Duration limit) throws IOException {

@@ -146,6 +146,10 @@ class RocksDatabaseTest {
         Files.writeString(table, "rows");
 
         assertThat(StoreException.hasPassed(folder, error)).isTrue();
+        Thread.currentThread().interrupt();
+        assertThat(List.of(StoreException.hasPassed(folder, error), Thread.interrupted()))
+                .as("when the reader's call was given up")
+                .containsOnly(true);
         assertThat(StoreException.hasPassed(folder, "block checksum mismatch in " + table))
                 .isFalse();
     }

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.rpc.InProcessNodes;
 import dev.agora.core.runtime.WallClock;
+import dev.agora.core.wire.jmap.call.Json;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -195,6 +196,21 @@ final class RoutingTest {
 
         assertThat(answer.statusCode()).isEqualTo(200);
         assertThat(mailboxes(follower)).isEqualTo(before + 1);
+    }
+
+    @Test
+    void finishesARequestWhoseCallWasGivenUp() throws IOException {
+        String place = place(create("One"));
+        String token = place.substring(place.indexOf(LEADER + "-") + (LEADER + "-").length());
+
+        Thread.currentThread().interrupt();
+        try {
+            var _ = rpc.handle(LEADER, "jmap-fetch", Json.write(Json.object().put("token", token)));
+        } finally {
+            var _ = Thread.interrupted();
+        }
+
+        assertThat(fetch(to(place)).body()).contains("\"created\":{\"x\":");
     }
 
     private HttpResponse<String> create(String mailbox, String header, String value) throws IOException {
