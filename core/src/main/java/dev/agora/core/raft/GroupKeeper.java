@@ -273,9 +273,10 @@ final class GroupKeeper {
         }
         Optional<GroupPlan> next = present.without(node, live(present));
         if (next.isEmpty()) {
-            return reply(
-                    JoinAnswer.Kind.REFUSED,
-                    "without node " + node + " no majority of the voters would be alive and have their data");
+            String lack = "without node " + node + " no majority of the voters would be alive and have their data";
+            return present.of(node).stream().map(Founder::data).anyMatch(removals.join()::contains)
+                    ? reply(JoinAnswer.Kind.WAIT, "its removal has begun and cannot be taken back, but " + lack)
+                    : reply(JoinAnswer.Kind.REFUSED, lack);
         }
         if (node.equals(directory.identity().node())) {
             return handOver(replica.get(), division, next.get());

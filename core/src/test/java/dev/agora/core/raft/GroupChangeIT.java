@@ -159,6 +159,17 @@ class GroupChangeIT {
         });
     }
 
+    @Test
+    void doesNotSayThatNothingChangedOnceARemovalIsNoted() {
+        NodeId alone = new NodeId(1);
+        assertThatThrownBy(() -> first.remove(alone, LONG)).hasMessageContaining("nothing was changed");
+
+        cluster.removals.add(RecoveryIT.directory(cluster, 1).identity().data());
+
+        assertThatThrownBy(() -> first.remove(alone, Duration.ofSeconds(1)))
+                .hasMessageContaining("its removal has begun");
+    }
+
     private void startAndStopAListener() throws IOException {
         cluster.kind = ReplicaKind.READ_ONLY;
         RaftNode second = cluster.start(2, "n2", SEEDS).node();

@@ -64,7 +64,7 @@ final class TestCluster implements AutoCloseable {
     private final List<Consumer<MembershipEvent>> listeners = new CopyOnWriteArrayList<>();
 
     private final Set<NodeId> unseen = ConcurrentHashMap.newKeySet();
-    private final Removals removals = new SharedRemovals();
+    final Removals removals = new SharedRemovals();
 
     /** For nodes that start from now on. */
     volatile ReplicaKind kind = ReplicaKind.VOTER;

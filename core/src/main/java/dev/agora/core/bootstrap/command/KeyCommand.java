@@ -17,6 +17,7 @@ import java.nio.file.InvalidPathException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -34,7 +35,7 @@ import picocli.CommandLine.Parameters;
         })
 final class KeyCommand extends CommandGroup {
     private static final int MOST_BYTES = 1024;
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration LIMIT = Duration.ofSeconds(60);
 
     private static String nodes(JsonNode nodes) {
         return nodes.isEmpty() ? "-" : StatusText.list(nodes);
@@ -117,15 +118,20 @@ final class KeyCommand extends CommandGroup {
                         + "\n";
     }
 
-    @Command(name = "use", description = "Has all nodes seal with a key. Refused while a node lacks it.")
-    void use(@Mixin NodeOptions node, @Mixin OnKey named) {
-        node.call(
-                "x:ClusterKey/use",
-                named.arguments(),
-                key -> "key " + key.path("fingerprint").asText() + " is in use on "
-                        + nodes(key.path("sealing"))
-                        + ". Put it into the settings of all nodes as cluster.key, then remove the old one\n"
-                        + notCutOff(key));
+    @Command(
+            name = "use",
+            description =
+                    "Has all nodes seal with a key. Refused while a node lacks it. The exit code is 4 when a running node has not followed.")
+    int use(@Mixin NodeOptions node, @Mixin OnKey named) {
+        return change(node, "x:ClusterKey/use", named, KeyCommand::used);
+    }
+
+    private static String used(JsonNode key) {
+        return "key " + key.path("fingerprint").asText() + " is in use on " + nodes(key.path("sealing"))
+                + (key.path("unconfirmed").isEmpty()
+                        ? ". Put it into the settings of all nodes as cluster.key, then remove the old one\n"
+                        : ", and not yet on " + nodes(key.path("unconfirmed"))
+                                + ". Look at 'agora cluster explain', and run this command again\n");
     }
 
     @Command(
@@ -134,8 +140,12 @@ final class KeyCommand extends CommandGroup {
                     "Removes a key that is not in use: nodes that have no other one are shut out, and tokens of that time end. Refused while a node"
                             + " lacks the key in use. The exit code is 4 when a node has not confirmed.")
     int remove(@Mixin NodeOptions node, @Mixin OnKey named) {
-        NodeOptions.Request request = new NodeOptions.Request("x:ClusterKey/remove", named.arguments(), LIMIT);
-        JsonNode result = node.call(request, key -> removed(key) + notCutOff(key));
+        return change(node, "x:ClusterKey/remove", named, KeyCommand::removed);
+    }
+
+    private static int change(NodeOptions node, String method, OnKey named, Function<JsonNode, String> words) {
+        JsonNode result = node.call(
+                new NodeOptions.Request(method, named.arguments(), LIMIT), key -> words.apply(key) + notCutOff(key));
         return result.path("unconfirmed").isEmpty() ? ExitCode.OK : ExitCode.TROUBLE;
     }
 

@@ -77,7 +77,10 @@ final class MboxMessages {
             }
         }
         finish();
-        lines.failure().ifPresent(failure -> leaveOut(lines.offset(), "from here on " + MailFile.reason(failure)));
+        String last =
+                state == State.BODY ? "; the message at offset " + begin + " is stored, and may lack its end" : "";
+        lines.failure()
+                .ifPresent(failure -> leaveOut(lines.offset(), "from here on " + MailFile.reason(failure) + last));
         if (labelled > 0 && labelled < ENOUGH_LABELLED) {
             tellUnknownLanguage();
         }

@@ -167,7 +167,7 @@ final class Backups {
     private void begin() throws AdminException {
         if (!isBusy.compareAndSet(false, true)) {
             throw new AdminException(
-                    "a backup or a restore is under way on this node: wait for its end, or end its command if that hangs");
+                    "a backup or a restore is under way on this node: wait for its end, or end its command if that hangs. A large one still tidies up after its command");
         }
     }
 
@@ -256,7 +256,7 @@ final class Backups {
             }
             if (isWhole) {
                 parts.imports.expectRestore(theirs);
-            } else if (!theirs.equals(cluster)) {
+            } else {
                 parts.imports.expectMerge(theirs);
             }
             Files.createDirectories(scratch);

@@ -144,8 +144,9 @@ record ClusterKeyAdmin(
         long end = ticker.nanos() + PATIENCE.toNanos();
         boolean isRemoval = next.removed().stream()
                 .anyMatch(removed -> removed.fingerprint().equals(key));
-        List<NodeId> unconfirmed = isRemoval ? confirmRemoval(except, end) : List.of();
-        awaitOthers(next, except, end);
+        List<NodeId> silent = isRemoval ? confirmRemoval(except, end) : List.of();
+        List<NodeId> late = awaitOthers(next, except, end);
+        List<NodeId> unconfirmed = isRemoval ? silent : late;
         ObjectNode row = row(key);
         unconfirmed.stream().map(NodeId::value).forEach(row.putArray("unconfirmed")::add);
         ArrayNode stay = row.putArray("notCutOff");
@@ -231,17 +232,20 @@ record ClusterKeyAdmin(
         return ticker.nanos() < end && !Thread.currentThread().isInterrupted();
     }
 
-    /** Returns when the others have followed, or after a while: the answer shows how far they are. */
-    private void awaitOthers(KeyRing next, Set<NodeId> except, long end) {
+    /** Waits a while for the others to follow; returns those that have not. */
+    private List<NodeId> awaitOthers(KeyRing next, Set<NodeId> except, long end) {
         KeyFingerprint inUse = next.primary().fingerprint();
         List<KeyFingerprint> removed =
                 next.removed().stream().map(ClusterKey::fingerprint).toList();
-        boolean isAwaited;
+        List<NodeId> late;
         do {
-            isAwaited = following(except)
-                    .map(this::keys)
-                    .anyMatch(keys -> !keys.sealsWith(inUse) || !Collections.disjoint(keys.accepted(), removed));
-        } while (isAwaited && pause(end));
+            late = following(except)
+                    .filter(member -> !keys(member).sealsWith(inUse)
+                            || !Collections.disjoint(keys(member).accepted(), removed))
+                    .map(Member::id)
+                    .toList();
+        } while (!late.isEmpty() && pause(end));
+        return late;
     }
 
     /** Has the store hold all earlier keys, sealed with {@code next}, for nodes that know only that one. Returns whether it is known to be done. */

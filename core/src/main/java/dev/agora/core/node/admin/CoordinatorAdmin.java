@@ -97,6 +97,7 @@ public final class CoordinatorAdmin {
         };
         CoordinatorChange change = new CoordinatorChange(coordinator.follower());
         Optional<String> expected = StateCheck.expected(arguments);
+        state.requireCurrent(); // By an old row, the value might seem to be in use already.
         CoordinatorChange.Result result = expected.isPresent()
                 ? change.replace(state.require(expected.get()), type, fields, tell)
                 : change.set(type, fields, tell);

@@ -21,13 +21,18 @@ public record CoordinatorState(Store store, BooleanSupplier catchUp) {
 
     /** The row with all that the cluster has acknowledged. @throws AdminException when it has another state, or this node cannot catch up */
     StoredCoordinator require(String expected) throws AdminException {
+        requireCurrent();
+        return store.read(MailReads::coordinator)
+                .filter(row -> of(row).equals(expected))
+                .orElseThrow(CoordinatorState::mismatch);
+    }
+
+    /** Returns when this node has all that the cluster has acknowledged. @throws AdminException when it cannot catch up */
+    void requireCurrent() throws AdminException {
         if (!catchUp.getAsBoolean()) {
             throw new AdminException(
                     "this node cannot confirm with the others that it is up to date, so nothing was changed;"
                             + " 'agora cluster status' says why");
         }
-        return store.read(MailReads::coordinator)
-                .filter(row -> of(row).equals(expected))
-                .orElseThrow(CoordinatorState::mismatch);
     }
 }

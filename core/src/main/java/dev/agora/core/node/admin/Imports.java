@@ -227,7 +227,7 @@ final class Imports implements AutoCloseable {
         return writer.write(note) instanceof CommitOutcome.Committed<Applied>;
     }
 
-    /** Defers mail for unknown addresses until a {@link #merge} of another cluster's backup has ended. The note of an unfinished restore stays. */
+    /** Defers mail for unknown addresses until a {@link #merge} has ended. The note of an unfinished restore stays. */
     void expectMerge(ClusterId cluster) throws IOException {
         if (!store.read(MailReads::isRestoring)) {
             note(MERGE + cluster);

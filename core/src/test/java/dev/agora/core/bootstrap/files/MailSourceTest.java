@@ -357,7 +357,9 @@ class MailSourceTest {
         assertThat(read(MailSource.mbox(home.resolve("mail.gz"))))
                 .satisfiesExactly(
                         line -> assertThat(line).isEqualTo("[INBOX]" + DATED + "A: b\r\n"),
-                        line -> assertThat(line).startsWith("left out: from here on it cannot be read"));
+                        line -> assertThat(line)
+                                .startsWith("left out: from here on it cannot be read")
+                                .endsWith("the message at offset 0 is stored, and may lack its end"));
     }
 
     @Test

@@ -289,6 +289,17 @@ class ClusterKeyAdminTest {
         }
     }
 
+    @Test
+    void namesARunningNodeThatDoesNotUseTheNewKeyYet() throws Exception {
+        keychain.change(_ -> ADDED);
+        say(2, MemberState.ALIVE, ADDED.use(NEW.fingerprint()));
+        say(3, MemberState.ALIVE, ADDED);
+        AtomicLong seconds = new AtomicLong();
+        ticker = () -> TimeUnit.SECONDS.toNanos(seconds.addAndGet(5));
+
+        assertThat(ask("use", "fingerprint", NEW_NAME).path("unconfirmed")).hasToString("[3]");
+    }
+
     private JsonNode ask(String verb, String name, String value, int... except) throws Exception {
         StoreSecret stored =
                 StoreSecret.open(new ClusterSecret(keychain, Optional.of(OLD)), directory, RandomSource.secure());

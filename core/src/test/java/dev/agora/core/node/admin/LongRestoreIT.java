@@ -7,6 +7,7 @@ import static org.awaitility.Awaitility.await;
 import dev.agora.core.admin.AdminClient;
 import dev.agora.core.admin.AdminException;
 import dev.agora.core.admin.PartChannel;
+import dev.agora.core.mail.DeliveryService.Resolution;
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.mail.importing.DirectoryImport;
 import dev.agora.core.mail.importing.Progress;
@@ -91,6 +92,20 @@ class LongRestoreIT {
         try (BackupNode _ = new BackupNode(home, "target", 2, KEY)) {
             assertThat(data.resolve("backup.tmp")).doesNotExist();
             await().atMost(PATIENCE).until(() -> Files.notExists(data.resolve("backup.left")));
+        }
+    }
+
+    @Test
+    void defersUnknownAddressesWhileItsOwnBackupComesIn() throws Exception {
+        try (BackupNode node = new BackupNode(home, "target", 1, KEY)) {
+            node.mail.write(new Command.CreateAccount(BackupNode.ANN, "hash"));
+            AdminClient admin = new AdminClient(home.resolve("data/target"), PATIENCE);
+            try (PartChannel restore =
+                    admin.transfer("x:Backup/restore", Json.object().put("cluster", FORMER.toString()))) {
+                assertThat(restore.require().has("ready")).isTrue();
+
+                assertThat(node.mail.delivery.resolve("bob@example.org")).isInstanceOf(Resolution.Unavailable.class);
+            }
         }
     }
 }
