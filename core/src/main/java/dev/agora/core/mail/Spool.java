@@ -19,6 +19,7 @@ import java.security.MessageDigest;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -38,6 +39,9 @@ public final class Spool implements AutoCloseable {
     private static final int FIRST_ROOM = 4 * 1024;
     private static final int PIECE_BYTES = 64 * 1024;
     private static final int HEAD_BYTES = 16;
+
+    /** A thread that waits for a hanging disk keeps its carrier, and one that waits here does not. One for the process, as the carriers are (ADR 53). */
+    private static final Semaphore AT_THE_DISK = new Semaphore(8);
 
     private final Supplier<Path> names;
     private final MessageDigest digest = Sha256.begin();
@@ -217,6 +221,7 @@ public final class Spool implements AutoCloseable {
         if (path == null) {
             return;
         }
+        AT_THE_DISK.acquireUninterruptibly();
         try {
             Files.deleteIfExists(path);
         } catch (IOException failed) {
@@ -224,6 +229,8 @@ public final class Spool implements AutoCloseable {
                     "file {} of a message on its way in cannot be removed: {}; it goes at the next start",
                     path,
                     failed.toString());
+        } finally {
+            AT_THE_DISK.release();
         }
     }
 
@@ -249,6 +256,7 @@ public final class Spool implements AutoCloseable {
         // The file is open only for the moment: nothing counts the descriptors of senders that pause.
         StandardOpenOption way = file == null ? StandardOpenOption.CREATE_NEW : StandardOpenOption.APPEND;
         Path path = file == null ? names.get() : file;
+        AT_THE_DISK.acquireUninterruptibly();
         try (FileChannel open = FileChannel.open(path, way, StandardOpenOption.WRITE)) {
             file = path;
             while (bytes.hasRemaining()) {
@@ -261,6 +269,8 @@ public final class Spool implements AutoCloseable {
                         "a message on its way in cannot be kept: {}; check free space and permissions",
                         failed.toString());
             }
+        } finally {
+            AT_THE_DISK.release();
         }
     }
 }

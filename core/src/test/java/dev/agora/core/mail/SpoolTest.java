@@ -1,17 +1,22 @@
 package dev.agora.core.mail;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.model.BlobId;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.store.command.Body;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -154,6 +159,36 @@ class SpoolTest {
                 assertThat(target.failure()).isEmpty();
                 assertThat(target.startsWith("a")).isTrue();
                 assertThat(target.digest()).isEqualTo(digest(Arrays.copyOfRange(message, 2, octets - 1)));
+            }
+        }
+    }
+
+    /** A named pipe without a reader holds the carrier of whoever opens it, as a hanging disk does. */
+    @Test
+    void leavesCarriersFreeWhileTheDiskHangs() throws Exception {
+        Path pipe = directory.resolve("pipe");
+        assertThat(new ProcessBuilder("mkfifo", pipe.toString()).start().waitFor())
+                .isZero();
+        List<Thread> writers = new ArrayList<>();
+        for (int number = 0; number < 20; number++) {
+            Path file = directory.resolve("upload" + number);
+            Spool spool = new Spool(() -> file);
+            spool.write(ByteBuffer.allocate(Spool.MOST_IN_MEMORY + 1), Spool.MOST_IN_MEMORY + 1);
+            Files.delete(file);
+            Files.createLink(file, pipe);
+            writers.add(Thread.ofPlatform().daemon().unstarted(spool::digest));
+        }
+        try {
+            writers.forEach(Thread::start);
+
+            await().atMost(Duration.ofSeconds(30))
+                    .untilAsserted(() -> assertThat(writers)
+                            .filteredOn(writer -> writer.getState() == Thread.State.WAITING)
+                            .hasSize(12));
+        } finally {
+            try (RandomAccessFile _ = new RandomAccessFile(pipe.toFile(), "rw")) {
+                await().atMost(Duration.ofSeconds(30))
+                        .until(() -> writers.stream().noneMatch(Thread::isAlive));
             }
         }
     }

@@ -68,7 +68,7 @@ record Absence(Member member, Sign sign, Optional<String> evidence, boolean mayB
                         + (mayBeCutOff
                                 ? CUT_OFF
                                 : "; look at the firewalls, routes and MTU on the way to "
-                                        + member.metadata().rpc() + ", and at its load");
+                                        + member.metadata().rpc() + ", and at its load and disk");
             case ONE_WAY ->
                 "it does not answer although its own datagrams arrive, so packets to it are lost"
                         + (mayBeCutOff ? CUT_OFF : "; look at the firewalls and routes on the way to it");
