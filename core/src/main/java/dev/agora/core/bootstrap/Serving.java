@@ -19,6 +19,9 @@ import org.slf4j.LoggerFactory;
 final class Serving {
     private static final Duration STOP_LIMIT = Duration.ofSeconds(20);
 
+    /** A node that starts again has so many times longer to stop, for nobody waits to kill it. */
+    private static final int RESTART_PATIENCE = 4;
+
     /** A node that starts again may meet the errors of the disk that made it stop. It tries for a minute. */
     private static final int RESTART_TRIES = 30;
 
@@ -26,8 +29,14 @@ final class Serving {
 
     private final Environment environment;
     private final NodeStarter starter;
+    private final Duration stopLimit;
 
     Serving(Environment environment, NodeStarter starter) {
+        this(environment, starter, STOP_LIMIT);
+    }
+
+    Serving(Environment environment, NodeStarter starter, Duration stopLimit) {
+        this.stopLimit = stopLimit;
         this.environment = environment;
         this.starter = starter;
     }
@@ -81,8 +90,9 @@ final class Serving {
 
     /** Runs a node until it stops; returns whether it is to start again. */
     private boolean serveOnce(RunningNode node) {
-        Thread hook = new Thread(() -> stop(node), "shutdown");
+        Thread hook = new Thread(() -> stop(node, stopLimit), "shutdown");
         Runtime.getRuntime().addShutdownHook(hook);
+        boolean isClosed;
         boolean isProcessEnding;
         try {
             Systemd.tellOfStart(environment);
@@ -90,23 +100,29 @@ final class Serving {
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         } finally {
-            stop(node);
+            isClosed = stop(node, node.isToStartAgain() ? stopLimit.multipliedBy(RESTART_PATIENCE) : stopLimit);
             isProcessEnding = !forget(hook);
         }
         node.failure().ifPresent(why -> {
             throw new CommandFailure(
                     "the node has stopped: " + why, node.isRemoved() ? ExitCode.USAGE : ExitCode.FAILURE);
         });
-        return !isProcessEnding && node.isToStartAgain();
+        boolean startsAgain = !isProcessEnding && node.isToStartAgain();
+        if (startsAgain && !isClosed) {
+            throw new CommandFailure(
+                    "the node cannot start again in this process; look at the device under data.path, and start it");
+        }
+        return startsAgain;
     }
 
-    private void stop(RunningNode node) {
+    /** Returns whether the node has closed in time. */
+    private boolean stop(RunningNode node, Duration limit) {
         Thread closing = Thread.ofPlatform().daemon().name("closing").start(node::close);
-        if (!Deadline.endsWithin(STOP_LIMIT, closing) && !Thread.currentThread().isInterrupted()) {
-            environment
-                    .err()
-                    .println("agora: the node did not stop within " + STOP_LIMIT.toSeconds() + " s and is ended");
+        boolean isClosed = Deadline.endsWithin(limit, closing);
+        if (!isClosed && !Thread.currentThread().isInterrupted()) {
+            environment.err().println("agora: the node did not stop within " + limit.toSeconds() + " s and is ended");
         }
+        return isClosed;
     }
 
     /** Returns false when the process ends already: then the hook is what ended the node. */

@@ -18,7 +18,6 @@ public final class AgoraNode implements RunningNode {
     private final AtomicBoolean isRemoved = new AtomicBoolean();
     private final CountDownLatch stopped = new CountDownLatch(1);
     private final AtomicReference<@Nullable String> failure = new AtomicReference<>();
-    private final AtomicBoolean isClosed = new AtomicBoolean();
 
     AgoraNode(Closing closing) {
         this.closing = closing;
@@ -67,12 +66,10 @@ public final class AgoraNode implements RunningNode {
         stopped.countDown();
     }
 
-    /** Stops the node: hands leadership over, tells the others, closes all parts. Idempotent. */
+    /** Stops the node: hands leadership over, tells the others, closes all parts. A second caller waits for the first. */
     @Override
     public void close() {
-        if (isClosed.compareAndSet(false, true)) {
-            closing.close();
-            stopped.countDown();
-        }
+        closing.close();
+        stopped.countDown();
     }
 }

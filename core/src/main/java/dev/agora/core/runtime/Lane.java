@@ -245,7 +245,7 @@ public final class Lane implements AutoCloseable {
                 LockSupport.unpark(thread);
                 thread.join(CLOSE_LIMIT.toMillis());
             }
-            for (int look = 0; owner.get() != null && look < CLOSE_LIMIT.toMillis(); look++) {
+            for (int look = 0; !thread.isAlive() && owner.get() != null && look < CLOSE_LIMIT.toMillis(); look++) {
                 Thread.sleep(1); // Another thread's task.
             }
             if (thread.isAlive() || owner.get() != null) {

@@ -10,10 +10,13 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -63,5 +66,31 @@ class ServingTest {
 
         assertThat(new Serving(environment, _ -> new Failed(Optional.of("why"), isRemoved)).run(List.of()))
                 .isEqualTo(exitCode);
+    }
+
+    @Test
+    void startsNoNodeBesideOneThatHasNotClosed(@TempDir Path folder) {
+        PrintStream nowhere = new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
+        Environment environment =
+                new Environment(Map.of(), folder, InputStream.nullInputStream(), nowhere, nowhere, false);
+        CompletableFuture<Void> disk = new CompletableFuture<>();
+
+        int exitCode = new Serving(
+                        environment, _ -> new Hanging(starts.incrementAndGet() == 1, disk), Duration.ofMillis(10))
+                .run(List.of());
+        disk.complete(null);
+
+        assertThat(exitCode).isEqualTo(1);
+        assertThat(starts).hasValue(1);
+    }
+
+    private record Hanging(boolean isToStartAgain, CompletableFuture<Void> disk) implements RunningNode {
+        @Override
+        public void awaitStop() {}
+
+        @Override
+        public void close() {
+            disk.join();
+        }
     }
 }

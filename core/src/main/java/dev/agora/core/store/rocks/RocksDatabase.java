@@ -166,13 +166,12 @@ final class RocksDatabase {
         }
     }
 
-    /** Writes one row. */
+    /** Writes one row; does nothing once it is closed. */
     void put(Table table, byte[] key, byte[] value) {
-        try {
+        var _ = use("written", false, () -> {
             space.run(() -> db.put(handle(table), key, value), this::hasRoom);
-        } catch (RocksDBException failed) {
-            throw failure("written", failed);
-        }
+            return true;
+        });
     }
 
     /** Opening flushes what only memory holds now. */
@@ -290,12 +289,16 @@ final class RocksDatabase {
                 .sum();
     }
 
-    /** Writes a consistent copy. */
+    /** Writes a consistent copy. @throws StoreException when it cannot, or the database is closed */
     void checkpoint(Path target) {
-        try (Checkpoint checkpoint = Checkpoint.create(db)) {
-            checkpoint.createCheckpoint(target.toString());
-        } catch (RocksDBException failed) {
-            throw failure("copied to " + target, failed);
+        boolean isCopied = use("copied to " + target, false, () -> {
+            try (Checkpoint checkpoint = Checkpoint.create(db)) {
+                checkpoint.createCheckpoint(target.toString());
+            }
+            return true;
+        });
+        if (!isCopied) {
+            throw new StoreException("the store in " + path + " was closed or replaced before it was copied", null);
         }
     }
 

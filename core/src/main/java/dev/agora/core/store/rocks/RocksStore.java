@@ -78,7 +78,7 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
     /** The latest pin, null before the first; published to the applying thread. */
     private volatile @Nullable Pin pin;
 
-    private boolean isClosed;
+    private boolean isClosed; // Guarded by this.
 
     private RocksStore(
             StoreDirectory directory,
@@ -387,15 +387,16 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
 
     /** Writes a copy of one moment while entries are applied; returns the last entry that it holds, at least. */
     public long copyTo(Path copy) {
-        return readState(state -> {
-            long entry = applied.index();
-            database.checkpoint(copy);
-            return entry;
-        });
+        long entry = applied.index();
+        database.checkpoint(copy);
+        return entry;
     }
 
     @Override
-    public boolean install(Path source) throws IOException {
+    public synchronized boolean install(Path source) throws IOException {
+        if (isClosed) {
+            throw new StoreClosedException(); // The directory may belong to the next start by now.
+        }
         RocksDatabase before = database;
         OpenedDatabase opened = openCopy(source);
         if (history.hasMoreThan(opened.history())) {
@@ -435,9 +436,9 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
         }
     }
 
-    /** Ends it when the last read has ended, and waits a few seconds for that; idempotent. */
+    /** Waits for an install to end, and a few seconds for the last read; idempotent. */
     @Override
-    public void close() {
+    public synchronized void close() {
         if (isClosed) {
             return;
         }

@@ -78,6 +78,7 @@ public final class StoreCheck implements AutoCloseable {
 
     @Override
     public void close() {
+        store.cancelRewrite(); // A check may be in a compaction, which no interrupt ends.
         lane.close();
     }
 }

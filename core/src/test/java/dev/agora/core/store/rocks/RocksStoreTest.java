@@ -303,6 +303,19 @@ class RocksStoreTest {
         }
     }
 
+    /** The applying thread may outlive the close. An install would then replace the files of the next start. */
+    @Test
+    void takesAndInstallsNoCheckpointOnceClosed() throws IOException {
+        Path copy = directory.resolve("copy");
+        RocksStore store = open("store");
+        var _ = store.checkpoint(copy);
+
+        store.close();
+
+        assertThatThrownBy(() -> store.checkpoint(directory.resolve("late"))).hasMessageContaining("closed");
+        assertThatThrownBy(() -> store.install(copy)).hasMessageContaining("closed");
+    }
+
     private static Map<Path, FileTime> times(Path store) throws IOException {
         Map<Path, FileTime> times = new HashMap<>();
         try (Stream<Path> files = Files.walk(store)) {
