@@ -15,5 +15,5 @@ ENV AGORA_DATA_PATH=/data/node AGORA_IMAP_PORT=1143 AGORA_IMAP_TLS_PORT=1993 AGO
 USER agora
 VOLUME /data
 EXPOSE 1024 1143 1993 8080 8090 7911 8911 1179/udp
-HEALTHCHECK --start-period=60s CMD ["agora", "wait", "--for=0"]
+HEALTHCHECK --start-period=1h CMD ["agora", "wait", "--for=0"]
 CMD ["agora", "serve"]

@@ -38,7 +38,8 @@ record LaneAnswers(Lane lane) {
         } catch (ExecutionException failure) {
             throw new IllegalStateException(Causes.root(failure).getMessage(), failure);
         } catch (TimeoutException failure) {
-            throw new IllegalStateException("the group is busy", failure);
+            throw new IllegalStateException(
+                    "the group is busy: the node reads a long log, or waits for its disk", failure);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("the call was given up, or the node stops", interrupted);

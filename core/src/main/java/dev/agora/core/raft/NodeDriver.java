@@ -264,7 +264,7 @@ final class NodeDriver implements Joining.Hears {
     private boolean open() {
         Identity identity = directory.identity();
         try {
-            replica.open(membership.view().self().boot());
+            replica.open(membership.view().self().boot(), () -> waits("opens its replica and reads its log"));
         } catch (IOException failure) {
             waits(notOpened(failure));
             return false;
@@ -338,9 +338,9 @@ final class NodeDriver implements Joining.Hears {
         });
     }
 
-    /** See {@link DamagedReplica#unfitness}. */
+    /** Why an operator cannot choose this replica now. */
     Optional<String> unfitness() {
-        return damaged.unfitness();
+        return damaged.unfitness().or(() -> standings.unanswered(membership.view()));
     }
 
     /** Goes on from this replica alone. Returns whether that was possible; the reason is logged. */

@@ -10,6 +10,7 @@ import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.raft.directory.DataLoss;
 import dev.agora.core.raft.directory.DiskProbe;
 import dev.agora.core.raft.formation.Founder;
+import dev.agora.core.raft.log.ApplyingThread;
 import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.raft.log.RatisGroup;
 import dev.agora.core.raft.log.RatisLog;
@@ -57,6 +58,7 @@ public final class RaftNode implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(RaftNode.class);
     private static final Duration GREETINGS = Duration.ofSeconds(5);
     private static final Duration CLOSE_LIMIT = Duration.ofSeconds(8);
+    private static final Duration APPLY_LIMIT = Duration.ofSeconds(1);
     private static final Duration CONNECTIONS_LIMIT = Duration.ofMillis(500);
     private static final Duration CLOSE_STEP = Duration.ofMillis(50);
 
@@ -405,6 +407,8 @@ public final class RaftNode implements AutoCloseable {
                 waited = waited.plus(CLOSE_STEP);
                 if (division == null || division.getInfo().getLifeCycleState() == LifeCycle.State.CLOSED) {
                     logClosed = logClosed.plus(CLOSE_STEP);
+                } else if (waited.compareTo(APPLY_LIMIT) >= 0) {
+                    ApplyingThread.end(division); // The rest stays in the log for the next start.
                 }
                 if (logClosed.compareTo(CONNECTIONS_LIMIT) >= 0) {
                     log.info("connections to some peers are still open, they do not answer; they end with the process");

@@ -8,6 +8,7 @@ import dev.agora.core.raft.recovery.Resolver;
 import dev.agora.core.raft.recovery.Standing;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.UnknownOutcomeException;
 import dev.agora.core.wireformat.raft.RecoverAnswer;
 import dev.agora.core.wireformat.raft.RecoverRequest;
 import java.io.IOException;
@@ -53,7 +54,7 @@ public final class Recovery {
     /**
      * Lets the cluster go on from the replica of {@code chosen}. Blocks until that node has begun.
      *
-     * @throws IOException when the choice makes no sense or a node refuses; the message says why and what was not changed
+     * @throws IOException when the choice makes no sense or a node refuses; the message says why and what was not changed. An {@link UnknownOutcomeException} when a node does not answer
      */
     public void choose(NodeId chosen) throws IOException, InterruptedException {
         List<Standing> standings = standings();
@@ -109,7 +110,9 @@ public final class Recovery {
                             .get())
                     .getRefusal();
         } catch (ExecutionException failure) {
-            refusal = String.valueOf(failure.getMessage());
+            throw new UnknownOutcomeException(
+                    "node " + node + " may still follow the choice (" + failure.getMessage()
+                            + "). A long log takes minutes: choose no other node before 'agora cluster recover' lists this one again");
         }
         if (!refusal.isEmpty()) {
             throw new IOException("node " + node + " did not follow the choice: " + refusal);

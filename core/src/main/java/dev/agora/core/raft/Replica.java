@@ -65,6 +65,10 @@ final class Replica {
     /** The voters as the replica named them when it was open last: one that is closed for a while is still one of them. */
     private List<Founder> lastVoters;
 
+    /** Published to the threads that answer other nodes. */
+    private volatile Optional<Standing> opening = Optional.empty();
+
+    private boolean wasOpened;
     private boolean running;
 
     private int unfit;
@@ -146,6 +150,11 @@ final class Replica {
                 applier.contents());
     }
 
+    /** The same while {@link #open} holds the lane, which takes long with a long log; else empty. Safe for all threads. */
+    Optional<Standing> opening() {
+        return opening;
+    }
+
     /** Whether {@link #standing} names the end of the log. Of a closed log that cannot be read it names only what was applied. */
     boolean knowsItsEnd() {
         RaftServer.Division division = running ? ratis.division() : null;
@@ -213,8 +222,8 @@ final class Replica {
                 : group.members(division).voters();
     }
 
-    /** Opens the replica, or an empty one that the group fills. @throws IOException when it cannot be opened */
-    void open(BootId boot) throws IOException {
+    /** Opens the replica, or an empty one that the group fills. The first try runs {@code onReading} before it reads a log. @throws IOException when it cannot be opened */
+    void open(BootId boot, Runnable onReading) throws IOException {
         Identity identity = directory.identity();
         ClusterEpoch replica = new ClusterEpoch(identity.cluster().orElseThrow(), identity.epoch());
         if (!identity.replicating()) {
@@ -222,7 +231,17 @@ final class Replica {
             group.close(replica);
             var _ = ReplicaCheck.again(directory.group(replica), -1); // An earlier try may have left a torn entry.
         }
-        group.open(replica, founders());
+        // A new epoch has no voters yet. The others would take it for a copy that has only begun, and go on without it.
+        opening = !lastVoters.isEmpty() && knowsItsEnd() ? Optional.of(standing()) : Optional.empty();
+        try {
+            if (!wasOpened && opening.isPresent()) {
+                onReading.run();
+            }
+            wasOpened = true;
+            group.open(replica, founders());
+        } finally {
+            opening = Optional.empty();
+        }
         directory.change(Identity::started);
         running = true;
         lastOnDisk = null;

@@ -5,7 +5,6 @@ import dev.agora.core.membership.Member;
 import dev.agora.core.membership.MembershipView;
 import dev.agora.core.model.MemberState;
 import dev.agora.core.model.NodeId;
-import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.raft.directory.LogMark;
 import dev.agora.core.raft.directory.Records;
@@ -71,10 +70,15 @@ final class Standings {
     /** Calls between nodes, the lane, time, the interval at which others are asked, and how long an answer may take. */
     record Surroundings(NodeRpc rpc, Lane lane, Ticker ticker, Duration heartbeat, Duration timeout) {}
 
-    /** Answers the other nodes from now on. */
+    /** Answers the other nodes from now on, also while the lane opens the replica: they wait for that answer before they open theirs. */
     void serve() {
         LaneAnswers answering = new LaneAnswers(lane);
-        rpc.serveRecords(METHOD, StandingRequest.parser(), (_, request) -> answering.of(() -> answer(request)));
+        rpc.serveRecords(
+                METHOD,
+                StandingRequest.parser(),
+                (_, request) -> replica.opening()
+                        .map(closed -> answer(request, closed))
+                        .orElseGet(() -> answering.of(() -> answer(request))));
     }
 
     private StandingAnswer answer(StandingRequest request) {
@@ -82,8 +86,12 @@ final class Standings {
             // An old copy on another node would pass for the longest log. Without an answer that node waits.
             throw new IllegalStateException("this node cannot read its log; look at the device under data.path");
         }
+        return answer(request, replica.standing());
+    }
+
+    /** Safe for all threads. */
+    private StandingAnswer answer(StandingRequest request, Standing standing) {
         History theirs = StandingRecords.read(request.getHistory());
-        Standing standing = replica.standing();
         History own = applier.history(); // Read second: a leader must not seem to lack what it has applied.
         // A running follower keeps what it counts as committed, and would refuse this leader's entries for ever.
         boolean isStuck = standing.stage() == Standing.Stage.LEADS && own.hasPartedFrom(theirs);
@@ -109,10 +117,8 @@ final class Standings {
                 .build()
                 .toByteArray();
         long now = ticker.nanos();
-        for (Member member : view.withOtherClusters().live()) {
-            NodeId node = member.id();
-            boolean holdsReplica = member.metadata().replica() != ReplicaKind.NONE;
-            if (!node.equals(view.self().id()) && holdsReplica && asked.add(node)) {
+        for (NodeId node : view.withOtherClusters().otherReplicas()) {
+            if (asked.add(node)) {
                 rpc.call(node, METHOD, request, timeout)
                         .whenComplete((bytes, failure) -> lane.execute(() -> {
                             asked.remove(node);
@@ -190,6 +196,17 @@ final class Standings {
                 .map(Member::id)
                 .filter(node -> !node.equals(view.self().id()) && !answers.containsKey(node))
                 .findFirst();
+    }
+
+    /** That a running node has not answered lately, with the remedy. It may be starting, or carrying out an earlier choice. */
+    Optional<String> unanswered(MembershipView view) {
+        var _ = recent();
+        return view.otherReplicas().stream()
+                .filter(node -> !answers.containsKey(node))
+                .findFirst()
+                .map(
+                        node -> "has no answer from node " + node
+                                + ", which seems to run and may have newer data; try again, and stop that node if it stays silent");
     }
 
     /** The recent answers. */

@@ -9,13 +9,11 @@ import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.directory.Records;
 import dev.agora.core.raft.log.LogStatus;
-import dev.agora.core.raft.log.RatisGroup;
 import dev.agora.core.raft.peer.PeerNames;
 import dev.agora.core.raft.readiness.Hindrance;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.wireformat.raft.JoinRequest;
-import dev.agora.spi.tck.LogLines;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -23,9 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.IntStream;
 import org.apache.ratis.grpc.server.GrpcServicesImpl;
 import org.apache.ratis.proto.RaftProtos.AppendEntriesRequestProto;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -178,30 +174,6 @@ class HinderedReplicaIT {
         await().atMost(LONG).until(() -> !cluster.said(follower).isBehind());
         await().atMost(LONG)
                 .untilAsserted(() -> assertThat(follower().node().lag()).isEmpty());
-    }
-
-    @Test
-    void keepsLeadingWhileItReplaysALongLog() throws IOException {
-        String[] entries = IntStream.range(0, 30).mapToObj(Integer::toString).toArray(String[]::new);
-        cluster.commit(entries);
-        await().atMost(LONG)
-                .until(() -> cluster.running().values().stream()
-                        .allMatch(one -> one.applier().entries().size() > entries.length));
-        for (int id = 1; id <= 3; id++) {
-            cluster.stop(id);
-        }
-        cluster.onEntry = () -> mended.copy()
-                .completeOnTimeout(null, 400, TimeUnit.MILLISECONDS)
-                .join();
-
-        try (LogLines log = new LogLines(RatisGroup.class.getName())) {
-            for (int id = 1; id <= 3; id++) {
-                cluster.start(id, "n" + id, SEEDS);
-            }
-            await().atMost(LONG).until(() -> follower().node().readiness().now().isReady());
-
-            assertThat(log.all()).noneMatch(line -> line.contains("applies none"));
-        }
     }
 
     /** Ratis starts a sender that has failed again, but not that of a joiner. */

@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -231,6 +232,7 @@ class RaftNodeIT {
             }
             await().atMost(LONG).until(() -> applier.entries().size() >= 7);
             cluster.stop(2);
+            Files.delete(home.resolve("n2/store/list")); // What is applied already would not be read.
 
             RaftNode again = cluster.start(2, "n2", seeds(1)).node();
 

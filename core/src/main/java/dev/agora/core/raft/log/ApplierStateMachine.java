@@ -2,6 +2,7 @@ package dev.agora.core.raft.log;
 
 import dev.agora.core.raft.directory.LogMark;
 import dev.agora.core.raft.log.LogApplier.AppliedEntry;
+import dev.agora.core.raft.recovery.History;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -12,6 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftClientRequest;
@@ -35,7 +37,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Joins Ratis to a {@link LogApplier}. Apply, snapshot and install run on Ratis' updater thread, one at a time; entries that the applier has
- * stored already (Ratis replays from its last snapshot) are skipped, so each is applied exactly once.
+ * stored already are skipped, unread where possible, so each is applied exactly once.
  */
 public final class ApplierStateMachine extends BaseStateMachine {
     private static final Logger log = LoggerFactory.getLogger(ApplierStateMachine.class);
@@ -48,10 +50,10 @@ public final class ApplierStateMachine extends BaseStateMachine {
     private volatile RaftServer.@Nullable Division division; // Set when Ratis begins to open the group.
     private volatile @Nullable LogDirectory logDirectory; // Likewise.
     private volatile long appliedIndex;
-    private volatile long replayedIndex; // How far Ratis has come; behind the other one after a start.
+    private volatile long replayedIndex; // How far Ratis has come; behind the other one while it replays.
     private volatile @Nullable String failure; // Set by the updater thread, published to all.
     private volatile @Nullable String divergence; // Set by Ratis' threads, read by the raft lane.
-    private volatile boolean postponesSnapshots; // Set by the lane of LogCompaction and the updater thread.
+    private volatile boolean postponesSnapshots; // Set by the lane of LogCompaction and Ratis' threads.
     private volatile boolean hadLeader; // Set under the lock of Ratis' server.
     private final AtomicBoolean logFailed = new AtomicBoolean();
     private volatile boolean isClosing; // Set by the thread that closes the replica, read by the updater thread.
@@ -152,9 +154,28 @@ public final class ApplierStateMachine extends BaseStateMachine {
     @Override
     public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId leader) {
         if (!hadLeader) {
-            LogCache.allowEviction(Objects.requireNonNull(division).getRaftLog());
+            RaftServer.Division own = Objects.requireNonNull(division);
+            LogCache.allowEviction(own.getRaftLog());
+            if (replayedIndex < appliedIndex && holdsApplied(own.getRaftLog())) {
+                postponesSnapshots = true; // Until LogCompaction has looked whether a member needs this log.
+                replayedIndex = appliedIndex;
+                ApplyingThread.beginBehind(own, appliedIndex);
+            }
             hadLeader = true;
         }
+    }
+
+    /** Whether the log has all applied entries behind the snapshot, under their terms. Terms only rise, so the ends of each run tell. */
+    private boolean holdsApplied(RaftLog entries) {
+        History history = applier.history();
+        LongStream borders =
+                history.runs().stream().flatMapToLong(run -> LongStream.of(run.firstIndex() - 1, run.firstIndex()));
+        return LongStream.concat(borders, LongStream.of(replayedIndex + 1, appliedIndex))
+                .filter(index -> index > replayedIndex)
+                .allMatch(index -> {
+                    TermIndex logged = entries.getTermIndex(index);
+                    return logged != null && history.termAt(index).equals(OptionalLong.of(logged.getTerm()));
+                });
     }
 
     @Override
@@ -315,8 +336,9 @@ public final class ApplierStateMachine extends BaseStateMachine {
 
     @Override
     public long takeSnapshot() throws IOException {
-        // Ratis refuses a snapshot with entries that it has not replayed yet.
-        if (postponesSnapshots || replayedIndex < appliedIndex) {
+        // Ratis refuses a snapshot with entries that it has not passed yet, and would count them as committed.
+        long committed = Objects.requireNonNull(division).getRaftLog().getLastCommittedIndex();
+        if (postponesSnapshots || Math.min(replayedIndex, committed) < appliedIndex) {
             return RaftLog.INVALID_LOG_INDEX; // Ratis asks again after the next entry.
         }
         try {

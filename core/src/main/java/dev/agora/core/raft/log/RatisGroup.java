@@ -287,24 +287,21 @@ public final class RatisGroup {
     }
 
     /**
-     * Steps down as leader, and asks the voter with the longest log to stand for election at once. Else this node would mostly win again: the timers of Ratis'
-     * followers take up to twice as long as that of a leader that has just stepped down. Does not wait.
+     * Steps down as leader, and asks the {@code fit} voter with the longest log to stand for election at once. Else this node would mostly win again: the timers of Ratis'
+     * followers take up to twice as long as that of a leader that has just stepped down. Unlike {@link #transfer} it also works while a member is being taken in.
+     * Does not wait; completes when the successor was asked.
      */
-    public void makeRoom(RaftServer.Division division, String reason) {
-        var _ = makeRoom(division, _ -> true, reason);
-    }
-
-    /** The same for the voters that are {@code fit}. Unlike {@link #transfer} it also works while a member is being taken in. Completes when the successor was asked. */
     public CompletableFuture<Void> makeRoom(RaftServer.Division division, Predicate<RaftPeerId> fit, String reason) {
         Optional<Map.Entry<RaftPeerId, Long>> successor = flushedByVoters(division).entrySet().stream()
                 .filter(voter -> fit.test(voter.getKey()))
                 .max(Map.Entry.comparingByValue());
         resign(division, reason);
+        // A platform thread asks: a disk that hangs may hold the carriers of all virtual ones.
         return successor
                 .flatMap(voter -> Optional.ofNullable(division.getRaftLog().getTermIndex(voter.getValue()))
                         .map(last -> election(division.getMemberId(), voter.getKey(), last)))
                 .map(request -> CompletableFuture.runAsync(
-                        () -> askToStand(request), Thread.ofVirtual().name("raft-successor")::start))
+                        () -> askToStand(request), Thread.ofPlatform().daemon().name("raft-successor")::start))
                 .orElseGet(() -> CompletableFuture.completedFuture(null));
     }
 

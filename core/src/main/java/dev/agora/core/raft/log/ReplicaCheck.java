@@ -32,6 +32,7 @@ public record ReplicaCheck(LogInspection.Finding log, Optional<String> doubt) {
         if (replica.isEmpty()) {
             return Optional.empty();
         }
+        LOG.info("the log in {} is checked; the node answers nobody meanwhile", directory.path());
         LogInspection.Finding finding = LogInspection.of(directory.group(replica.get()));
         Optional<LogMark.Found> mark = LogMark.read(directory.path(), identity.data());
         List<Founder> marked =

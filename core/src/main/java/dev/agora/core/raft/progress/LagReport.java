@@ -16,12 +16,16 @@ final class LagReport {
         this.membership = membership;
     }
 
-    /** @param isHindered whether the node is cut off, or lags by its own log. Gossip alone proves nothing: an old copy may have applied more. */
-    void look(boolean isHindered, long nowNanos) {
+    /**
+     * Takes a look. A replica that is not open confirms no entry, so it counts as one that has none.
+     *
+     * @param isHindered whether the node is cut off, or lags by its own log. Gossip alone proves nothing: an old copy may have applied more.
+     */
+    void look(boolean isHindered, boolean isOpen, long nowNanos) {
         if (!isHindered) {
             lag = new Lag();
         }
-        boolean now = isHindered && lagsInGossip(nowNanos);
+        boolean now = isHindered && lagsInGossip(isOpen, nowNanos);
         if (now != isBehind) {
             isBehind = now;
             membership.describe(metadata -> metadata.withBehind(now));
@@ -37,13 +41,13 @@ final class LagReport {
                 .orElse(0);
     }
 
-    private boolean lagsInGossip(long nowNanos) {
+    private boolean lagsInGossip(boolean isOpen, long nowNanos) {
         MembershipView view = membership.view();
         NodeMetadata own = view.self().metadata();
         long furthest = view.live().stream()
                 .mapToLong(member -> member.metadata().appliedIndex())
                 .max()
                 .orElse(0);
-        return own.replica() != ReplicaKind.NONE && lag.isBehind(furthest, own.appliedIndex(), nowNanos);
+        return own.replica() != ReplicaKind.NONE && lag.isBehind(furthest, isOpen ? own.appliedIndex() : 0, nowNanos);
     }
 }

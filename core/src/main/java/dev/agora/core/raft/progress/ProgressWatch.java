@@ -9,8 +9,11 @@ import dev.agora.core.raft.readiness.ReadinessBoard;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.Ticker;
 import java.time.Duration;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.ratis.proto.RaftProtos.CommitInfoProto;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.slf4j.Logger;
@@ -49,6 +52,7 @@ public final class ProgressWatch implements AutoCloseable {
     private final CommitProgress answers = new CommitProgress();
     private final Standstill applying = new Standstill();
     private final Lag lag = new Lag();
+    private long confirmedBefore;
     private volatile Pace pace = Pace.NORMAL; // Published as the next one is.
     private volatile Optional<String> behind = Optional.empty(); // Published to whoever asks for the node's health.
 
@@ -78,8 +82,8 @@ public final class ProgressWatch implements AutoCloseable {
     }
 
     private void look() {
-        report.look(behind.isPresent() || readiness.now().isolation().isPresent(), ticker.nanos());
         RaftServer.Division division = ratis.division();
+        report.look(behind.isPresent() || readiness.now().isolation().isPresent(), division != null, ticker.nanos());
         if (division == null || !division.getInfo().getLifeCycleState().isRunning()) {
             notePace(Pace.NORMAL);
             noteLag(Optional.empty());
@@ -96,23 +100,28 @@ public final class ProgressWatch implements AutoCloseable {
         boolean isBehind = lag.isBehind(committed(division), applied, now)
                 && readiness.now().isolation().isEmpty();
         noteLag(isBehind ? Optional.of(isStuck ? STUCK : BEHIND) : Optional.empty());
-        int voters = ratis.status().voters().size();
+        Confirmations others = confirmations(division);
         if (pace == Pace.STALLED
-                && FlushProgress.followersAreAhead(
-                        flushed, group.flushedByVoters(division).values(), voters)) {
-            group.makeRoom(division, "its disk has stalled, and those of the others work");
+                && FlushProgress.followersAreAhead(flushed, others.flushed().values(), others.voters())) {
+            var _ = group.makeRoom(
+                    division, others.flushed()::containsKey, "its disk has stalled, and those of the others work");
         }
-        // Only voters that answer could go on without this leader.
-        boolean isDispensable =
-                2 * group.answeringVoters(division, CommitProgress.PATIENCE).size() > voters;
-        if (commits.shouldGo(isDispensable ? flushed : committed, committed, now)) {
-            group.makeRoom(division, UNCONFIRMED);
+        boolean isUnconfirmed = others.areMajority() && others.ofMajority() <= confirmedBefore;
+        confirmedBefore = others.ofMajority();
+        if (commits.shouldGo(isUnconfirmed ? flushed : committed, committed, now)) {
+            var _ = group.makeRoom(division, others.successors()::contains, UNCONFIRMED);
         }
         // A leader that waits for space hands over only to a node that has some (ADR 28).
-        boolean mayGo = isDispensable && !readiness.now().has(Hindrance.Kind.NO_SPACE);
+        boolean mayGo = others.areMajority() && !readiness.now().has(Hindrance.Kind.NO_SPACE);
         if (answers.shouldGo(mayGo ? committed : passed, passed, now)) {
-            group.makeRoom(division, UNAPPLIED);
+            var _ = group.makeRoom(division, others.flushed()::containsKey, UNAPPLIED);
         }
+    }
+
+    private Confirmations confirmations(RaftServer.Division division) {
+        Map<RaftPeerId, Long> flushed = new HashMap<>(group.flushedByVoters(division));
+        flushed.keySet().retainAll(group.answeringVoters(division, CommitProgress.PATIENCE));
+        return new Confirmations(flushed, ratis.status().voters().size());
     }
 
     /** The highest commit index of any member. A follower's own one never passes what it has written. */

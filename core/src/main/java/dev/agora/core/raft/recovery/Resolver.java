@@ -145,7 +145,7 @@ public final class Resolver {
      * were applied here, or the larger group has a leader too.
      */
     public static boolean isOutgrown(Standing other, Standing self, long applied) {
-        if (other.stage() != Stage.LEADS || self.voters().isEmpty() || other.namesMajorityOf(self)) {
+        if (other.stage() != Stage.LEADS || self.voters().isEmpty() || !other.namesTooFewOf(self)) {
             return false;
         }
         boolean isShorter = other.last().index() < applied;

@@ -130,6 +130,12 @@ public record Standing(
         return 2 * named > other.voters.size();
     }
 
+    /** Whether its voters are so few of another replica's that the rest can elect beside their majority, as three of five are. */
+    boolean namesTooFewOf(Standing other) {
+        int rest = other.voters.size() - (voters.size() / 2 + 1);
+        return !namesMajorityOf(other) || (other.voters.containsAll(voters) && 2 * rest > other.voters.size());
+    }
+
     /** Whether it is the only voter, and only lone epochs have put it ahead of another replica. */
     boolean wentOnAloneFrom(Standing other) {
         return isLoneVoter()

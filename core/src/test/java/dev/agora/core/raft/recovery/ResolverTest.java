@@ -372,6 +372,18 @@ class ResolverTest {
                 .isInstanceOf(Wait.class);
     }
 
+    @Test
+    void keepsThreeOfFiveFromGivingWayToTwoThatWentBack() {
+        List<Founder> five = List.of(founder(1), founder(2), founder(3), founder(4), founder(5));
+        Standing old = standing(1, Stage.LEADS, 20);
+        Standing sound = standing(founder(3), CLUSTER, 0, Stage.LEADS, 90, five);
+
+        assertThat(Resolver.decide(sound, 90, List.of(), List.of(new Heard(old, 10, true, false))))
+                .isInstanceOf(Resolution.Use.class);
+        assertThat(Resolver.decide(old, 20, List.of(), List.of(new Heard(sound, 10, true, false))))
+                .isInstanceOf(Resolution.SetAside.class);
+    }
+
     private static Standing elected() {
         return new Standing(
                 founder(2),
