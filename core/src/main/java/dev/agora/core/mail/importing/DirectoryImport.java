@@ -164,7 +164,14 @@ public final class DirectoryImport {
                 StoredAccount account = new SourceAccounts(store).get(ids.there);
                 Instant until =
                         ImportMark.of(cluster, source.cluster(), account).beginMail(ids.here, mayReplace);
-                importMail(new Origin(source, store, appends, until), account, ids.here, since);
+                try {
+                    importMail(new Origin(source, store, appends, until), account, ids.here, since);
+                } catch (IOException failed) {
+                    if (cluster.store().read(reads -> reads.account(ids.here)).isPresent()) {
+                        throw failed;
+                    }
+                    counts.leftOut("the mail of " + account.address(), "the account was deleted meanwhile");
+                }
             }
             appends.finish();
         }

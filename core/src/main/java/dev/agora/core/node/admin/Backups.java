@@ -110,6 +110,8 @@ final class Backups {
             // What is named at the moment of the copy was named before it, or is named behind it.
             link(false);
             BackupCheck check = new BackupCheck(parts.store);
+            // A key that comes into use later would not open the secrets of the copy.
+            byte[] sealed = sealer().seal(cluster.toString().getBytes(StandardCharsets.US_ASCII), PURPOSE);
             long entry = parts.store.copyTo(scratch.resolve(DataDirectory.STORE));
             link(true);
             ObjectNode label = JSON.objectNode()
@@ -122,7 +124,6 @@ final class Backups {
                             .read(reads -> reads.ofEachAccount(StoredAccount::id))
                             .size());
             if (parts.secret.hasClusterKey()) {
-                byte[] sealed = sealer().seal(cluster.toString().getBytes(StandardCharsets.US_ASCII), PURPOSE);
                 label.put("key", HexFormat.of().formatHex(sealed));
             } else {
                 Files.copy(scratch.resolveSibling(StoreSecret.FILE), scratch.resolve(StoreSecret.FILE));
@@ -146,7 +147,7 @@ final class Backups {
         }
         boolean wentBack = former.path("entry").asLong() > history.lastIndex()
                 || history.contradicts(former.path("tip").asText());
-        if (wentBack || (former.path("accounts").asLong() > 0 && parts.imports.mayRestore(cluster))) {
+        if (wentBack || (former.path("accounts").asLong() > 0 && parts.imports.lacksItsData())) {
             throw new AdminException(
                     (wentBack
                                     ? "the former backup has changes that this cluster has lost"

@@ -11,6 +11,7 @@ import dev.agora.core.mail.importing.MessageImport;
 import dev.agora.core.mail.importing.Progress;
 import dev.agora.core.model.ClusterId;
 import dev.agora.core.model.CommitOutcome;
+import dev.agora.core.model.Reason;
 import dev.agora.core.raft.directory.DataLoss;
 import dev.agora.core.raft.directory.SetAside;
 import dev.agora.core.raft.log.LogStatus;
@@ -20,8 +21,10 @@ import dev.agora.core.raft.recovery.History;
 import dev.agora.core.runtime.Lane;
 import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.store.MailReads;
+import dev.agora.core.store.SettingsState;
 import dev.agora.core.store.command.Applied;
 import dev.agora.core.store.command.Command;
+import dev.agora.core.store.command.OperationResult;
 import dev.agora.core.store.rocks.RocksStore;
 import dev.agora.core.store.rocks.StoreException;
 import dev.agora.core.store.write.OperationWriter;
@@ -32,7 +35,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -40,6 +42,9 @@ import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -175,14 +180,19 @@ final class Imports implements AutoCloseable {
 
     /** Whether a backup of {@code cluster} gives this one everything: it has no accounts, or a restore of that backup has begun. */
     boolean mayRestore(ClusterId cluster) {
-        return !store.read(MailReads::hasAccounts) || isUnfinished(cluster.toString());
+        return !store.read(MailReads::hasAccounts) || unfinished().contains(cluster.toString());
     }
 
-    private boolean isUnfinished(String restore) {
-        byte[] noted = restore.getBytes(StandardCharsets.US_ASCII);
+    /** Whether the cluster has no accounts, or a restore into an empty one has not ended. */
+    boolean lacksItsData() {
+        return !store.read(MailReads::hasAccounts) || unfinished().stream().anyMatch(job -> !job.startsWith(MERGE));
+    }
+
+    /** The restore and the merges that have begun on any node, and not ended. */
+    private List<String> unfinished() {
         return store.read(reads -> reads.setting(MailReads.RESTORING))
-                .filter(other -> Arrays.equals(other, noted))
-                .isPresent();
+                .map(noted -> List.of(new String(noted, StandardCharsets.US_ASCII).split(",", -1)))
+                .orElse(List.of());
     }
 
     /** Gives an empty cluster all that a backup in {@code folder} holds; returns what it came to. */
@@ -200,7 +210,7 @@ final class Imports implements AutoCloseable {
     /** Ends a restore. Until then it can be run again, and mail for unknown addresses is deferred. */
     void restored() throws IOException {
         resyncOthers.run(); // The certificates came after the import, and no event tells front ends of them.
-        note("");
+        note(Imports::merges);
     }
 
     /** {@code restore --abandon}: ends an interrupted restore with what it has brought. */
@@ -209,42 +219,57 @@ final class Imports implements AutoCloseable {
             throw new AdminException("this node cannot reach the others; 'agora cluster status' says why");
         }
         boolean wasUnfinished = store.read(MailReads::isRestoring);
-        if (wasUnfinished && !isNoted("")) {
+        if (wasUnfinished && !isNoted(_ -> Stream.empty())) {
             throw new AdminException("the cluster takes no changes now: run this command again");
         }
         return JsonNodeFactory.instance.objectNode().put("abandoned", wasUnfinished);
     }
 
-    /** Remembers in the cluster whose backup it is being given, so that an interrupted restore goes on. */
-    private void note(String cluster) throws IOException {
-        if (!isNoted(cluster)) {
+    /** Remembers in the cluster whose backups it is being given, so that an interrupted restore goes on. */
+    private void note(UnaryOperator<Stream<String>> change) throws IOException {
+        if (!isNoted(change)) {
             throw new IOException("the cluster takes no changes now: run the restore again");
         }
     }
 
-    private boolean isNoted(String cluster) {
-        Command note = new Command.PutSetting(MailReads.RESTORING, cluster.getBytes(StandardCharsets.US_ASCII));
-        return writer.write(note) instanceof CommitOutcome.Committed<Applied>;
+    /** Compares and swaps, for a restore on another node may begin or end at the same moment. */
+    private boolean isNoted(UnaryOperator<Stream<String>> change) {
+        do {
+            String state = store.read(reads -> SettingsState.of(reads.settings(MailReads.RESTORING)));
+            String jobs = change.apply(unfinished().stream()).distinct().collect(Collectors.joining(","));
+            var note = new Command.PutSetting(MailReads.RESTORING, jobs.getBytes(StandardCharsets.US_ASCII));
+            CommitOutcome<Applied> outcome =
+                    writer.write(new Command.SwapSettings(MailReads.RESTORING, state, List.of(note)));
+            if (!(outcome instanceof CommitOutcome.Committed<Applied>(Applied applied))) {
+                return false;
+            }
+            if (!(applied.result() instanceof OperationResult.Refused refused
+                    && refused.reason() == Reason.OTHER_STATE)) {
+                return applied.result() instanceof OperationResult.Done;
+            }
+        } while (writer.catchUp());
+        return false;
     }
 
-    /** Defers mail for unknown addresses until a {@link #merge} has ended. The note of an unfinished restore stays. */
+    /** Defers mail for unknown addresses until this {@link #merge}, and all others, have ended. */
     void expectMerge(ClusterId cluster) throws IOException {
-        if (!store.read(MailReads::isRestoring)) {
-            note(MERGE + cluster);
-        }
+        note(jobs -> Stream.concat(jobs, Stream.of(MERGE + cluster)));
     }
 
-    /** The same for a restore: an account that is added while the files arrive must not make all other addresses bounce. */
+    /** The same for a restore, in place of an earlier one: an account that is added while the files arrive must not make all other addresses bounce. */
     void expectRestore(ClusterId cluster) throws IOException {
-        note(cluster.toString());
+        note(jobs ->
+                Stream.concat(merges(jobs).filter(job -> !job.equals(MERGE + cluster)), Stream.of(cluster.toString())));
+    }
+
+    private static Stream<String> merges(Stream<String> jobs) {
+        return jobs.filter(job -> job.startsWith(MERGE));
     }
 
     /** Imports what a backup in {@code folder} holds and this cluster lacks. */
     String merge(Path folder, ClusterId cluster, Progress progress) throws IOException {
         String summary = run(asked(progress).ofOwnCopy(), new UnusedReplica(folder, cluster, Optional.empty()));
-        if (isUnfinished(MERGE + cluster)) {
-            note("");
-        }
+        note(jobs -> jobs.filter(job -> !job.equals(MERGE + cluster)));
         return summary;
     }
 

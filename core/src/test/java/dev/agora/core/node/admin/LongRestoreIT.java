@@ -12,12 +12,14 @@ import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.mail.importing.DirectoryImport;
 import dev.agora.core.mail.importing.Progress;
 import dev.agora.core.model.ClusterId;
+import dev.agora.core.node.CommandLine;
 import dev.agora.core.raft.log.UnusedReplica;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.blob.BlobFiles;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.wire.jmap.call.Json;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -106,6 +108,20 @@ class LongRestoreIT {
 
                 assertThat(node.mail.delivery.resolve("bob@example.org")).isInstanceOf(Resolution.Unavailable.class);
             }
+        }
+    }
+
+    @Test
+    void replacesNoBackupWhileThatOfAnotherClusterIsRestored() throws Exception {
+        CommandLine command = new CommandLine();
+        try (BackupNode node = new BackupNode(home, "target", 2, KEY)) {
+            node.mail.write(new Command.CreateAccount(BackupNode.ANN, "hash"));
+            assertThat(command.run(home, "backup", "saved")).isZero();
+            node.mail.write(new Command.PutSetting(
+                    MailReads.RESTORING, FORMER.toString().getBytes(StandardCharsets.US_ASCII)));
+
+            assertThat(command.run(home, "backup", "saved")).isNotZero();
+            assertThat(command.err()).contains("its restore has not ended");
         }
     }
 }

@@ -7,9 +7,12 @@ import dev.agora.core.admin.AdminServers;
 import dev.agora.core.bootstrap.terminal.ExitCode;
 import dev.agora.core.crypto.TestKeys;
 import dev.agora.core.mail.DeliveryService.Resolution;
+import dev.agora.core.mail.MailService;
 import dev.agora.core.mail.SingleNodeMail;
 import dev.agora.core.mail.importing.Progress;
+import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ClusterId;
+import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.node.CommandLine;
 import dev.agora.core.raft.directory.ClusterEpoch;
@@ -23,8 +26,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -217,6 +223,55 @@ class UnfinishedRestoreIT {
 
         assertThat(command.err()).contains("left out: ", BOB, "Keep " + folder);
         assertThat(command.out()).contains("1 accounts made, 1 messages stored");
+    }
+
+    @Test
+    void defersUnknownAddressesUntilTheLastOfTwoMergesEnds() throws IOException {
+        ClusterId third = new ClusterId(0, 3);
+        imports.expectMerge(FORMER);
+        imports.expectMerge(third);
+
+        var _ = imports.merge(backupOfAnn(), FORMER, Progress.NONE);
+        assertThat(node.delivery.resolve(BOB)).isInstanceOf(Resolution.Unavailable.class);
+
+        var _ = imports.merge(home.resolve("backup"), third, Progress.NONE);
+        assertThat(node.delivery.resolve(BOB)).isInstanceOf(Resolution.NoSuchUser.class);
+    }
+
+    /** Bob is deleted when the merge tells of his lacking alias, which is before any mail. */
+    @Test
+    void goesOnBehindAnAccountThatWasDeletedMeanwhile() throws IOException {
+        Path backup = home.resolve("backup");
+        try (SingleNodeMail former = new SingleNodeMail(backup)) {
+            for (String address : List.of(ANN, BOB, "carl@example.org")) {
+                former.write(new Command.CreateAccount(address, "hash"));
+                former.deliver(address, "text");
+            }
+            former.write(new Command.SetAlias(BOB, "robert@example.org", true));
+            AccountId bob =
+                    former.store.read(reads -> reads.account(BOB)).orElseThrow().id();
+            former.write(new Command.CreateMailbox(bob, "Old"));
+            MailboxId old = former.store
+                    .read(reads -> reads.mailbox(bob, "Old"))
+                    .orElseThrow()
+                    .id();
+            var _ = former.mail.append(
+                    bob,
+                    old,
+                    List.of(new MailService.NewMail(former.spool(new byte[] {'x'}), Set.of(), Instant.EPOCH)));
+        }
+        node.write(new Command.CreateAccount(BOB, "hash"));
+        Progress deleting = new Progress() {
+            @Override
+            public void done(int stored, int present) {}
+
+            @Override
+            public void leftOut(String source, String reason) {
+                var _ = node.writer.write(new Command.DeleteAccount(BOB));
+            }
+        };
+
+        assertThat(imports.merge(backup, FORMER, deleting)).contains("2 messages stored");
     }
 
     private void setBobAside() throws IOException {
