@@ -2,6 +2,7 @@ package dev.agora.core.node.clients;
 
 import dev.agora.core.config.AgoraConfig;
 import dev.agora.core.config.JmapConfig;
+import dev.agora.core.runtime.Closing;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.wire.http.HttpServer;
 import dev.agora.core.wire.jmap.JmapService;
@@ -13,7 +14,7 @@ final class JmapListener {
     private JmapListener() {}
 
     /** One that does not listen yet. */
-    static HttpServer prepare(AgoraConfig config, Sources sources, Listeners.Services services) {
+    static HttpServer prepare(AgoraConfig config, Closing closing, Sources sources, Listeners.Services services) {
         JmapConfig jmap = config.jmap();
 
         JmapService service = new JmapService(
@@ -29,11 +30,14 @@ final class JmapListener {
                         services.sessions(),
                         services.cluster(),
                         sources));
-        return new HttpServer(
+        HttpServer server = new HttpServer(
                 ListenerConfig.of("jmap", jmap.bindAddr(), jmap.port(), true, "jmap.port"),
                 services.jmapTls(),
                 new ClientSetup(jmap.url(), config.imap().tlsPort().number(), service),
                 services.watch(),
                 sources);
+        closing.add("JMAP", server);
+        closing.<AutoCloseable>add("JMAP writes", service::drain);
+        return server;
     }
 }

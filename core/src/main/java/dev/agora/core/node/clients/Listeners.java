@@ -51,7 +51,7 @@ public record Listeners(LmtpServer lmtp, ImapServer imap, HttpServer jmap, Pushe
         imap.admit(services.blocking::mayConnect);
         imap.behind(AddressRanges.parse(config.proxy().imapIps()));
         imap.probe();
-        HttpServer jmap = closing.add("JMAP", JmapListener.prepare(config, sources, services));
+        HttpServer jmap = JmapListener.prepare(config, closing, sources, services);
         jmap.admit(services.blocking::mayConnect);
         jmap.behind(AddressRanges.parse(config.proxy().jmapIps()));
         jmap.behindHttp(AddressRanges.parse(config.proxy().httpIps()));

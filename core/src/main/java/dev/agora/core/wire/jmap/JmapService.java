@@ -14,6 +14,7 @@ import dev.agora.core.model.NodeId;
 import dev.agora.core.push.Pushers;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.Allowance;
+import dev.agora.core.runtime.Drain;
 import dev.agora.core.runtime.Room;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.security.AccessTokens;
@@ -45,6 +46,10 @@ import java.util.function.Supplier;
 
 /** Routes JMAP's HTTP requests to their handlers. Safe for all threads. */
 public final class JmapService implements HttpService {
+    /** For a smarthost that scans a mail. Docker gives the whole stop ten seconds. */
+    private static final Duration STOP_PATIENCE = Duration.ofSeconds(5);
+
+    private final Drain writes = new Drain();
     private final JmapConfig settings;
     private final Login login;
     private final MailObjects mail;
@@ -106,6 +111,7 @@ public final class JmapService implements HttpService {
                 session,
                 new UnderWay(JmapLimits.MOST_REQUESTS),
                 new KeyedRequests(mail, services.sources),
+                writes,
                 () -> services.sources.clock().instant().minus(services.cluster.cutOffFor.get()));
         HeldErrands held = new HeldErrands(services.sources);
         this.routing = new Routing(services.cluster, settings.url(), requests, held);
@@ -229,6 +235,11 @@ public final class JmapService implements HttpService {
     @Override
     public void listens(int port) {
         routing.listens(port);
+    }
+
+    /** Refuses further writes, and waits some seconds for those that run. To be called before the connections are closed. */
+    public void drain() {
+        writes.stop("JMAP requests that write", STOP_PATIENCE);
     }
 
     /** Who asks, by a method that there is. */

@@ -2,6 +2,7 @@ package dev.agora.core.wire.jmap;
 
 import dev.agora.core.config.JmapConfig;
 import dev.agora.core.mail.objects.MailObjects;
+import dev.agora.core.runtime.Drain;
 import dev.agora.core.security.Authenticator;
 import dev.agora.core.wire.jmap.call.JmapProcessor;
 import dev.agora.core.wire.jmap.call.RequestError;
@@ -15,6 +16,7 @@ import java.util.function.Supplier;
  * Carries out requests on a replica that has caught up, within each user's limit of concurrent requests. Safe for all
  * threads; blocks.
  *
+ * @param writes a stop waits for these, or a mail might be sent and still be a draft
  * @param cutOffSince when this node lost sight of a majority; the present moment while it does not know that yet
  */
 record Requests(
@@ -24,6 +26,7 @@ record Requests(
         SessionResource session,
         UnderWay underWay,
         KeyedRequests keyed,
+        Drain writes,
         Supplier<Instant> cutOffSince) {
     /** The answer; empty when this node did not catch up with the cluster in time, and did nothing. */
     Optional<Answer> answer(Errand errand) {
@@ -55,12 +58,22 @@ record Requests(
         if (!authenticator.isCurrent(errand.user().account(), errand.user().credential())) {
             return Answer.of(Login.ended());
         }
-        boolean isOnce = errand.key().isPresent() && processor.writes(errand.request());
         // This read comes first. If it failed later, the client would be told to repeat what was done or claimed.
         String sessionState = session.state(errand.user());
         Function<Errand, Answer> carryOut = one -> new Answer(
                 200, processor.process(one.request(), one.user(), isConfirmed).put("sessionState", sessionState));
-        return isOnce ? keyed.answer(errand, carryOut) : carryOut.apply(errand);
+        if (!processor.writes(errand.request())) {
+            return carryOut.apply(errand);
+        }
+        if (!writes.tryBegin()) {
+            return Answer.of(
+                    RequestError.http(503, "this node stops, and has done nothing: try again, or on another node"));
+        }
+        try {
+            return errand.key().isPresent() ? keyed.answer(errand, carryOut) : carryOut.apply(errand);
+        } finally {
+            writes.end();
+        }
     }
 
     private Answer markedAsOld(Answer answer) {

@@ -96,6 +96,11 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
         });
     }
 
+    /** Runs {@code last} once the connection is closed and the installed handler has done all its work. */
+    void whenEnded(Runnable last) {
+        channel.closeFuture().addListener(_ -> tasks.execute(last));
+    }
+
     @Override
     public long id() {
         return id;
@@ -222,13 +227,18 @@ final class NettyConnection implements Connection, SerialTasks.Owner {
         stay.loggedIn(account, () -> channel.eventLoop().execute(() -> giveWay(account)));
     }
 
-    /** Closes below TLS, which would keep the descriptor for seconds when the client does not read. On the event loop. */
     private void giveWay(AccountId account) {
         if (channel.isOpen()) {
             ClosingLog.closed(id, peer(), "The node is full: account " + account + " holds the most connections");
-            isClosing = true;
-            var _ = channel.pipeline().firstContext().close();
+            cutBelowTls();
         }
+    }
+
+    /** Closes at once. TLS would keep the descriptor, and a handler that sends, for seconds when the client does not read. */
+    void cutBelowTls() {
+        isClosing = true;
+        ChannelHandlerContext first = channel.pipeline().firstContext();
+        var _ = first == null ? channel.close() : first.close();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.agora.core.wire.net;
 
+import dev.agora.core.runtime.Drain;
 import dev.agora.core.runtime.Repeats;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.security.AddressRanges;
@@ -50,6 +51,7 @@ public class TcpServer implements AutoCloseable {
     private final EventLoopGroup loops;
     private final Map<String, Channel> bound = new ConcurrentHashMap<>();
     private final Set<NettyConnection> connections = ConcurrentHashMap.newKeySet();
+    private final Drain handlers = new Drain();
     private final Guests guests;
     private final Repeats refusals = new Repeats(Duration.ofSeconds(10));
     private final AtomicLong ids = new AtomicLong();
@@ -163,7 +165,7 @@ public class TcpServer implements AutoCloseable {
         return connections.size();
     }
 
-    /** Stops listening, says goodbye to the clients and cuts those that have not gone within two seconds. Idempotent. */
+    /** Stops listening, says goodbye to the clients and cuts those that have not gone within two seconds. Their handlers have one more to end what they write. Idempotent. */
     @Override
     public void close() {
         if (!isClosed.compareAndSet(false, true)) {
@@ -175,7 +177,8 @@ public class TcpServer implements AutoCloseable {
         for (NettyConnection connection : connections) {
             connection.awaitClosed(Math.max(0, deadline - ticker.nanos()));
         }
-        connections.forEach(NettyConnection::cut);
+        connections.forEach(NettyConnection::cutBelowTls);
+        handlers.stop("the work for clients of " + name, GOODBYE.dividedBy(2));
         loops.shutdownGracefully(0, GOODBYE.toMillis(), TimeUnit.MILLISECONDS)
                 .awaitUninterruptibly(2 * GOODBYE.toMillis());
     }
@@ -245,6 +248,11 @@ public class TcpServer implements AutoCloseable {
             channel.pipeline().addLast(new CertificateSelector(tls));
         }
         connection.install(protocol.apply(connection), listener.implicitTls(), isSecured);
+        if (handlers.tryBegin()) {
+            connection.whenEnded(handlers::end);
+        } else {
+            connection.cut();
+        }
         // A block may have come between the look above and the entry into the set that expel() walks through.
         expelUnlessAdmitted(connection, gate);
     }

@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -184,5 +185,22 @@ final class KeyedRequestsTest extends OnJmapNode {
         } finally {
             others.giveBack();
         }
+    }
+
+    @Test
+    void finishesAWriteWhileTheNodeStopsAndBeginsNoOther() throws IOException {
+        Thread stop = Thread.ofPlatform().unstarted(node.service::drain);
+        AtomicReference<Thread.State> meanwhile = new AtomicReference<>(Thread.State.NEW);
+        node.node.log.before(Command.SetObjects.class, () -> {
+            stop.start();
+            meanwhile.set(Awaitility.await()
+                    .until(stop::getState, Set.of(Thread.State.TIMED_WAITING, Thread.State.TERMINATED)::contains));
+        });
+
+        assertThat(post("one", create("One")).body()).contains("\"created\":{\"x\":");
+
+        assertThat(meanwhile).hasValue(Thread.State.TIMED_WAITING);
+        assertThat(post("two", create("Two")).statusCode()).isEqualTo(503);
+        assertThat(remembered()).isEqualTo(1);
     }
 }

@@ -6,8 +6,10 @@ import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.HostPort;
+import dev.agora.core.runtime.Drain;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.runtime.Ticker;
+import dev.agora.spi.tck.LogLines;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.ref.WeakReference;
@@ -20,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -336,6 +339,30 @@ final class TcpServerTest {
     void takesFewerConnectionsWithASmallHeap() {
         assertThat(NetLimits.standard(Duration.ZERO, 256L << 20).connections()).isEqualTo(8_192);
         assertThat(NetLimits.standard(Duration.ZERO, 4L << 30).connections()).isEqualTo(50_000);
+    }
+
+    /** A broken FETCH takes its flags back then, and needs the node's writer for that. */
+    @Test
+    void waitsForAHandlerWhoseConnectionIsGone() throws IOException {
+        CompletableFuture<Void> work = new CompletableFuture<>();
+        TcpServer server = server(0, true, limits(10), connection -> {
+            var _ = connection.after(Duration.ZERO, () -> {
+                ((NettyConnection) connection).cut();
+                work.join();
+            });
+            return new Greeting(connection);
+        });
+        try (server;
+                LogLines log = new LogLines(Drain.class.getName())) {
+            server.start();
+            sockets.add(connect(server));
+            var _ = sockets.getFirst().getInputStream().readAllBytes();
+
+            server.close();
+
+            assertThat(log.with("WARN", "did not end")).hasSize(1);
+            work.complete(null);
+        }
     }
 
     /** More than the buffers of the system take. */
