@@ -88,7 +88,7 @@ class FailedLogIT {
         ratis = new RatisLog(server, settings, machines);
         replica = new Replica(
                 directory, true, applier, new Replica.Parts(ratis, new RatisGroup(ratis), mark, Optional.empty()));
-        replica.open(RANDOM.bootId());
+        replica.open(RANDOM.bootId(), () -> {});
         division = Objects.requireNonNull(ratis.division());
         await().atMost(LONG).until(() -> division.getInfo().isLeaderReady());
     }
