@@ -303,6 +303,9 @@ final class BlobFetcher {
     }
 
     private boolean fetchFromAny(MissingBlob wanted, BooleanSupplier isAwaited) {
+        if (wanted.isAwaited() || !wanted.isUnobtainable()) { // Retries for a lost blob would hold its slot for ever.
+            files.expect(wanted.blob.blob());
+        }
         try {
             for (NodeId holder : holders()) {
                 if (download(wanted, holder, chunk -> calls.readInTurn(holder, chunk, isAwaited))) {
@@ -384,7 +387,7 @@ final class BlobFetcher {
                 missing.cameDamaged = true;
                 return false;
             }
-            files.place(file, wanted.blob());
+            files.placeUnpinned(file, wanted.blob());
             return true;
         } finally {
             Files.deleteIfExists(file);

@@ -250,7 +250,17 @@ public final class BlobFiles {
 
     /** Moves a whole file under its digest, durably, and pins it. The caller has checked the digest. */
     void place(Path whole, BlobId blob) throws IOException {
+        expect(blob);
+        placeUnpinned(whole, blob);
+    }
+
+    /** Pins a blob that is about to come. */
+    void expect(BlobId blob) {
         pins.add(blob);
+    }
+
+    /** As {@link #place} without the pin: a joining node fetches millions, and sweeps none meanwhile. */
+    void placeUnpinned(Path whole, BlobId blob) throws IOException {
         try {
             DurableFiles.sync(whole);
         } catch (IOException failed) {
