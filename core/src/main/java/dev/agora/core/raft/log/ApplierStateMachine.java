@@ -53,7 +53,7 @@ public final class ApplierStateMachine extends BaseStateMachine {
     private volatile long replayedIndex; // How far Ratis has come; behind the other one while it replays.
     private volatile @Nullable String failure; // Set by the updater thread, published to all.
     private volatile @Nullable String divergence; // Set by Ratis' threads, read by the raft lane.
-    private volatile boolean postponesSnapshots; // Set by the lane of LogCompaction and Ratis' threads.
+    private volatile boolean postponesSnapshots; // Set by the lane of LogCompaction and the updater thread.
     private volatile boolean hadLeader; // Set under the lock of Ratis' server.
     private final AtomicBoolean logFailed = new AtomicBoolean();
     private volatile boolean isClosing; // Set by the thread that closes the replica, read by the updater thread.
@@ -157,7 +157,6 @@ public final class ApplierStateMachine extends BaseStateMachine {
             RaftServer.Division own = Objects.requireNonNull(division);
             LogCache.allowEviction(own.getRaftLog());
             if (replayedIndex < appliedIndex && holdsApplied(own.getRaftLog())) {
-                postponesSnapshots = true; // Until LogCompaction has looked whether a member needs this log.
                 replayedIndex = appliedIndex;
                 ApplyingThread.beginBehind(own, appliedIndex);
             }
