@@ -2,6 +2,7 @@ package dev.agora.core.gossip;
 
 import dev.agora.core.model.HostPort;
 import dev.agora.core.runtime.Hosts;
+import dev.agora.core.runtime.SoleThread;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
@@ -18,7 +19,7 @@ final class SeedResolver {
 
     private final List<Seed> seeds;
     private final InetSocketAddress bound;
-    private final AtomicBoolean busy = new AtomicBoolean();
+    private final SoleThread worker = new SoleThread("gossip-seeds");
     private final AtomicBoolean onlySelf = new AtomicBoolean();
 
     SeedResolver(List<Seed> seeds, InetSocketAddress bound) {
@@ -33,16 +34,9 @@ final class SeedResolver {
 
     /** Gives the addresses to {@code found} on another thread; does nothing while an attempt is under way. */
     void resolve(Consumer<List<HostPort>> found) {
-        if (seeds.isEmpty() || !busy.compareAndSet(false, true)) {
-            return;
+        if (!seeds.isEmpty()) {
+            worker.start(() -> found.accept(lookUp()));
         }
-        Thread.ofVirtual().name("gossip-seeds").start(() -> {
-            try {
-                found.accept(lookUp());
-            } finally {
-                busy.set(false);
-            }
-        });
     }
 
     private List<HostPort> lookUp() {

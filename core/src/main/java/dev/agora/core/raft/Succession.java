@@ -2,9 +2,9 @@ package dev.agora.core.raft;
 
 import dev.agora.core.model.NodeId;
 import dev.agora.core.raft.log.LogStatus;
+import dev.agora.core.runtime.SoleThread;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -21,7 +21,7 @@ final class Succession {
     private final Supplier<LogStatus> status;
     private final Consumer<NodeId> election;
     private final Duration stagger;
-    private final AtomicBoolean busy = new AtomicBoolean();
+    private final SoleThread worker = new SoleThread("raft-succession");
 
     /**
      * Watches over the leader in the name of {@code self}.
@@ -40,14 +40,8 @@ final class Succession {
     /** Takes note that the process of {@code node} has died; does not block. */
     void died(NodeId node) {
         LogStatus seen = status.get();
-        if (follows(seen, node) && busy.compareAndSet(false, true)) {
-            Thread.ofVirtual().name("raft-succession").start(() -> {
-                try {
-                    succeed(node, seen);
-                } finally {
-                    busy.set(false);
-                }
-            });
+        if (follows(seen, node)) {
+            worker.start(() -> succeed(node, seen));
         }
     }
 

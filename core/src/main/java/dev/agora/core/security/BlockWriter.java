@@ -2,6 +2,7 @@ package dev.agora.core.security;
 
 import dev.agora.core.model.CommitOutcome;
 import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.SoleThread;
 import dev.agora.core.store.command.Applied;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.OperationResult;
@@ -11,7 +12,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,7 +22,7 @@ final class BlockWriter {
 
     private final OperationWriter writer;
     private final Map<String, BlockChange> waiting = new ConcurrentHashMap<>();
-    private final AtomicBoolean isTrying = new AtomicBoolean();
+    private final SoleThread worker = new SoleThread("block-writer");
 
     BlockWriter(OperationWriter writer, Lane lane) {
         this.writer = writer;
@@ -63,22 +63,18 @@ final class BlockWriter {
 
     /** On the lane; the writing happens on a thread of its own, for it waits. */
     private void retry() {
-        if (!waiting.isEmpty() && isTrying.compareAndSet(false, true)) {
-            Thread.ofVirtual().name("block-writer").start(this::writeWaiting);
+        if (!waiting.isEmpty()) {
+            worker.start(this::writeWaiting);
         }
     }
 
     private void writeWaiting() {
-        try {
-            for (BlockChange change : waiting()) {
-                if (!attempt(change)) {
-                    return;
-                }
-                waiting.remove(change.range(), change);
-                log.info("the change of the block of {} is stored now", change.range());
+        for (BlockChange change : waiting()) {
+            if (!attempt(change)) {
+                return;
             }
-        } finally {
-            isTrying.set(false);
+            waiting.remove(change.range(), change);
+            log.info("the change of the block of {} is stored now", change.range());
         }
     }
 }

@@ -11,13 +11,13 @@ import dev.agora.core.raft.RaftNode;
 import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.raft.readiness.Hindrance.Kind;
 import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.SoleThread;
 import dev.agora.core.runtime.Ticker;
 import dev.agora.core.store.rocks.RocksStore;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -41,7 +41,7 @@ public final class DiskGuard implements AutoCloseable {
     private final OptionalLong minFree;
     private final Ticker ticker;
     private final Lane lane = new Lane("disk");
-    private final AtomicBoolean isHandingOver = new AtomicBoolean();
+    private final SoleThread worker = new SoleThread("disk-hand-over");
     /** The members at the last look; null before the first. */
     private @Nullable MembershipView seen;
 
@@ -176,17 +176,8 @@ public final class DiskGuard implements AutoCloseable {
                 && !mayRest
                 && status.role() == LogStatus.Role.LEADER
                 && status.voters().stream().anyMatch(room::hasRoom)
-                && isHandingOver.compareAndSet(false, true)) {
+                && worker.start(() -> parts.raft.handOver(room::hasRoom))) {
             handedOverAt = ticker.nanos();
-            Thread.ofVirtual().name("disk-hand-over").start(() -> handOver(room));
-        }
-    }
-
-    private void handOver(VoterRoom room) {
-        try {
-            parts.raft.handOver(room::hasRoom);
-        } finally {
-            isHandingOver.set(false);
         }
     }
 

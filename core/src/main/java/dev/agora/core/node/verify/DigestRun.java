@@ -15,8 +15,6 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,7 +36,6 @@ final class DigestRun {
     private final DigestServer.BlobCheck blobs;
     private final Ticker ticker;
     private final Thread thread = Thread.ofPlatform().daemon().name("verify").unstarted(this::run);
-    private final CountDownLatch over = new CountDownLatch(1);
     private final AtomicLong rows = new AtomicLong();
     private final AtomicLong checkedBlobs = new AtomicLong();
     private final ObjectNode report = Json.object();
@@ -62,13 +59,13 @@ final class DigestRun {
     }
 
     boolean isOver() {
-        return over.getCount() == 0;
+        return !thread.isAlive();
     }
 
     /** Waits for the report, which has {@code digests} or {@code problem}. When it is not ready in time, the answer has only {@code rows} and {@code blobs}. */
     ObjectNode ask(Duration limit) throws InterruptedException {
         askedNanos = ticker.nanos();
-        boolean isOver = over.await(limit.toNanos(), TimeUnit.NANOSECONDS);
+        boolean isOver = thread.join(limit);
         return (isOver ? report.deepCopy() : Json.object())
                 .put("rows", rows.get())
                 .put("blobs", checkedBlobs.get());
@@ -95,8 +92,6 @@ final class DigestRun {
         } catch (RuntimeException failed) {
             log.warn("verification {} failed on this replica", marker, failed);
             report.put("problem", String.valueOf(failed.getMessage()));
-        } finally {
-            over.countDown();
         }
     }
 

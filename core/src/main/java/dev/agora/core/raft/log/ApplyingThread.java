@@ -1,6 +1,8 @@
 package dev.agora.core.raft.log;
 
-import java.lang.reflect.Field;
+import static dev.agora.core.raft.log.RatisInternals.call;
+import static dev.agora.core.raft.log.RatisInternals.open;
+
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.apache.ratis.server.RaftServer;
@@ -13,36 +15,22 @@ public final class ApplyingThread {
 
     /** Has it begin behind {@code index}, and not behind the last snapshot. To be called before anything is committed. */
     static void beginBehind(RaftServer.Division division, long index) {
-        try {
-            ((RaftLogIndex) part(division, "appliedIndex")).updateToMax(index, _ -> {});
-        } catch (ReflectiveOperationException changed) {
-            throw unknown(changed);
-        }
+        ((RaftLogIndex) part(division, "appliedIndex")).updateToMax(index, _ -> {});
     }
 
     /** Has that of a closing replica end after its present entry. By itself it applies all that is committed, which may be gigabytes. */
     public static void end(RaftServer.Division division) {
-        try {
-            AtomicReference.class
-                    .getMethod("set", Object.class)
-                    .invoke(part(division, "stopIndex"), RaftLog.INVALID_LOG_INDEX);
-        } catch (ReflectiveOperationException changed) {
-            throw unknown(changed);
-        }
+        var _ = call(() -> AtomicReference.class
+                .getMethod("set", Object.class)
+                .invoke(part(division, "stopIndex"), RaftLog.INVALID_LOG_INDEX));
     }
 
-    private static Object part(RaftServer.Division division, String name) throws ReflectiveOperationException {
+    private static Object part(RaftServer.Division division, String name) {
         Supplier<?> updater = (Supplier<?>) field(field(division, "state"), "stateMachineUpdater");
         return field(updater.get(), name);
     }
 
-    private static Object field(Object owner, String name) throws ReflectiveOperationException {
-        Field field = owner.getClass().getDeclaredField(name);
-        field.setAccessible(true);
-        return field.get(owner);
-    }
-
-    private static IllegalStateException unknown(ReflectiveOperationException changed) {
-        return new IllegalStateException("this version of Ratis applies its log in another way", changed);
+    private static Object field(Object owner, String name) {
+        return call(() -> open(() -> owner.getClass().getDeclaredField(name)).get(owner));
     }
 }

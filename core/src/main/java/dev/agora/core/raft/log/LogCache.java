@@ -1,6 +1,8 @@
 package dev.agora.core.raft.log;
 
-import java.lang.reflect.AccessibleObject;
+import static dev.agora.core.raft.log.RatisInternals.call;
+import static dev.agora.core.raft.log.RatisInternals.open;
+
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.List;
@@ -10,7 +12,6 @@ import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.server.raftlog.RaftLog;
 import org.apache.ratis.server.raftlog.RaftLogIndex;
 import org.apache.ratis.server.raftlog.segmented.SegmentedRaftLog;
-import org.apache.ratis.util.function.CheckedSupplier;
 
 /**
  * Keeps the bytes of a long log off the heap. Ratis 3.3 holds them in three ways without a bound, and offers no setting, so this reaches its parts by reflection (ADR 106,
@@ -20,30 +21,17 @@ public final class LogCache {
     /** Two for each of two followers that are behind, and the latest ones. */
     public static final int MOST_SEGMENTS = 6;
 
-    private static final Method CACHE;
-    private static final Method COUNT;
-    private static final Method LAST_CLOSED;
-    private static final Method EVICT;
-    private static final Field WORKER;
-    private static final Field EVICTABLE;
-    private static final Method TRANSACTIONS;
-    private static final Method FORGET;
-
-    static {
-        try {
-            CACHE = open(SegmentedRaftLog.class.getDeclaredMethod("getRaftLogCache"));
-            COUNT = open(CACHE.getReturnType().getDeclaredMethod("getCachedSegmentNum"));
-            LAST_CLOSED = open(CACHE.getReturnType().getDeclaredMethod("getLastIndexInClosedSegments"));
-            EVICT = open(SegmentedRaftLog.class.getDeclaredMethod("checkAndEvictCache"));
-            WORKER = open(SegmentedRaftLog.class.getDeclaredField("fileLogWorker"));
-            EVICTABLE = open(WORKER.getType().getDeclaredField("safeCacheEvictIndex"));
-            TRANSACTIONS = open(Class.forName("org.apache.ratis.server.impl.RaftServerImpl")
-                    .getDeclaredMethod("getTransactionManager"));
-            FORGET = open(TRANSACTIONS.getReturnType().getDeclaredMethod("remove", TermIndex.class));
-        } catch (ReflectiveOperationException changed) {
-            throw new IllegalStateException("this version of Ratis keeps its log in another way", changed);
-        }
-    }
+    private static final Method CACHE = open(() -> SegmentedRaftLog.class.getDeclaredMethod("getRaftLogCache"));
+    private static final Method COUNT = open(() -> CACHE.getReturnType().getDeclaredMethod("getCachedSegmentNum"));
+    private static final Method LAST_CLOSED =
+            open(() -> CACHE.getReturnType().getDeclaredMethod("getLastIndexInClosedSegments"));
+    private static final Method EVICT = open(() -> SegmentedRaftLog.class.getDeclaredMethod("checkAndEvictCache"));
+    private static final Field WORKER = open(() -> SegmentedRaftLog.class.getDeclaredField("fileLogWorker"));
+    private static final Field EVICTABLE = open(() -> WORKER.getType().getDeclaredField("safeCacheEvictIndex"));
+    private static final Method TRANSACTIONS = open(() ->
+            Class.forName("org.apache.ratis.server.impl.RaftServerImpl").getDeclaredMethod("getTransactionManager"));
+    private static final Method FORGET =
+            open(() -> TRANSACTIONS.getReturnType().getDeclaredMethod("remove", TermIndex.class));
 
     private LogCache() {}
 
@@ -74,18 +62,5 @@ public final class LogCache {
     static void allowEviction(RaftLog log) {
         long index = (long) call(() -> LAST_CLOSED.invoke(CACHE.invoke(log)));
         ((RaftLogIndex) call(() -> EVICTABLE.get(WORKER.get(log)))).updateToMax(index, _ -> {});
-    }
-
-    private static Object call(CheckedSupplier<Object, ReflectiveOperationException> access) {
-        try {
-            return access.get();
-        } catch (ReflectiveOperationException failed) {
-            throw new IllegalStateException("the cache of Ratis' log cannot be trimmed", failed);
-        }
-    }
-
-    private static <T extends AccessibleObject> T open(T member) {
-        member.setAccessible(true);
-        return member;
     }
 }

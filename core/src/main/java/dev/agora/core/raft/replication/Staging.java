@@ -1,5 +1,8 @@
 package dev.agora.core.raft.replication;
 
+import static dev.agora.core.raft.log.RatisInternals.call;
+import static dev.agora.core.raft.log.RatisInternals.open;
+
 import java.lang.reflect.Method;
 import java.time.Duration;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
@@ -16,7 +19,8 @@ final class Staging {
     /** A new member that has not answered for so long is given up. It may ask again. */
     private static final Duration SILENCE = Duration.ofSeconds(10);
 
-    private static final Method CATCH_UP = catchUpOfRatis();
+    private static final Method CATCH_UP = open(
+            () -> Class.forName("org.apache.ratis.server.impl.FollowerInfoImpl").getDeclaredMethod("catchUp"));
 
     private final RaftServer.Division server;
     private final LeaderState leader;
@@ -69,22 +73,7 @@ final class Staging {
     /** Ratis does this only for a voter that has just joined. It stops sending to all the others as soon as one staging fails. */
     private void end() {
         synchronized (server) {
-            try {
-                CATCH_UP.invoke(follower);
-            } catch (ReflectiveOperationException impossible) {
-                throw new IllegalStateException("the staging of " + follower.getId() + " cannot be ended", impossible);
-            }
-        }
-    }
-
-    private static Method catchUpOfRatis() {
-        try {
-            Method catchUp = Class.forName("org.apache.ratis.server.impl.FollowerInfoImpl")
-                    .getDeclaredMethod("catchUp");
-            catchUp.setAccessible(true);
-            return catchUp;
-        } catch (ReflectiveOperationException changed) {
-            throw new IllegalStateException("this version of Ratis stages otherwise; see docs/adr/0062", changed);
+            var _ = call(() -> CATCH_UP.invoke(follower));
         }
     }
 }

@@ -9,6 +9,7 @@ import dev.agora.core.model.ReplicaKind;
 import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.raft.log.ReplicatedLog;
 import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.SoleThread;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.StoreClosedException;
@@ -19,7 +20,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -39,7 +39,7 @@ public final class FormatKeeper implements AutoCloseable {
     private final Store store;
     private final OperationWriter writer;
     private final Lane lane = new Lane("log-format");
-    private final AtomicBoolean isProposing = new AtomicBoolean();
+    private final SoleThread worker = new SoleThread("log-format");
     /** The format that was in force at the last look; it never goes back. */
     private volatile int reached = LogFormats.FIRST;
 
@@ -72,18 +72,14 @@ public final class FormatKeeper implements AutoCloseable {
     }
 
     private void look() {
-        if (formats.highest() == LogFormats.FIRST
-                || replicated.status().role() != LogStatus.Role.LEADER
-                || !isProposing.compareAndSet(false, true)) {
+        if (formats.highest() == LogFormats.FIRST || replicated.status().role() != LogStatus.Role.LEADER) {
             return;
         }
-        Thread.ofVirtual().name("log-format").start(() -> {
+        worker.start(() -> {
             try {
                 propose();
             } catch (StoreClosedException stopping) {
                 log.debug("the log's format is left to the other nodes: {}", stopping.getMessage());
-            } finally {
-                isProposing.set(false);
             }
         });
     }

@@ -6,6 +6,7 @@ import dev.agora.core.model.OperationId;
 import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.raft.log.ReplicatedLog;
 import dev.agora.core.runtime.Lane;
+import dev.agora.core.runtime.SoleThread;
 import dev.agora.core.store.MailReads;
 import dev.agora.core.store.Store;
 import dev.agora.core.store.StoreClosedException;
@@ -33,7 +34,7 @@ public final class JobKeeper implements AutoCloseable {
     private final Store store;
     private final OperationWriter writer;
     private final Lane lane = new Lane("jobs");
-    private final AtomicBoolean isAtWork = new AtomicBoolean();
+    private final SoleThread worker = new SoleThread("jobs");
     /** Set by the lane for whoever is at work. */
     private final AtomicBoolean isLookDue = new AtomicBoolean();
     /** What was applied when there was no job: until more is, there is none. */
@@ -51,16 +52,12 @@ public final class JobKeeper implements AutoCloseable {
 
     private void look() {
         isLookDue.set(true);
-        if (store.appliedIndex() != noneAt
-                && replicated.status().role() == LogStatus.Role.LEADER
-                && isAtWork.compareAndSet(false, true)) {
-            Thread.ofVirtual().name("jobs").start(() -> {
+        if (store.appliedIndex() != noneAt && replicated.status().role() == LogStatus.Role.LEADER) {
+            worker.start(() -> {
                 try {
                     work();
                 } catch (StoreClosedException stopping) {
                     log.debug("jobs are left to the other nodes: {}", stopping.getMessage());
-                } finally {
-                    isAtWork.set(false);
                 }
             });
         }
