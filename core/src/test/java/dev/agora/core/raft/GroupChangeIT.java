@@ -8,6 +8,7 @@ import static org.awaitility.Awaitility.await;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.ReplicaKind;
+import dev.agora.core.raft.log.LogStatus;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -68,7 +69,7 @@ class GroupChangeIT {
     }
 
     /** The entry that names the voters before and after a change; it needs a majority of both (Raft §6). */
-    private static boolean isJoint(LogEntryProto entry) {
+    static boolean isJoint(LogEntryProto entry) {
         return entry.getConfigurationEntry().getOldPeersCount() > 0;
     }
 
@@ -168,6 +169,25 @@ class GroupChangeIT {
 
         assertThatThrownBy(() -> first.remove(alone, Duration.ofSeconds(1)))
                 .hasMessageContaining("its removal has begun");
+    }
+
+    @Test
+    void resignsWithoutAMajorityOfTheFormerVoters() throws IOException {
+        cluster.start(2, "n2", SEEDS);
+        RecoveryIT.awaitVoters(cluster, 2);
+        cluster.commit("two");
+        lose(GroupChangeIT::isJoint);
+        await().atMost(LONG).until(() -> {
+            assertThatThrownBy(() -> first.remove(SECOND, SHORT)).hasMessageContaining("node 2 was not removed");
+            return isLost.get();
+        });
+
+        cluster.stop(2);
+
+        await().atMost(LONG).until(() -> {
+            var _ = first.log().submit(new byte[] {'x'}); // An idle leader of Ratis resigns by itself.
+            return first.status().role() != LogStatus.Role.LEADER;
+        });
     }
 
     private void startAndStopAListener() throws IOException {

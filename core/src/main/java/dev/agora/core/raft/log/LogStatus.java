@@ -16,6 +16,7 @@ import java.util.stream.Stream;
  * @param appliedIndex index of the last entry applied here
  * @param voters node ids of the voters, ascending
  * @param listeners node ids of the non-voting members, ascending
+ * @param formerVoters while the group changes, the voters before, of whom a majority is needed too (Raft §6); else empty
  */
 public record LogStatus(
         Optional<ClusterId> cluster,
@@ -24,7 +25,20 @@ public record LogStatus(
         long term,
         long appliedIndex,
         List<NodeId> voters,
-        List<NodeId> listeners) {
+        List<NodeId> listeners,
+        List<NodeId> formerVoters) {
+    /** That of a group which is not changing. */
+    public LogStatus(
+            Optional<ClusterId> cluster,
+            Role role,
+            Optional<NodeId> leader,
+            long term,
+            long appliedIndex,
+            List<NodeId> voters,
+            List<NodeId> listeners) {
+        this(cluster, role, leader, term, appliedIndex, voters, listeners, List.of());
+    }
+
     /** The nodes that hold a replica: the voters, then the listeners. */
     public List<NodeId> replicas() {
         return Stream.concat(voters.stream(), listeners.stream()).distinct().toList();

@@ -13,12 +13,14 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.ratis.client.impl.ClientProtoUtils;
 import org.apache.ratis.conf.RaftProperties;
 import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
@@ -35,6 +37,7 @@ import org.apache.ratis.protocol.RaftPeer;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.SetConfigurationRequest;
 import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.server.RaftConfiguration;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.RaftServerConfigKeys;
 import org.apache.ratis.server.protocol.TermIndex;
@@ -124,9 +127,11 @@ public final class RatisGroup {
 
     /** The members at present. */
     public GroupPlan members(RaftServer.Division division) {
-        return new GroupPlan(
-                founders(division.getRaftConf().getCurrentPeers()),
-                founders(division.getRaftConf().getCurrentPeers(RaftPeerRole.LISTENER)));
+        return members(division.getRaftConf());
+    }
+
+    private static GroupPlan members(RaftConfiguration group) {
+        return new GroupPlan(founders(group.getCurrentPeers()), founders(group.getCurrentPeers(RaftPeerRole.LISTENER)));
     }
 
     /** Whether this node leads, and feeds a node that is no member yet. */
@@ -136,8 +141,9 @@ public final class RatisGroup {
 
     /** The voters without whose majority nothing is decided: while the group changes, those before the change. */
     public List<Founder> decidingVoters(RaftServer.Division division) {
-        List<Founder> before = founders(division.getRaftConf().getPreviousPeers());
-        return before.isEmpty() ? members(division).voters() : before;
+        RaftConfiguration group = division.getRaftConf();
+        List<Founder> before = founders(group.getPreviousPeers());
+        return before.isEmpty() ? members(group).voters() : before;
     }
 
     private static List<Founder> founders(Collection<RaftPeer> peers) {
@@ -214,20 +220,37 @@ public final class RatisGroup {
                 || !division.getInfo().isAlive()) {
             return;
         }
-        int reached = 1 + answeringVoters(division, silence).size();
+        Set<RaftPeerId> reached = Stream.concat(
+                        Stream.of(division.getId()), answering(followers(division).stream(), silence))
+                .collect(Collectors.toSet());
+        RaftConfiguration group = division.getRaftConf();
         if (leadership(division).getRoleElapsedTimeMs() > silence.toMillis()
-                && 2 * reached <= division.getRaftConf().getCurrentPeers().size()) {
+                && (lacksMajority(group.getCurrentPeers(), reached)
+                        || lacksMajority(group.getPreviousPeers(), reached))) {
             resign(division, "no majority of the voters has answered for " + silence);
         }
     }
 
+    private static boolean lacksMajority(Collection<RaftPeer> voters, Set<RaftPeerId> reached) {
+        return !voters.isEmpty()
+                && 2
+                                * voters.stream()
+                                        .map(RaftPeer::getId)
+                                        .filter(reached::contains)
+                                        .count()
+                        <= voters.size();
+    }
+
     /** The other voters that have answered this leader within that time; none when this node does not lead. */
     public List<RaftPeerId> answeringVoters(RaftServer.Division division, Duration within) {
-        return followers(division).stream()
-                .filter(follower ->
-                        isVoter(division, follower) && follower.getLastRpcElapsedTimeMs() <= within.toMillis())
-                .map(follower -> RaftPeerId.valueOf(follower.getId().getId()))
+        return answering(followers(division).stream().filter(follower -> isVoter(division, follower)), within)
                 .toList();
+    }
+
+    private static Stream<RaftPeerId> answering(Stream<ServerRpcProto> followers, Duration within) {
+        return followers
+                .filter(follower -> follower.getLastRpcElapsedTimeMs() <= within.toMillis())
+                .map(follower -> RaftPeerId.valueOf(follower.getId().getId()));
     }
 
     /** Those of {@link #answeringVoters} whose logs are about as long as this leader's, the longest first. Gossip calls a node alive also when its replica is closed. */
@@ -269,7 +292,7 @@ public final class RatisGroup {
     }
 
     /** How far each of the other voters has flushed its log. Only a leader knows; for all others it is empty. */
-    public Map<RaftPeerId, Long> flushedByVoters(RaftServer.Division division) {
+    public static Map<RaftPeerId, Long> flushedByVoters(RaftServer.Division division) {
         return flushedByFollowers(division).entrySet().stream()
                 .filter(follower -> isVoter(division, follower.getKey()))
                 .collect(Collectors.toMap(

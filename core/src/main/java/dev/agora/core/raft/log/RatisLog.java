@@ -52,7 +52,8 @@ public final class RatisLog {
     private volatile @Nullable Members members;
 
     /** The nodes that a configuration names. */
-    private record Members(RaftConfiguration configuration, List<NodeId> voters, List<NodeId> listeners) {}
+    private record Members(
+            RaftConfiguration configuration, List<NodeId> voters, List<NodeId> listeners, List<NodeId> former) {}
 
     /** Without a group until {@link RatisGroup#open} has opened one. */
     public RatisLog(RaftServer server, RaftConfig settings, Machines machines) {
@@ -178,7 +179,8 @@ public final class RatisLog {
                 info.getCurrentTerm(),
                 machines.current().appliedIndex(),
                 named.voters,
-                named.listeners);
+                named.listeners,
+                named.former);
     }
 
     /**
@@ -202,7 +204,8 @@ public final class RatisLog {
             known = new Members(
                     configuration,
                     nodes(configuration.getCurrentPeers()),
-                    nodes(configuration.getCurrentPeers(RaftPeerRole.LISTENER)));
+                    nodes(configuration.getCurrentPeers(RaftPeerRole.LISTENER)),
+                    nodes(configuration.getPreviousPeers()));
             members = known;
         }
         return known;

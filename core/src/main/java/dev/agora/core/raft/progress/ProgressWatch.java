@@ -119,7 +119,7 @@ public final class ProgressWatch implements AutoCloseable {
     }
 
     private Confirmations confirmations(RaftServer.Division division) {
-        Map<RaftPeerId, Long> flushed = new HashMap<>(group.flushedByVoters(division));
+        Map<RaftPeerId, Long> flushed = new HashMap<>(RatisGroup.flushedByVoters(division));
         flushed.keySet().retainAll(group.answeringVoters(division, CommitProgress.PATIENCE));
         return new Confirmations(flushed, ratis.status().voters().size());
     }

@@ -91,6 +91,12 @@ public final class ServingReplica {
         status.leader().ifPresent(leader -> answer.setLeader(leader.value()));
         group.voters().forEach(voter -> answer.addVoters(voter.toString()));
         status.listeners().forEach(listener -> answer.addListeners(listener.value()));
+        for (NodeId voter : status.formerVoters()) {
+            answer.addFormer(voter.value());
+            if (!status.voters().contains(voter)) {
+                answer.addLeaving(voter.value());
+            }
+        }
         return answer.build();
     }
 
@@ -128,10 +134,12 @@ public final class ServingReplica {
                 group.getApplied(),
                 group.getVotersList().stream()
                         .flatMap(voter -> PeerNames.node(RaftPeerId.valueOf(voter)).stream())
+                        .filter(voter -> !group.getLeavingList().contains(voter.value()))
                         .distinct()
                         .sorted()
                         .toList(),
-                group.getListenersList().stream().map(NodeId::new).toList());
+                group.getListenersList().stream().map(NodeId::new).toList(),
+                group.getFormerList().stream().map(NodeId::new).toList());
     }
 
     /** Whose word makes a read the newest. */

@@ -87,9 +87,11 @@ public final class PromptAppenders implements RpcType {
     /** Sends the log to one follower, on a thread of its own. */
     private static final class Appender extends GrpcLogAppender {
         private static final Duration LOOK = Duration.ofMillis(100);
+        private static final long HELD_BACK_MILLIS = 10;
 
         private final AwaitForSignal signal = new KeptSignal(getFollowerId());
         private final Staging staging;
+        private final LeavingVoter leaving;
         private final NextEntry next;
         private final SnapshotOffers offers;
         private final AppendSize size;
@@ -101,6 +103,7 @@ public final class PromptAppenders implements RpcType {
         Appender(RaftServer.Division server, LeaderState leader, FollowerInfo follower, Parts parts) {
             super(server, leader, follower);
             this.staging = new Staging(server, leader, follower);
+            this.leaving = new LeavingVoter(server, follower.getId());
             this.next = parts.next;
             this.offers = parts.offers;
             this.electionTimeout = parts.settings.electionTimeout();
@@ -178,7 +181,18 @@ public final class PromptAppenders implements RpcType {
         /** Entries wait while others are under way. Else Ratis would send one heartbeat after another in their place. */
         @Override
         public boolean hasAppendEntries() {
-            return super.hasAppendEntries() && !hasPendingDataRequests();
+            return super.hasAppendEntries() && !hasPendingDataRequests() && !isHeldBack();
+        }
+
+        private boolean isHeldBack() {
+            return getFollower().getNextIndex() > leaving.lastSendable();
+        }
+
+        /** Nothing wakes this sender when entries are held back no more. */
+        @Override
+        public long getWaitTimeMs() {
+            long usual = super.getWaitTimeMs();
+            return super.hasAppendEntries() && isHeldBack() ? Math.min(usual, HELD_BACK_MILLIS) : usual;
         }
 
         /** Whether there is news of a commit that no entry is sure to carry. */
@@ -197,7 +211,7 @@ public final class PromptAppenders implements RpcType {
             return signal;
         }
 
-        /** Ratis calls this at each commit and at each reply of any follower; mostly there is nothing to send. */
+        /** Ratis calls this at each commit and at each reply of the follower; mostly there is nothing to send. */
         @Override
         public void notifyLogAppender() {
             if (owesNews() || shouldSendAppendEntries()) {
@@ -218,6 +232,8 @@ public final class PromptAppenders implements RpcType {
             }
             if (request.getEntriesCount() > 0) {
                 request = cut(request, callId);
+            }
+            if (request.getEntriesCount() > 0) {
                 lastAppend.sent(request);
             } else if (!hasPendingDataRequests()) {
                 lastAppend.repeatIfUnanswered(getRaftLog().getLastCommittedIndex());
@@ -228,7 +244,7 @@ public final class PromptAppenders implements RpcType {
 
         /** Ratis makes the shorter request itself, because what it says of commits depends on its last entry. */
         private AppendEntriesRequestProto cut(AppendEntriesRequestProto whole, long callId) {
-            List<LogEntryProto> entries = size.cut(whole.getEntriesList());
+            List<LogEntryProto> entries = leaving.sendable(size.cut(whole.getEntriesList()));
             TermIndex previous = whole.hasPreviousLog() ? TermIndex.valueOf(whole.getPreviousLog()) : null;
             return entries.size() == whole.getEntriesCount()
                     ? whole

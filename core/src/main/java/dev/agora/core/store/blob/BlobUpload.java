@@ -2,6 +2,7 @@ package dev.agora.core.store.blob;
 
 import dev.agora.core.model.BlobId;
 import dev.agora.core.model.NodeId;
+import dev.agora.core.raft.log.LogStatus;
 import dev.agora.core.raft.log.ReplicatedLog;
 import dev.agora.core.rpc.NodeRpc;
 import dev.agora.core.runtime.Ticker;
@@ -11,8 +12,8 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -62,13 +63,20 @@ final class BlobUpload {
 
     /** Takes over a whole file in {@code tmp}; returns whether a majority of the voters has it on disk. */
     boolean store(Path file, BlobId blob, long octets) throws IOException, InterruptedException {
-        List<NodeId> voters = replicated.status().voters();
-        if (!storeOn(voters, file, blob, octets)) {
-            return false;
+        List<List<NodeId>> done = new ArrayList<>();
+        while (true) {
+            // The voters may change meanwhile, and a change that has begun may still be taken back.
+            LogStatus now = replicated.status();
+            List<NodeId> voters =
+                    done.contains(now.voters()) && !now.formerVoters().isEmpty() ? now.formerVoters() : now.voters();
+            if (done.contains(voters)) {
+                return true;
+            }
+            if (!storeOn(voters, done.isEmpty() ? file : files.path(blob), blob, octets)) {
+                return false;
+            }
+            done.add(voters);
         }
-        // The voters may have changed meanwhile, and a majority of the former ones is not enough.
-        Set<NodeId> present = Set.copyOf(replicated.status().voters());
-        return present.equals(Set.copyOf(voters)) || store(files.path(blob), blob, octets);
     }
 
     private boolean storeOn(List<NodeId> voters, Path file, BlobId blob, long octets)
@@ -99,6 +107,9 @@ final class BlobUpload {
 
     private void keep(Path file, BlobId blob, long octets) throws IOException {
         if (!files.pin(blob, octets)) {
+            if (file.equals(files.path(blob))) {
+                throw new IOException(file + " was stored, and cannot be found now: look at the disk");
+            }
             files.place(file, blob);
         }
     }

@@ -39,6 +39,7 @@ final class BlobNode implements ReplicatedLog {
     final Blobs.Replica replica;
     final Blobs blobs;
     volatile List<NodeId> voters = List.of(new NodeId(1), new NodeId(2), new NodeId(3));
+    volatile List<NodeId> formerVoters = List.of();
 
     BlobNode(Path directory, InProcessNodes wire, NodeId self, Duration callTimeout, Duration silence)
             throws IOException {
@@ -132,6 +133,7 @@ final class BlobNode implements ReplicatedLog {
                 1,
                 store.appliedIndex(),
                 voters,
-                List.of());
+                List.of(),
+                formerVoters);
     }
 }

@@ -39,4 +39,25 @@ class BlobUploadTest {
             newcomer.close();
         }
     }
+
+    @Test
+    void needsAMajorityOfTheFormerVotersWhileTheGroupChanges(@TempDir Path directory) throws IOException {
+        InProcessNodes wire = new InProcessNodes();
+        BlobNode sender = new BlobNode(directory, wire, new NodeId(1), PATIENCE, PATIENCE);
+        BlobNode leaving = new BlobNode(directory, wire, new NodeId(2), PATIENCE, PATIENCE);
+        sender.voters = List.of(new NodeId(1));
+        sender.formerVoters = List.of(new NodeId(1), new NodeId(2));
+        byte[] bytes = {1, 2, 3};
+
+        try {
+            assertThat(sender.keep(bytes)).isTrue();
+
+            assertThat(leaving.files.has(BlobId.of(Sha256.of(bytes)), bytes.length))
+                    .isTrue();
+        } finally {
+            wire.stop();
+            sender.close();
+            leaving.close();
+        }
+    }
 }
