@@ -199,11 +199,7 @@ public final class Resolver {
 
     /** A cluster without accounts gives way to another one, two with accounts are the operator's to decide. */
     private static Resolution meets(Standing self, ClusterId cluster, List<Heard> others) {
-        Optional<Standing> other = others.stream()
-                .map(Heard::standing)
-                .filter(standing -> standing.stage() == Stage.LEADS)
-                .filter(standing -> !standing.isOf(cluster))
-                .findFirst();
+        Optional<Standing> other = otherLeader(cluster, others);
         if (other.isEmpty()) {
             return new Use();
         }
@@ -215,6 +211,13 @@ public final class Resolver {
         return givesWay && self.stage() == Stage.LEADS
                 ? new SetAside(theirs, "this cluster has no accounts and meets cluster " + theirs)
                 : new Use();
+    }
+
+    private static Optional<Standing> otherLeader(ClusterId cluster, List<Heard> others) {
+        return others.stream()
+                .map(Heard::standing)
+                .filter(standing -> standing.stage() == Stage.LEADS && !standing.isOf(cluster))
+                .findFirst();
     }
 
     private static Resolution withoutLeader(Standing self, List<Founder> next, List<Heard> others, List<Heard> same) {
@@ -263,15 +266,21 @@ public final class Resolver {
         if (!newest.equals(self)) {
             return new Wait("waits for node " + node(newest) + ", whose log is the longest, to go on from it");
         }
-        return withLongestLog(self, next, same, voters);
+        return withLongestLog(self, next, others, same, voters);
     }
 
     /** Decides for the replica with the longest log, when all {@code voters} were asked and no majority of them is sound. */
     private static Resolution withLongestLog(
-            Standing self, List<Founder> next, List<Heard> same, List<Founder> voters) {
+            Standing self, List<Founder> next, List<Heard> others, List<Heard> same, List<Founder> voters) {
         if (Stream.concat(Stream.of(self), same.stream().map(Heard::standing))
                 .map(Standing::founder)
                 .noneMatch(held -> self.voters().contains(held) || next.contains(held))) {
+            Optional<ClusterId> theirs =
+                    otherLeader(self.cluster().orElseThrow(), others).flatMap(Standing::cluster);
+            if (theirs.isPresent() && self.isReadOnly() && self.contents().isEmpty()) {
+                return new SetAside(
+                        theirs.get(), "this cluster has no accounts and no voters, and meets cluster " + theirs.get());
+            }
             // Its log may be the beginning of a copy. The cluster may have grown since, and live on out of sight.
             return new Wait(
                     "never voted, and all voters that its log names have lost their data; it waits for other nodes of the cluster, or for 'agora cluster recover'");

@@ -113,7 +113,7 @@ public record Standing(
     public String inWords() {
         return "cluster " + cluster.map(ClusterId::toString).orElse("none") + " of node " + founder.node() + " with "
                 + (contents instanceof Counted(long accounts, Instant lastChange)
-                        ? accounts + " accounts, last changed " + lastChange
+                        ? accounts + " accounts ever made, last changed " + lastChange
                         : "a damaged store");
     }
 

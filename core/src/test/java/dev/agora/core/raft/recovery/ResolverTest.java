@@ -16,6 +16,7 @@ import dev.agora.core.raft.recovery.Standing.Stage;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -382,6 +383,24 @@ class ResolverTest {
                 .isInstanceOf(Resolution.Use.class);
         assertThat(Resolver.decide(old, 20, List.of(), List.of(new Heard(sound, 10, true, false))))
                 .isInstanceOf(Resolution.SetAside.class);
+    }
+
+    @Test
+    void followsTheVoterOfADissolvedClusterAsAReadOnlyReplicaWithoutAccounts() {
+        Standing leader = standing(founder(7), OTHER_CLUSTER, 0, Stage.LEADS, 90, List.of(founder(7)));
+        IntFunction<Standing> replica = accounts -> new Standing(
+                founder(2),
+                false,
+                Optional.of(CLUSTER),
+                0,
+                Stage.LEADERLESS,
+                new Standing.Last(1, 5),
+                List.of(founder(1)),
+                new Standing.Counted(accounts, Instant.EPOCH));
+
+        assertThat(decide(replica.apply(0), wiped(1), leader)).isInstanceOf(SetAside.class);
+        assertThat(decide(replica.apply(0), leader)).as("its voter may return").isInstanceOf(Wait.class);
+        assertThat(decide(replica.apply(1), wiped(1), leader)).isInstanceOf(Wait.class);
     }
 
     private static Standing elected() {
