@@ -95,7 +95,9 @@ final class Serving {
         boolean isClosed;
         boolean isProcessEnding;
         try {
-            Systemd.tellOfStart(environment);
+            if (!node.isToStartAgain()) {
+                Systemd.tellOfStart(environment);
+            }
             node.awaitStop();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();

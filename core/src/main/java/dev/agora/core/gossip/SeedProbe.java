@@ -58,11 +58,13 @@ final class SeedProbe {
         List<Finding> findings = new ArrayList<>();
         try {
             for (InetAddress address : InetAddress.getAllByName(seed.given().host())) {
-                for (HostPort candidate : seed.candidates(ownPort)) {
-                    if (findings.size() < MAX_ADDRESSES) {
-                        findings.add(look(new InetSocketAddress(address, candidate.port())));
-                    }
-                }
+                List<Finding> here = seed.candidates(ownPort).stream()
+                        .limit(MAX_ADDRESSES - findings.size())
+                        .map(candidate -> look(new InetSocketAddress(address, candidate.port())))
+                        .toList();
+                // The other ports that a seed may mean are this node's too, or closed.
+                boolean isSelf = here.contains(Finding.OWN) && !here.contains(Finding.OTHER_KEY);
+                findings.addAll(isSelf ? List.of(Finding.OWN) : here);
             }
         } catch (UnknownHostException unknown) {
             return seed + " (the name has no address: correct it, or mend the name service)";

@@ -3,9 +3,14 @@ package dev.agora.core.node;
 import dev.agora.core.model.HostPort;
 import dev.agora.core.model.NodeId;
 import dev.agora.core.model.Sha256;
+import dev.agora.core.raft.directory.DataDirectory;
+import dev.agora.core.raft.directory.Identity;
+import dev.agora.core.runtime.Hosts;
 import dev.agora.core.runtime.RandomSource;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.Locale;
 
 /**
@@ -22,6 +27,23 @@ final class DerivedNodeId {
         }
         byte[] address = rpc.toString().toLowerCase(Locale.ROOT).getBytes(StandardCharsets.UTF_8);
         return positive(ByteBuffer.wrap(Sha256.of(address)).getInt());
+    }
+
+    /**
+     * Gives an empty directory the next id when a node that has moved away from this address still has its id. Returns whether it did. Blocks.
+     *
+     * @param own the address of this node's gossip
+     * @param namesake that of the other node; if it is the same, two nodes were given one address, which no id mends
+     */
+    static boolean takeNext(DataDirectory directory, HostPort own, HostPort namesake) throws IOException {
+        Identity taken = directory.identity();
+        boolean isOneAddress = own.port() == namesake.port()
+                && !Collections.disjoint(Hosts.addresses(own.host()), Hosts.addresses(namesake.host()));
+        if (isOneAddress || !taken.equals(Identity.empty(taken.node(), taken.data()))) {
+            return false;
+        }
+        directory.change(_ -> Identity.empty(positive(taken.node().value() + 1), taken.data()));
+        return true;
     }
 
     private static NodeId positive(int number) {

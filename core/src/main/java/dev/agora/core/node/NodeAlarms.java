@@ -21,6 +21,7 @@ final class NodeAlarms implements MembershipAlarms {
     private final NodeId self;
     private final AgoraNode node;
     private @Nullable String refusal;
+    private @Nullable HostPort namesake;
     private boolean runs;
 
     NodeAlarms(NodeId self, AgoraNode node) {
@@ -33,6 +34,11 @@ final class NodeAlarms implements MembershipAlarms {
         return Optional.ofNullable(refusal);
     }
 
+    /** The gossip address of the process that keeps this node's id, if there is one. */
+    synchronized Optional<HostPort> namesake() {
+        return Optional.ofNullable(namesake);
+    }
+
     /** The start is over: what comes now ends a running node. Returns what came before. */
     synchronized Optional<String> started() {
         runs = true;
@@ -40,7 +46,7 @@ final class NodeAlarms implements MembershipAlarms {
     }
 
     @Override
-    public void duplicateNodeId(BootId otherBoot, HostPort otherAddress, boolean thisOneStays) {
+    public synchronized void duplicateNodeId(BootId otherBoot, HostPort otherAddress, boolean thisOneStays) {
         if (thisOneStays) {
             log.error(
                     "another live process has node id {} too: boot {} at {}; this one stays, give the other one its own cluster.node-id and an"
@@ -50,6 +56,7 @@ final class NodeAlarms implements MembershipAlarms {
                     otherAddress);
             return;
         }
+        namesake = otherAddress;
         end("node id " + self + " is taken by the live process of boot " + otherBoot + " at " + otherAddress
                 + "; this node refuses to run: set cluster.node-id to a free one with an empty data.path");
     }

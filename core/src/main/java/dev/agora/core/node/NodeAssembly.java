@@ -144,7 +144,10 @@ public final class NodeAssembly {
         HostPort busAddress = BusPort.of(cluster);
         NodeAlarms alarms = new NodeAlarms(identity.node(), node);
         GossipMembership membership = membership(identity, boot, secret, busAddress, alarms);
-        gate(directory).pass(membership, alarms);
+        if (!passesGate(directory, membership, alarms)) {
+            node.startsAgain("a node that had this address before still has its id, " + identity.node());
+            return node;
+        }
         RocksStore store = closing.add("store", openStore(disk, directory));
         TlsMaterial first = tls.get();
         RaftSurroundings around =
@@ -206,10 +209,23 @@ public final class NodeAssembly {
         }
     }
 
-    private StartGate gate(DataDirectory directory) {
+    /** False when the directory was given another node id. @throws IllegalStateException when the node must not run */
+    private boolean passesGate(DataDirectory directory, GossipMembership membership, NodeAlarms alarms)
+            throws IOException {
         ClusterConfig cluster = config.cluster();
         ClusterFit fit = new ClusterFit(directory, cluster.seeds());
-        return new StartGate(ticker, !cluster.seeds().isEmpty(), cluster.heartbeat(), fit);
+        HostPort own = new HostPort(cluster.advertiseAddr(), membership.boundPort());
+        try {
+            new StartGate(ticker, !cluster.seeds().isEmpty(), cluster.heartbeat(), fit).pass(membership, alarms);
+            return true;
+        } catch (IllegalStateException refused) {
+            Optional<HostPort> namesake =
+                    alarms.namesake().filter(_ -> cluster.nodeId().isEmpty());
+            if (namesake.isPresent() && DerivedNodeId.takeNext(directory, own, namesake.get())) {
+                return false;
+            }
+            throw refused;
+        }
     }
 
     private GossipMembership membership(

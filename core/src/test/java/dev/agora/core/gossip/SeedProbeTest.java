@@ -51,6 +51,13 @@ class SeedProbeTest {
         assertThat(probe.describe(seed(5))).contains("(a node with another cluster key");
     }
 
+    @Test
+    void knowsItsOwnAddressWithoutAPort() {
+        SeedProbe own = new SeedProbe(6, _ -> false, address -> address.getPort() == 6);
+
+        assertThat(own.describe(seed(0))).isEqualTo("127.0.0.1 (this node itself)");
+    }
+
     private static Seed seed(int port) {
         return new Seed(new HostPort("127.0.0.1", port));
     }

@@ -16,6 +16,7 @@ import dev.agora.core.raft.directory.DataDirectory;
 import dev.agora.core.raft.directory.StrayData;
 import dev.agora.core.runtime.RandomSource;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -121,5 +122,16 @@ class ClusterFitTest {
                 new Member(seed.id(), seed.boot(), seed.state(), seed.metadata().withoutAccounts(true));
 
         assertThat(fit(List.of(SEED)).refusal(view(empty))).isEmpty();
+    }
+
+    @Test
+    void startsBesideAStoppedNodeOfAnotherPort() throws IOException {
+        fit(List.of());
+        Files.move(home.resolve("n1"), home.resolve("127.0.0.1_7912"));
+
+        StrayData.refuse(home.resolve("127.0.0.1_7911"));
+
+        assertThatThrownBy(() -> StrayData.refuse(home.resolve("10.0.0.9_7912")))
+                .hasMessageContaining("127.0.0.1_7912");
     }
 }

@@ -6,14 +6,18 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** Finds data that a node of this machine left under another address, so that a changed address does not silently start empty. */
 public final class StrayData {
+    private static final Pattern PORT = Pattern.compile("_[0-9]+$");
+
     private StrayData() {}
 
     /**
      * Refuses to start empty in {@code path}, whose name was made from the node's address, beside a directory with a cluster in it that no
-     * process uses.
+     * process uses. One that is named after another port is of another node.
      *
      * @throws IOException when there is one, with its name and the remedy
      */
@@ -25,6 +29,7 @@ public final class StrayData {
         for (Path sibling : DurableFiles.entries(parent)) {
             if (Files.isDirectory(sibling)
                     && !sibling.equals(path)
+                    && !hasOtherPort(sibling, path)
                     && DataDirectory.holdsCluster(sibling)
                     && !isLocked(sibling)) {
                 throw new IOException("the new data directory " + path + " would start empty, but " + sibling
@@ -33,6 +38,11 @@ public final class StrayData {
                         + path);
             }
         }
+    }
+
+    private static boolean hasOtherPort(Path sibling, Path own) {
+        Matcher port = PORT.matcher(sibling.toString());
+        return port.find() && !own.toString().endsWith(port.group());
     }
 
     /** Whether a process uses a data directory. */
