@@ -1,7 +1,5 @@
 package dev.agora.core.security;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
 import dev.agora.core.bus.BusListener;
 import dev.agora.core.bus.EventPlace;
 import dev.agora.core.event.ClusterEvent;
@@ -42,7 +40,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class AddressBlocking implements BusListener, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(AddressBlocking.class);
-    private static final int MOST_MISTAKEN = 16_384;
     /** Automatic blocks that are told and stored at once, and then one in so many milliseconds; more of them hold on this node alone, for a while. */
     private static final int BURST = 64;
 
@@ -62,8 +59,7 @@ public final class AddressBlocking implements BusListener, AutoCloseable {
     private final PeerWords peers;
     private final Repeats localBlocks = new Repeats(Duration.ofMinutes(1));
     private final AtomicLong nextSpread = new AtomicLong();
-    /** Failed logins of an address by name, which a good one makes up for. */
-    private final Cache<String, Long> mistakes;
+    private final Mistakes mistakes;
 
     private final List<Runnable> sweeps = new CopyOnWriteArrayList<>();
     private final SoleTask sweep = new SoleTask(lane, () -> sweeps.forEach(Runnable::run));
@@ -92,10 +88,7 @@ public final class AddressBlocking implements BusListener, AutoCloseable {
         this.writer = new BlockWriter(log, lane);
         this.late = new LateWords(log, lane, clock, this::caughtUp);
         this.failures = new FailureLog(peers.self(), policy.window(), clock);
-        this.mistakes = Caffeine.newBuilder()
-                .maximumSize(MOST_MISTAKEN)
-                .expireAfterWrite(policy.window())
-                .build();
+        this.mistakes = new Mistakes(failures, peers, publish, policy.window());
         peers.serve(after -> WordPages.page(after, writer.waiting(), failures));
     }
 
@@ -223,23 +216,17 @@ public final class AddressBlocking implements BusListener, AutoCloseable {
 
     /** A login from an address failed on this node: tells the others, and blocks when the limit is crossed. Never blocks the caller. */
     public void loginFailed(InetAddress peer, String name) {
-        if (name.length() <= ReplicatedAccounts.MAX_ADDRESS_CHARACTERS) { // A longer name never logs in.
-            mistakes.asMap().merge(place(peer, name), 1L, Long::sum);
+        if (isCounted(FailureKind.LOGIN, peer)) {
+            mistakes.failed(AddressRange.ofClient(peer), name);
         }
         failed(FailureKind.LOGIN, peer);
     }
 
     /** Somebody logged in from an address: what failed there before for the same name was a mistake. Never blocks. */
     public void loggedIn(InetAddress peer, String name) {
-        Long failed = mistakes.asMap().remove(place(peer, name));
-        if (failed != null && policy.limit(FailureKind.LOGIN) > 0 && !isExempt(peer)) {
-            String client = AddressRange.ofClient(peer).toString();
-            publish.accept(new AuthenticationFailures(failures.madeUp(client, failed)));
+        if (isCounted(FailureKind.LOGIN, peer)) {
+            mistakes.loggedIn(AddressRange.ofClient(peer), name);
         }
-    }
-
-    private static String place(InetAddress peer, String name) {
-        return LoginHistory.place(AddressRange.ofClient(peer), name);
     }
 
     /** An address broke a protocol on this node: tells the others, and blocks when the limit is crossed. Never blocks the caller. */
@@ -248,7 +235,7 @@ public final class AddressBlocking implements BusListener, AutoCloseable {
     }
 
     private void failed(FailureKind kind, InetAddress peer) {
-        if (policy.limit(kind) == 0 || isExempt(peer)) {
+        if (!isCounted(kind, peer)) {
             return;
         }
         String client = AddressRange.ofClient(peer).toString();
@@ -308,10 +295,11 @@ public final class AddressBlocking implements BusListener, AutoCloseable {
         lane.close();
     }
 
-    private boolean isExempt(InetAddress peer) {
-        return peer.isLoopbackAddress()
-                || policy.allowed().contains(peer)
-                || policy.trusted().contains(peer);
+    private boolean isCounted(FailureKind kind, InetAddress peer) {
+        return policy.limit(kind) > 0
+                && !peer.isLoopbackAddress()
+                && !policy.allowed().contains(peer)
+                && !policy.trusted().contains(peer);
     }
 
     private void propose(InetAddress peer, String client, String reason) {

@@ -63,6 +63,13 @@ final class FailureCounters {
         return counts;
     }
 
+    /** The same for the spans on other nodes. */
+    Map<FailureSpan, Long> others(String client, long nowMillis) {
+        NavigableMap<FailureSpan, Long> counts = counts(client, nowMillis);
+        counts.keySet().removeIf(span -> span.node().equals(self));
+        return counts;
+    }
+
     /** Counts of a client's spans in the window, on all nodes: what a node is told that asks. */
     NavigableMap<FailureSpan, Long> counts(String client, long nowMillis) {
         ClientFailures known = clients.get(client);

@@ -50,6 +50,11 @@ final class FailureLog {
         return keys(FailureKind.LOGIN.key(client), ofKind.own(client, clock.millis()));
     }
 
+    /** The counts of a client's failed logins on other nodes. */
+    synchronized Map<FailureSpan, Long> loginsElsewhere(String client) {
+        return counters(FailureKind.LOGIN).others(client, clock.millis());
+    }
+
     /** Another node told counts under their keys; those without a span, of versions before, are passed over. */
     synchronized void told(Map<String, Long> counts) {
         long now = clock.millis();

@@ -62,7 +62,7 @@ final class LoginHistory {
     }
 
     /** Names one user at one client. */
-    static String place(AddressRange client, String name) {
+    private static String place(AddressRange client, String name) {
         return client + " " + LinearText.lower(name);
     }
 }

@@ -32,6 +32,7 @@ import org.slf4j.LoggerFactory;
 public final class PeerWords {
     private static final Logger log = LoggerFactory.getLogger(PeerWords.class);
     private static final String METHOD = "security-words";
+    private static final String LOGIN = "security-login";
     /** Enough for a full page at 64 kbit/s. A page that is asked for again would only queue behind the late one. */
     private static final Duration PAGE_LIMIT = Duration.ofSeconds(30);
 
@@ -74,6 +75,24 @@ public final class PeerWords {
                 reading.next();
             }
         }
+    }
+
+    /** Gives {@code listener} the client and the name of each good login that another node tells of. */
+    void onLogin(BiConsumer<String, String> listener) {
+        rpc.serve(LOGIN, (_, request) -> {
+            String[] words = new String(request, StandardCharsets.UTF_8).split(" ", 2);
+            listener.accept(words[0], words[1]);
+            return new byte[0];
+        });
+    }
+
+    /** Tries once. If that fails, the mistakes of that client count until they decay or it logs in there. */
+    void tellOfLogin(NodeId peer, String client, String name) {
+        var _ = rpc.call(peer, LOGIN, (client + " " + name).getBytes(StandardCharsets.UTF_8), PAGE_LIMIT)
+                .exceptionally(failure -> {
+                    log.debug("node {} was not told of a good login from {}: {}", peer, client, failure.toString());
+                    return new byte[0];
+                });
     }
 
     CompletionStage<byte[]> call(NodeId peer, String after) {

@@ -428,6 +428,29 @@ class AddressBlockingTest {
         assertThat(one.blocking.mayConnect(proxy)).isFalse();
     }
 
+    @Test
+    void aGoodLoginMakesUpForMistakesThatWereMadeOnAnotherNode() {
+        one.blocking.loginFailed(CLIENT, "bert");
+        for (int day = 0; day < 3; day++) {
+            one.blocking.loginFailed(CLIENT, "Anna");
+            two.blocking.loggedIn(CLIENT, "anna");
+
+            assertThat(two.blocking.failures()).containsExactly(new FailureCount(RANGE.toString(), 1, 0));
+        }
+    }
+
+    @Test
+    void tellsAnotherNodeOnceOfManyGoodLogins() {
+        one.blocking.loginFailed(CLIENT, "bert");
+        one.refusals.set(100);
+
+        for (int request = 0; request < 50; request++) {
+            two.blocking.loggedIn(CLIENT, "anna");
+        }
+
+        assertThat(one.refusals).hasValue(99);
+    }
+
     /** A word said 19 minutes ago on what was then blocked for an hour. */
     private static BlockChange wordOfThePast(AddressRange range, boolean isBlocked, int ordinal) {
         Instant said = Instant.now().minus(Duration.ofMinutes(19));

@@ -39,10 +39,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
@@ -67,7 +69,7 @@ public final class SecurityNode implements AutoCloseable, NodeRpc, Membership, R
     private final RocksStore store;
     private final SingleNodeLog log;
     private final OperationWriter writer;
-    private volatile Handler handler = (caller, request) -> request;
+    private final Map<String, Handler> handlers = new ConcurrentHashMap<>();
     private volatile boolean isStarted;
     /** Index of the last entry that the cluster has acknowledged, where this node is behind it. */
     private volatile long acknowledged;
@@ -118,7 +120,8 @@ public final class SecurityNode implements AutoCloseable, NodeRpc, Membership, R
     /** Failures that this node tells who asks, on all nodes; while no block waits for the log. */
     long failures(InetAddress client) {
         String name = AddressRange.ofClient(client).toString();
-        EventBatch page = EventCodec.decode(handler.handle(id, new byte[0])).orElseThrow();
+        EventBatch page =
+                EventCodec.decode(handle("security-words", id, new byte[0])).orElseThrow();
         return page.events().stream()
                 .flatMap(event -> ((ClusterEvent.AuthenticationFailures) event).counts().entrySet().stream())
                 .filter(count -> FailureSpan.name(count.getKey()).equals(name))
@@ -152,7 +155,11 @@ public final class SecurityNode implements AutoCloseable, NodeRpc, Membership, R
 
     @Override
     public void serve(String method, Handler served) {
-        handler = served;
+        handlers.put(method, served);
+    }
+
+    private byte[] handle(String method, NodeId caller, byte[] request) {
+        return Objects.requireNonNull(handlers.get(method)).handle(caller, request);
     }
 
     @Override
@@ -161,18 +168,18 @@ public final class SecurityNode implements AutoCloseable, NodeRpc, Membership, R
         return network.stream()
                 .filter(other -> other.id.equals(node))
                 .findFirst()
-                .map(other -> other.answer(id, request))
+                .map(other -> other.answer(method, id, request))
                 .orElseGet(() -> CompletableFuture.failedFuture(
                         new RpcException(RpcException.Kind.NOT_SENT, "no node " + node, null)));
     }
 
-    private CompletableFuture<byte[]> answer(NodeId caller, byte[] request) {
+    private CompletableFuture<byte[]> answer(String method, NodeId caller, byte[] request) {
         if (refusals.getAndUpdate(left -> Math.max(0, left - 1)) > 0) {
             return CompletableFuture.failedFuture(
                     new RpcException(RpcException.Kind.UNKNOWN, "node " + id + " is busy", null));
         }
         try {
-            return CompletableFuture.completedFuture(handler.handle(caller, request));
+            return CompletableFuture.completedFuture(handle(method, caller, request));
         } catch (RuntimeException failure) {
             return CompletableFuture.failedFuture(
                     new RpcException(RpcException.Kind.FAILED, "node " + id + " failed", failure));
