@@ -14,11 +14,13 @@ import java.nio.file.Path;
 final class BackupCheck {
     private final RocksStore store;
     private final long repairedBefore;
+    private final long installsBefore;
     private boolean isSound = true;
 
     /** To be made before the store is copied. */
     BackupCheck(RocksStore store) {
         this.store = store;
+        this.installsBefore = store.installs();
         this.repairedBefore = store.damagedMessages().repaired();
     }
 
@@ -46,7 +48,7 @@ final class BackupCheck {
         }
         store.verify();
         DamagedMessages found = store.damagedMessages();
-        if (found.repaired() != repairedBefore) {
+        if (found.repaired() != repairedBefore || store.installs() != installsBefore) {
             throw new AdminException(
                     "messages were damaged on this node's disk, and are repaired now: run the backup again");
         }

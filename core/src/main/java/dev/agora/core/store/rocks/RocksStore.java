@@ -58,6 +58,7 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
     private final PositionWaiters waiters = new PositionWaiters();
     private final AppliedIndex appliedIndex;
     private final AtomicLong deliveries = new AtomicLong();
+    private final AtomicLong installs = new AtomicLong();
     /** Published to readers; replaced by an install. */
     private volatile RocksDatabase database;
 
@@ -145,6 +146,11 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
     /** Messages that were brought to recipients by the entries applied since this start. */
     public long deliveries() {
         return deliveries.get();
+    }
+
+    /** How often a copy from another node has replaced the state since this start. */
+    public long installs() {
+        return installs.get();
     }
 
     /** Whether the next entry waits for space on the disk. */
@@ -410,6 +416,7 @@ public final class RocksStore implements Store, LogApplier, AutoCloseable {
             opened.database().close();
             throw failed;
         }
+        installs.incrementAndGet();
         database = opened.database();
         database.takeCopiesFrom(copies);
         before.close();

@@ -1,6 +1,7 @@
 package dev.agora.core.node.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.bootstrap.terminal.ExitCode;
@@ -14,11 +15,13 @@ import dev.agora.core.node.CommandLine;
 import dev.agora.core.runtime.DurableFiles;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.rocks.Damage;
+import dev.agora.core.store.rocks.RocksStore;
 import dev.agora.core.store.rocks.StoreCheck;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -136,6 +139,24 @@ class DamagedBackupIT {
         assertThat(run("restore", "former", SOURCE)).isEqualTo(ExitCode.FAILURE);
 
         assertThat(command.err()).contains("warning: this restore may need", "make room there now");
+    }
+
+    @Test
+    void keepsNoCopyFromBeforeASnapshotReplacedTheDamage() throws Exception {
+        RocksStore store = source.mail.store;
+        Path sound = home.resolve("sound");
+        store.checkpoint(sound);
+        for (Path link : DurableFiles.entries(sound)) {
+            Files.move(Files.copy(link, home.resolve("unlinked")), link, StandardCopyOption.REPLACE_EXISTING);
+        }
+        damage(".blob");
+        BackupCheck check = new BackupCheck(store);
+        store.copyTo(home.resolve("copy"));
+        check.add(Damage.largest(home.resolve("copy"), ".blob"));
+
+        assertThat(store.install(sound)).isTrue();
+
+        assertThatThrownBy(check::lacksMessages).hasMessageContaining("run the backup again");
     }
 
     private void damage(String kind) throws IOException {
