@@ -10,7 +10,6 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.SocketException;
-import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -130,7 +129,7 @@ class BlockIT {
 
     private static int adminPort(NodeProcess node) throws Exception {
         JsonNode status = node.ask("x:Cluster/get", JsonNodeFactory.instance.objectNode());
-        return URI.create(status.path("webUrl").asText()).getPort();
+        return status.at("/ports/admin").asInt();
     }
 
     private static JsonNode list(NodeProcess node) throws Exception {

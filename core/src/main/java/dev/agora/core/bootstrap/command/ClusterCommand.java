@@ -38,7 +38,8 @@ final class ClusterCommand extends CommandGroup {
                 ExitCode.OK + ":the node takes mail",
                 ExitCode.FAILURE + ":no node answers",
                 ExitCode.USAGE + ":the arguments are wrong",
-                ExitCode.NO_MAIL + ":the node answers, and does not take mail now"
+                ExitCode.NO_MAIL + ":the node answers, and does not take mail now",
+                ExitCode.TROUBLE + ":it takes mail, and is not ready for clients"
             })
     static final class Status extends NodeCommand implements Callable<Integer> {
         private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -49,7 +50,10 @@ final class ClusterCommand extends CommandGroup {
                     "x:Cluster/get", NodeOptions.noArguments().put("fresh", true), LIMIT);
             JsonNode status = node.call(
                     request, answer -> StatusText.of(answer, ZoneId.systemDefault(), Colours.of(environment())));
-            return StatusSummary.takesMail(status) ? ExitCode.OK : ExitCode.NO_MAIL;
+            if (!StatusSummary.takesMail(status)) {
+                return ExitCode.NO_MAIL;
+            }
+            return StatusSummary.failedChecks(status).isEmpty() ? ExitCode.OK : ExitCode.TROUBLE;
         }
     }
 

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 
@@ -28,7 +29,8 @@ final class StatusSummary {
     /** Two or three lines; times are those of {@code zone}. */
     static String of(JsonNode status, ZoneId zone, Colours colours) {
         StatusSummary summary = new StatusSummary(status, zone, colours);
-        return "Mail: " + summary.mail() + summary.otherCluster() + " Notifications: " + summary.notifications() + "\n"
+        return "Mail: " + summary.mail() + summary.unready() + summary.otherCluster() + " Notifications: "
+                + summary.notifications() + "\n"
                 + summary.reads()
                 + summary.leader() + " " + summary.quorum() + "\n";
     }
@@ -36,6 +38,23 @@ final class StatusSummary {
     /** Whether the node of this status takes mail. */
     static boolean takesMail(JsonNode status) {
         return status.path("mail").path("taken").asBoolean();
+    }
+
+    /** The failed checks for which the node of this status should be given no clients. */
+    static List<String> failedChecks(JsonNode status) {
+        return status.path("troubles")
+                .valueStream()
+                .filter(trouble -> trouble.path("stopsMail").asBoolean()
+                        && trouble.path("node").equals(status.path("node")))
+                .map(trouble -> trouble.path("kind").asText())
+                .toList();
+    }
+
+    private String unready() {
+        String failed = String.join(", ", failedChecks(status));
+        return failed.isEmpty() || !takesMail(status)
+                ? ""
+                : " But this node is " + colours.bad("not ready") + " for clients (" + failed + ").";
     }
 
     private String mail() {

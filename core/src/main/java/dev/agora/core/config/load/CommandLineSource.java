@@ -17,8 +17,10 @@ final class CommandLineSource {
             String argument = arguments.get(index);
             // With a blank in its name, the name would be shown together with a value that may be secret.
             if (!argument.matches("(?s)--[^=\\s]++(=.*)?")) {
-                reading.problems.add(ConfigProblem.general("command line: an argument in place " + (index + 1)
-                        + " is no setting; settings are given as --key=value or --key value"));
+                reading.problems.add(
+                        ConfigProblem.general(
+                                "command line: an argument in place " + (index + 1)
+                                        + " is no setting; settings are given as --key=value or --key value, and a command comes before them"));
                 continue;
             }
             int equals = argument.indexOf('=');

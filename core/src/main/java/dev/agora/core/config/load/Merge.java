@@ -51,7 +51,9 @@ final class Merge {
         if (key.isPresent()) {
             return Optional.of(key.get().name());
         }
-        if (given.name().startsWith(COORDINATOR) && given.name().length() > COORDINATOR.length()) {
+        if (given.name().startsWith(COORDINATOR)
+                && !given.name().equals(COORDINATOR + "type")
+                && given.name().length() > COORDINATOR.length()) {
             return Optional.of(given.name());
         }
         // Its value is not shown: the name may be that of a secret, misspelt.

@@ -25,8 +25,12 @@ final class TomlSource {
     }
 
     private record Flattening(String file, Map<String, Integer> lines, SourceReading reading) {
+        /** A key within an inline table has the line of that table. */
         Origin origin(String name) {
-            return new Origin(Origin.Source.FILE, file, lines.getOrDefault(name, 0));
+            int dot = name.lastIndexOf('.');
+            return lines.containsKey(name) || dot < 0
+                    ? new Origin(Origin.Source.FILE, file, lines.getOrDefault(name, 0))
+                    : origin(name.substring(0, dot));
         }
     }
 

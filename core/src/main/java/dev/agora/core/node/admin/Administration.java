@@ -199,6 +199,9 @@ public final class Administration {
     private ObjectNode status(JsonNode arguments) {
         ObjectNode status = parts.status.json(arguments.path("fresh").asBoolean());
         url().ifPresent(url -> status.put("webUrl", url));
+        web.ifPresent(admin -> admin.server()
+                .boundPort()
+                .ifPresent(port -> status.withObject("/ports").put("admin", port)));
         return status;
     }
 

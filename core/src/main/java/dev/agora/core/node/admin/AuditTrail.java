@@ -18,12 +18,17 @@ import dev.agora.core.wireformat.store.AuditRow;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Records who changed what: in the node's log at once, and in the replicated store as soon as there is a leader. The
+ * Records who changed what: in the node's log at once, and in the replicated store as soon as there is a leader. Until then only this
+ * node shows a record, and a restart leaves only the line in its log. The
  * last thousand are kept. Safe for all threads; only its lane blocks.
  */
 final class AuditTrail implements AdminTrail, AutoCloseable {
@@ -41,7 +46,9 @@ final class AuditTrail implements AdminTrail, AutoCloseable {
     private final NodeId self;
     private final WallClock clock;
     private final Lane lane = new Lane("audit-trail");
-    /** Confined to the lane. */
+    /** The records that this node's store lacks so far, by key. */
+    private final Map<String, byte[]> waiting = new ConcurrentHashMap<>();
+    /** Guarded by this. */
     private long lastMillis;
 
     /** Records stored since the start; confined to the lane. */
@@ -69,7 +76,7 @@ final class AuditTrail implements AdminTrail, AutoCloseable {
                             .setDeed(deed)
                             .setRefusal(reason)
                             .build();
-                    lane.execute(() -> store(row));
+                    store(row);
                 });
     }
 
@@ -79,10 +86,13 @@ final class AuditTrail implements AdminTrail, AutoCloseable {
         return cut.replaceAll("\\p{Cc}", "?");
     }
 
-    private void store(AuditRow row) {
+    private synchronized void store(AuditRow row) {
         lastMillis =
                 Math.max(row.getAtMillis(), lastMillis + 1); // Keys sort by time, and no two of a node are the same.
-        put("%s%013d-%d".formatted(PREFIX, lastMillis, self.value()), RowCodec.seal(row));
+        String key = "%s%013d-%d".formatted(PREFIX, lastMillis, self.value());
+        byte[] value = RowCodec.seal(row);
+        waiting.put(key, value);
+        lane.execute(() -> put(key, value));
     }
 
     private void put(String key, byte[] value) {
@@ -91,8 +101,10 @@ final class AuditTrail implements AdminTrail, AutoCloseable {
             case CommitOutcome.Rejected<?>(String reason) -> log.warn("the record of a change was refused: {}", reason);
             case CommitOutcome.NotLeader<?> _, CommitOutcome.Unknown<?> _ -> {
                 var _ = lane.after(PAUSE, () -> put(key, value));
+                return;
             }
         }
+        waiting.remove(key);
     }
 
     private void forgetOldest() {
@@ -109,9 +121,10 @@ final class AuditTrail implements AdminTrail, AutoCloseable {
     /** {@code x:Audit/get}. */
     JsonNode get(JsonNode arguments) {
         ArrayNode list = JsonNodeFactory.instance.arrayNode();
-        List<byte[]> newest = store.read(reads -> reads.settings(PREFIX)).sequencedValues().reversed().stream()
-                .limit(MOST_KEPT)
-                .toList();
+        NavigableMap<String, byte[]> all = new TreeMap<>(waiting); // First, for they move into the store.
+        all.putAll(store.read(reads -> reads.settings(PREFIX)));
+        List<byte[]> newest =
+                all.sequencedValues().reversed().stream().limit(MOST_KEPT).toList();
         for (byte[] bytes : newest) {
             AuditRow row = RowCodec.open(AuditRow.parser(), bytes);
             ObjectNode entry = list.addObject()

@@ -21,7 +21,8 @@ public final class RpcPortCheck {
         } catch (IOException failure) {
             throw new IOException(
                     "node RPC cannot listen on " + listen + " (" + failure.getMessage()
-                            + "); stop the program that has the port, or set cluster.rpc-port to a free one",
+                            + "); stop the program that has the port, or set cluster.rpc-port to a free one ('ss -ltnp sport = :"
+                            + listen.port() + "' names it)",
                     failure);
         }
     }

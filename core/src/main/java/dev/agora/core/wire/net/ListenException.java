@@ -23,7 +23,8 @@ public final class ListenException extends RuntimeException {
                     ? "ports below 1024 need the capability CAP_NET_BIND_SERVICE; grant it or set " + config.setting()
                     : "set " + config.setting() + " to a port this user may bind";
         } else if (lower.contains("in use")) {
-            remedy = "another program listens there; stop it or set " + config.setting() + " to a free port";
+            remedy = "another program listens there; stop it or set " + config.setting()
+                    + " to a free port ('ss -ltnp sport = :" + address.port() + "' names it)";
         } else {
             remedy = "check that the address belongs to this machine and " + config.setting() + " is right";
         }

@@ -74,4 +74,17 @@ class StatusSummaryTest {
                 No node leads. This node is in no cluster yet.
                 """);
     }
+
+    @Test
+    void saysThatANodeWhichTakesMailIsNotReadyForClients() throws JsonProcessingException {
+        JsonNode status = status("\"taken\":true", UP + """
+                ,"node":1,"troubles":[
+                {"node":1,"kind":"certificate","stopsMail":true},
+                {"node":1,"kind":"clock","stopsMail":false},
+                {"node":2,"kind":"store","stopsMail":true}]
+                """);
+
+        assertThat(text(status))
+                .startsWith("Mail: OK. But this node is not ready for clients (certificate). Notifications: OK.");
+    }
 }

@@ -20,4 +20,24 @@ class TomlSourceTest {
 
         assertThat(exitCode).as(command.err()).isZero();
     }
+
+    @Test
+    void namesTheLineOfAnInlineTable(@TempDir Path home) throws IOException {
+        Files.writeString(home.resolve("a.toml"), "\ncluster = { heartbeat = \"soon\" }\n");
+        CommandLine command = new CommandLine();
+
+        assertThat(command.run(home, "config", "check", "--config=a.toml")).isNotZero();
+
+        assertThat(command.err()).contains("a.toml:2");
+    }
+
+    @Test
+    void namesTheAtSignThatATypeLacks(@TempDir Path home) throws IOException {
+        Files.writeString(home.resolve("a.toml"), "[coordinator]\ntype = \"Nats\"\n");
+        CommandLine command = new CommandLine();
+
+        assertThat(command.run(home, "config", "check", "--config=a.toml")).isNotZero();
+
+        assertThat(command.err()).contains("did you mean coordinator.@type?");
+    }
 }

@@ -125,4 +125,14 @@ final class AuditTrailTest {
 
         assertThat(rows(1).toString()).contains("names no key").doesNotContain(key);
     }
+
+    @Test
+    void showsARecordThatWaitsForAMajority() {
+        node.log.hasMajority = false;
+
+        trail.called(
+                "ada", "x:BlockedAddress/unblock", NOTHING.deepCopy().put("address", "192.0.2.1"), Optional.empty());
+
+        assertThat(rows(1).at("/0/deed").asText()).contains("192.0.2.1");
+    }
 }
