@@ -1,5 +1,6 @@
 package dev.agora.core.mail;
 
+import dev.agora.core.mime.HeaderBlock;
 import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.mime.Slice;
 import dev.agora.core.model.BlobId;
@@ -36,6 +37,7 @@ public final class Spool implements AutoCloseable {
     /** Most bytes of a message that are in memory. */
     public static final int MOST_IN_MEMORY = Body.MOST_INLINE_BYTES;
 
+    private static final int MOST_HEADER = 64 * 1024;
     private static final int FIRST_ROOM = 4 * 1024;
     private static final int PIECE_BYTES = 64 * 1024;
     private static final int HEAD_BYTES = 16;
@@ -181,6 +183,14 @@ public final class Spool implements AutoCloseable {
         }
         Optional<byte[]> small = bytes();
         return small.isPresent() ? MessageBytes.of(small.get()) : Bodies.mapped(file());
+    }
+
+    /** The header, as far as it lies within the first 64 KiB and can be read. Nothing may be added afterwards. */
+    public HeaderBlock header() {
+        try (Spool beginning = new Spool(names)) {
+            copy(0, Math.min(MOST_HEADER, octets()), beginning);
+            return HeaderBlock.of(MessageBytes.of(beginning.bytes().orElseGet(() -> new byte[0])));
+        }
     }
 
     /** The file of a message that is not in memory; whole once {@link #digest()} was asked. */

@@ -11,12 +11,12 @@ import dev.agora.core.mail.objects.AccountView;
 import dev.agora.core.mail.objects.MailObjects;
 import dev.agora.core.mail.objects.SmallObject;
 import dev.agora.core.mime.HeaderBlock;
-import dev.agora.core.mime.MessageBytes;
 import dev.agora.core.mime.Slice;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.Freshness;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
+import dev.agora.core.runtime.Drain;
 import dev.agora.core.runtime.Repeats;
 import dev.agora.core.runtime.Sources;
 import java.io.IOException;
@@ -36,12 +36,12 @@ import org.slf4j.LoggerFactory;
  * Deliveries, and the answers to them while users are away (RFC 5230). Who was answered is noted in the cluster first, so each sender hears of it at most once in seven
  * days, whichever node takes the mail. An answer never delays or hinders a delivery. Safe for all threads.
  */
-public final class AnsweringDelivery implements DeliveryService {
+public final class AnsweringDelivery implements DeliveryService, AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(AnsweringDelivery.class);
     private static final Duration BETWEEN = ObjectKind.LIFE;
     private static final Duration CONFIRMATION = Duration.ofSeconds(30);
+    private static final Duration STOP_LIMIT = Duration.ofSeconds(2);
     private static final int MOST_REMEMBERED = 1000;
-    private static final int MOST_HEADER = 64 * 1024;
     private static final int MOST_AT_ONCE = 32;
     /** Keeps no table of names: senders choose them, and the table refuses a text once their hashes collide. */
     private static final ObjectMapper JSON = new ObjectMapper(JsonFactory.builder()
@@ -56,6 +56,7 @@ public final class AnsweringDelivery implements DeliveryService {
     private final Repeats refusals = new Repeats(Duration.ofMinutes(1));
     private final Repeats overloads = new Repeats(Duration.ofMinutes(1));
     private final Semaphore free = new Semaphore(MOST_AT_ONCE);
+    private final Drain answers = new Drain();
 
     /** Delivers by {@code delivery}, answers by {@code outgoing}. */
     public AnsweringDelivery(DeliveryService delivery, MailObjects mail, Outgoing outgoing, Sources sources) {
@@ -88,7 +89,7 @@ public final class AnsweringDelivery implements DeliveryService {
                 away.add(index);
             }
         }
-        Optional<HeaderBlock> header = away.isEmpty() ? Optional.empty() : Optional.of(header(message));
+        Optional<HeaderBlock> header = away.isEmpty() ? Optional.empty() : Optional.of(message.header());
         List<WriteResult<Delivered>> results = delivery.deliver(sender, recipients, message);
         List<AccountId> reached = away.stream()
                 .filter(index -> isNew(results.get(index)))
@@ -104,15 +105,14 @@ public final class AnsweringDelivery implements DeliveryService {
         return results;
     }
 
-    private static boolean isNew(WriteResult<Delivered> result) {
-        return result instanceof WriteResult.Done<Delivered>(Delivered done, var _) && !done.isRepeat();
+    /** Waits a little for the answers that are noted and not sent yet. Others are left to their senders' next mail. */
+    @Override
+    public void close() {
+        answers.stop("vacation answers", STOP_LIMIT);
     }
 
-    private HeaderBlock header(Spool message) {
-        try (Spool head = delivery.spool()) {
-            message.copy(0, Math.min(MOST_HEADER, message.octets()), head);
-            return HeaderBlock.of(MessageBytes.of(head.bytes().orElseGet(() -> new byte[0])));
-        }
+    private static boolean isNew(WriteResult<Delivered> result) {
+        return result instanceof WriteResult.Done<Delivered>(Delivered done, var _) && !done.isRepeat();
     }
 
     private Vacation vacation(AccountId account) {
@@ -139,6 +139,9 @@ public final class AnsweringDelivery implements DeliveryService {
     }
 
     private void answer(AccountId account, String sender, HeaderBlock header) {
+        if (!answers.tryBegin()) {
+            return;
+        }
         try {
             List<String> own = mail.read(account, AccountView::addresses).orElse(List.of());
             Vacation vacation = vacation(account);
@@ -168,6 +171,8 @@ public final class AnsweringDelivery implements DeliveryService {
             }
         } catch (RuntimeException failed) {
             log.warn("an answer for account {}, who is away, was not sent", account, failed);
+        } finally {
+            answers.end();
         }
     }
 

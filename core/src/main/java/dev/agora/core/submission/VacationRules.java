@@ -2,11 +2,13 @@ package dev.agora.core.submission;
 
 import dev.agora.core.mail.objects.AccountView;
 import dev.agora.core.mime.Address;
+import dev.agora.core.mime.DecodedText;
 import dev.agora.core.mime.HeaderBlock;
 import dev.agora.core.model.LinearText;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Decides whether a message is answered while the user is away: never to lists, robots and failure reports. Pure. Source: RFC 5230 §4, RFC 3834 §2. */
 final class VacationRules {
@@ -49,12 +51,9 @@ final class VacationRules {
         return TO.stream()
                 .flatMap(name -> header.values(name, MOST_FIELDS).stream())
                 .flatMap(value -> Address.list(value).stream())
-                .flatMap(address -> plain(address).stream())
+                .map(address -> LinearText.lower(DecodedText.ofHeader(address.addrSpec())))
+                .flatMap(address -> Stream.of(address, AccountView.plain(address)))
                 .filter(own::contains)
                 .findFirst();
-    }
-
-    private static Optional<String> plain(Address address) {
-        return address.host().flatMap(host -> address.mailbox().map(name -> AccountView.plain(name + "@" + host)));
     }
 }

@@ -12,6 +12,7 @@ import dev.agora.core.mime.Slice;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.model.ObjectChange;
 import dev.agora.core.model.ObjectKind;
+import dev.agora.core.runtime.Drain;
 import dev.agora.core.runtime.Sources;
 import dev.agora.core.store.command.Command;
 import dev.agora.core.store.command.OperationResult;
@@ -27,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -316,6 +318,44 @@ class AnsweringDeliveryTest {
 
             await().atMost(LONG).until(() -> log.has("WARN", "554 relay denied"));
         }
+    }
+
+    @Test
+    void waitsAtAStopForAnAnswerThatIsNoted() {
+        CompletableFuture<Sent> smarthost = new CompletableFuture<>();
+        delivery = new AnsweringDelivery(
+                node.delivery,
+                node.objects,
+                letter -> {
+                    sent.add(letter);
+                    return smarthost.join();
+                },
+                Sources.system());
+        away(always("away"));
+        deliver("bob@example.com", "To: anna@example.org\n\nhello");
+        await().atMost(LONG).until(() -> sent.size() == 1);
+
+        try (LogLines log = new LogLines(Drain.class.getName())) {
+            delivery.close();
+
+            assertThat(log.with("WARN", "vacation answers did not end within")).hasSize(1);
+        } finally {
+            smarthost.complete(new Sent.Accepted(Map.of(), false));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"josé@bücher.example", "c++@example.org"})
+    void answersFromAnUnusualAddress(String alias) {
+        node.write(new Command.SetAlias("anna@example.org", alias, true));
+        away(always("away"));
+
+        deliver("bob@example.com", "To: " + alias + "\n\nhello");
+
+        awaitAnswers(1);
+        assertThat(sent.getFirst().message().getFirst().toByteArray())
+                .asString(StandardCharsets.UTF_8)
+                .contains("From: <" + alias + ">");
     }
 
     private void rememberAsAnswered(String json) {

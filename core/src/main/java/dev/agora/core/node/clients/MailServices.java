@@ -68,8 +68,10 @@ public record MailServices(
                 replication.raft().dataLoss()::isImportDue);
         Optional<Outgoing> smarthost = config.smarthost()
                 .map(host -> new Smarthost(host, config.cluster().advertiseAddr()));
-        DeliveryService answering = new AnsweringDelivery(
-                delivery, objects, smarthost.orElseGet(() -> new OwnUsers(delivery)), parts.sources);
+        DeliveryService answering = closing.add(
+                "vacation answers",
+                new AnsweringDelivery(
+                        delivery, objects, smarthost.orElseGet(() -> new OwnUsers(delivery)), parts.sources));
         return new MailServices(
                 new ReplicatedMail(store, parts.writer, parts.bodies, replication::noSpace),
                 objects,
