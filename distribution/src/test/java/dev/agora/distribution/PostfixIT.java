@@ -20,7 +20,7 @@ class PostfixIT {
     void usersSendByPostfixWithThePasswordTheyReadWithAndMailComesBackByLmtp(@TempDir Path folder) throws Exception {
         // Postfix's processes run as a user of their own.
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx--x--x"));
-        List<Site> sites = Site.loopback(2);
+        List<Site> sites = Site.loopback(3);
         NodePorts ports = sites.getLast().ports();
         Path sasl = folder.resolve("sasl");
         NodeProcess node = new NodeProcess(
@@ -29,7 +29,13 @@ class PostfixIT {
                 folder,
                 "",
                 List.of("--smtp.smarthost=127.0.0.1:" + ports.lmtp(), "--imap.sasl-socket=" + sasl));
-        try (ProcessCluster cluster = new ProcessCluster(List.of(node))) {
+        NodeProcess second = new NodeProcess(
+                2,
+                sites.get(1),
+                folder,
+                "",
+                List.of("--seed-nodes=" + node.site().seed()));
+        try (ProcessCluster cluster = new ProcessCluster(List.of(node, second))) {
             cluster.start();
             cluster.awaitFormed();
             cluster.addAccount(ProcessCluster.ADDRESS);
@@ -45,6 +51,11 @@ class PostfixIT {
                 assertThat(postfix.send(ProcessCluster.ADDRESS, ProcessCluster.PASSWORD, mail))
                         .isEqualTo("250");
                 friend.awaitExists(2);
+
+                second.kill();
+                assertThat(postfix.send(ProcessCluster.ADDRESS, "perhaps a new one", mail))
+                        .as("without a majority")
+                        .isEqualTo("454");
             }
         }
     }

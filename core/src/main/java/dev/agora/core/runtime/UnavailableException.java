@@ -10,7 +10,7 @@ public class UnavailableException extends IllegalStateException {
     private static final long serialVersionUID = 1L;
 
     /** Says what is away. */
-    protected UnavailableException(String message) {
+    public UnavailableException(String message) {
         super(message);
     }
 

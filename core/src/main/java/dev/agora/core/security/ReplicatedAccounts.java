@@ -250,7 +250,7 @@ public final class ReplicatedAccounts implements Authenticator {
         // A client that opens several connections at once, or comes back, waits for one computation.
         String login = cacheKey(name, password, hash);
         if (refused.getIfPresent(login) != null) {
-            return isNewest ? new LoginOutcome.Denied(true) : unconfirmed();
+            return isNewest ? denied(name, true) : unconfirmed();
         }
 
         Optional<Boolean> fits = usable.filter(Candidate::isAppPassword).isPresent()
@@ -267,7 +267,7 @@ public final class ReplicatedAccounts implements Authenticator {
         if (usable.isEmpty() || !fits.get()) {
             boolean isRepeat = refused.asMap().putIfAbsent(login, true) != null; // Of a connection beside this one.
             history.denied(client, name);
-            return !isNewest ? unconfirmed() : isRepeat ? new LoginOutcome.Denied(true) : denied(name);
+            return isNewest ? denied(name, isRepeat) : unconfirmed();
         }
         remember.accept(login);
         if (!usable.get().isAppPassword) { // Whoever finds a phone must not be trusted to know the main password.
@@ -276,11 +276,13 @@ public final class ReplicatedAccounts implements Authenticator {
         return usable.get().login;
     }
 
-    /** Devices go on logging in while their accounts wait for a restore or an import. That must not block their address. */
-    LoginOutcome denied(String name) {
-        return new LoginOutcome.Denied(
-                store.read(reads -> (isImportDue.getAsBoolean() || reads.isRestoring() || !reads.hasAccounts())
-                        && reads.account(lower(name)).isEmpty()));
+    /** Devices go on logging in while their accounts wait for a restore or an import. That must cost them neither their password nor their address. */
+    LoginOutcome denied(String name, boolean isRepeat) {
+        return store.read(reads -> (isImportDue.getAsBoolean() || reads.isRestoring())
+                        && reads.account(lower(name)).isEmpty()
+                ? new LoginOutcome.Unavailable(
+                        "accounts are being restored, and this one may not be back yet: try again later")
+                : new LoginOutcome.Denied(isRepeat || !reads.hasAccounts()));
     }
 
     /** Waits, as long as a login may, until this node shows what the cluster had acknowledged. */

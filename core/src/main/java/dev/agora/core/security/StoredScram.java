@@ -41,7 +41,8 @@ public record StoredScram(ReplicatedAccounts accounts, Supplier<ClusterKey> key)
                 .map(known -> new Verdict(
                         ReplicatedAccounts.accepted(account.orElseThrow()), known.sign(proof.authMessage())))
                 .orElseGet(() -> new Verdict(
-                        freshness == Freshness.NEWEST ? accounts.denied(proof.name()) : accounts.unconfirmed(), ""));
+                        freshness == Freshness.NEWEST ? accounts.denied(proof.name(), false) : accounts.unconfirmed(),
+                        ""));
     }
 
     private static Optional<ScramVerifier> verifier(Optional<StoredAccount> account) {

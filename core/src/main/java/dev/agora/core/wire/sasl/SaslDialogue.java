@@ -2,6 +2,7 @@ package dev.agora.core.wire.sasl;
 
 import dev.agora.core.model.LinearText;
 import dev.agora.core.runtime.RandomSource;
+import dev.agora.core.runtime.UnavailableException;
 import dev.agora.core.security.Authenticator;
 import dev.agora.core.security.Authenticator.LoginOutcome;
 import dev.agora.core.wire.net.PeerGate;
@@ -47,7 +48,7 @@ final class SaslDialogue {
         return lines + "SPID\t" + process + "\nCUID\t" + connection + "\nCOOKIE\t" + cookie + "\nDONE\n";
     }
 
-    /** The answer to a line; empty when it needs none. */
+    /** The answer to a line; empty when it needs none. @throws UnavailableException when a password cannot be verified now */
     Optional<String> answer(String line) {
         List<String> fields = Arrays.asList(line.split("\t", -1));
         String id = fields.size() > 1 ? fields.get(1) : "";
@@ -126,12 +127,12 @@ final class SaslDialogue {
             case LoginOutcome.Accepted(var user, String account, String credential)
             when accounts.isCurrent(user, credential) -> "OK\t" + id + "\tuser=" + account;
             case LoginOutcome.Accepted _, LoginOutcome.Denied _ -> failed(id, "wrong name or password");
-            case LoginOutcome.Unavailable(String reason) -> failed(id, reason, "temp");
+            case LoginOutcome.Unavailable(String reason) -> throw new UnavailableException(reason);
         };
     }
 
-    private static String failed(String id, String reason, String... more) {
-        String flags = more.length == 0 ? "" : "\t" + String.join("\t", more);
-        return "FAIL\t" + id + flags + "\treason=" + reason.replaceAll("[\\t\\r\\n]", " ");
+    private static String failed(String id, String reason) {
+
+        return "FAIL\t" + id + "\treason=" + reason.replaceAll("[\\t\\r\\n]", " ");
     }
 }

@@ -136,10 +136,11 @@ class UnfinishedRestoreIT {
 
         restoreAnn();
 
-        assertThat(node.accounts.verify(BOB, "of his laptop")).isEqualTo(noGuess);
+        assertThat(node.accounts.verify(BOB, "of his phone")).isInstanceOf(LoginOutcome.Unavailable.class);
+        assertThat(node.accounts.verify(BOB, "of his laptop")).isInstanceOf(LoginOutcome.Unavailable.class);
         assertThat(scram.verify(new ScramLogins.Proof(BOB, scram.salting(BOB), "", ""), Optional.empty())
                         .outcome())
-                .isEqualTo(noGuess);
+                .isInstanceOf(LoginOutcome.Unavailable.class);
         assertThat(node.accounts.verify(ANN, "a guess")).isEqualTo(new LoginOutcome.Denied());
         imports.restored();
         assertThat(node.accounts.verify(BOB, "a guess")).isEqualTo(new LoginOutcome.Denied());
@@ -199,7 +200,7 @@ class UnfinishedRestoreIT {
         node.write(new Command.CreateAccount(ANN, "hash"));
         node.loss.importWaits(Optional.of("the folder cannot be read"));
 
-        assertThat(node.accounts.verify(BOB, "of his phone")).isEqualTo(new LoginOutcome.Denied(true));
+        assertThat(node.accounts.verify(BOB, "of his phone")).isInstanceOf(LoginOutcome.Unavailable.class);
     }
 
     @Test

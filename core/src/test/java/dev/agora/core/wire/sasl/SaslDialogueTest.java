@@ -5,12 +5,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.agora.core.model.AccountId;
 import dev.agora.core.runtime.RandomSource;
 import dev.agora.core.security.Authenticator;
+import dev.agora.core.wire.net.LocalSocket;
+import java.io.IOException;
 import java.net.InetAddress;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.Channels;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -31,7 +38,6 @@ class SaslDialogueTest {
         "ada|ada|right, OK user=ada@example.org",
         "bob|ada|right, FAIL reason=one user cannot log in as another",
         "|ada|wrong, FAIL reason=wrong name or password",
-        "|late|right, FAIL temp reason=try again later",
         "ada right, FAIL reason=the response is none of PLAIN",
     })
     void plainSaysAllAtOnce(String response, String answer) {
@@ -128,5 +134,19 @@ class SaslDialogueTest {
 
         assertThat(dialogue.answer("AUTH\t1\tPLAIN\tresp=" + base64("\0ada\0right")))
                 .contains("FAIL\t1\treason=wrong name or password");
+    }
+
+    @Test
+    void closesWithoutAVerdictWhenItCannotKnow(@TempDir Path folder) throws IOException {
+        Path place = folder.resolve("sasl");
+        try (SaslServer _ = new SaslServer(place, new Accounts(), _ -> true, RandomSource.secure());
+                SocketChannel mta = SocketChannel.open(UnixDomainSocketAddress.of(place))) {
+            LocalSocket.write(mta, "AUTH\t1\tPLAIN\tresp=" + base64("\0late\0right") + "\nAUTH\t2\tLOGIN\n");
+            mta.shutdownOutput();
+
+            assertThat(Channels.newInputStream(mta))
+                    .asString(StandardCharsets.UTF_8)
+                    .endsWith("DONE\n");
+        }
     }
 }
