@@ -1,6 +1,7 @@
 package dev.agora.core.wire.imap;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import dev.agora.core.mail.MailService;
 import dev.agora.core.model.EmailChange;
@@ -185,6 +186,43 @@ final class OvertakenCommandsTest extends OneImapNode {
         node.log.before(Command.Append.class, this::deleteTheTrash);
 
         assertThat(ask(socket, "c REPLACE 1 Trash {1+}\r\ny", "\r\n")).startsWith("c NO [TRYCREATE]");
+    }
+
+    @Test
+    void keepsFlagsOfAnotherSessionOutOfTheReplyWithABody() throws IOException {
+        try (Socket other = connect()) {
+            ask(
+                    other,
+                    "a LOGIN anna secret\r\nb SELECT INBOX\r\nc STORE 1 +FLAGS \\Flagged\r\nd APPEND INBOX {1+}\r\nx",
+                    "APPEND completed\r\n");
+        }
+
+        await().atMost(Duration.ofMinutes(1)).until(() -> {
+            String reply = ask(socket, "c UID FETCH 2 BODY.PEEK[]", "completed\r\n");
+            assertThat(reply).doesNotContain("* 1 FETCH");
+            return reply.contains("* 3 EXISTS");
+        });
+        assertThat(ask(socket, "d SEARCH ALL", "completed\r\n")).doesNotContain("FETCH");
+        assertThat(ask(socket, "e FETCH 2 FLAGS", "completed\r\n")).contains("* 1 FETCH (FLAGS (\\Flagged");
+    }
+
+    @Test
+    void tellsOfANewMessageBehindTheContentThatWasAskedForByNumber() throws IOException {
+        var message = new MailService.NewMail(node.spool(new byte[] {'x'}), Set.of(), Instant.EPOCH);
+        node.mail.append(account, node.inbox(account).id(), List.of(message));
+
+        String reply = await().atMost(Duration.ofMinutes(1))
+                .until(
+                        () -> ask(socket, "c FETCH 1 RFC822.HEADER", "completed\r\n"),
+                        said -> said.contains("* 3 EXISTS"));
+
+        assertThat(reply).startsWith("* 1 FETCH");
+    }
+
+    @Test
+    void sendsAnEmptySectionAsALiteralAndBehindTheOtherItems() throws IOException {
+        assertThat(ask(socket, "c FETCH 1 (BODY.PEEK[]<9.1> UID)", "completed\r\n"))
+                .startsWith("* 1 FETCH (UID 1 BODY[]<9> {0}\r\n)");
     }
 
     private void deleteTheTrash() {

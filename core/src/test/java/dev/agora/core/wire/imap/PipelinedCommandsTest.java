@@ -154,6 +154,19 @@ final class PipelinedCommandsTest extends OneImapNode {
         assertThat(node.log.others).isEmpty();
     }
 
+    @Test
+    void endsTheSessionOfMbsyncInPlaceOfRefusingItsMessageForNow() throws IOException {
+        node.log.before(Command.Append.class, () -> {
+            node.log.hasMajority = false;
+            node.log.isolation = Optional.of("no majority is in sight");
+        });
+
+        send(socket, each(2, n -> append("c" + n, "INBOX", "Subject: moved\r\nX-TUID: hQ1bUq0Zr3aF\r\n\r\nx")));
+
+        assertThat(readUntil(socket, "\r\n")).startsWith("* BYE [UNAVAILABLE]");
+        assertThat(socket.getInputStream().read()).isNegative();
+    }
+
     /** Sends commands, and returns their tagged replies. */
     private List<String> tagged(String commands) throws IOException {
         return ask(socket, commands + "z NAMESPACE", "z OK NAMESPACE completed\r\n")

@@ -1,6 +1,8 @@
 package dev.agora.core.wire.imap.command;
 
 import dev.agora.core.mail.Spool;
+import dev.agora.core.mime.HeaderBlock;
+import dev.agora.core.mime.MessageBytes;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.function.Supplier;
@@ -51,6 +53,12 @@ public final class Octets {
     public Octets inMemory() {
         Spool held = spool;
         return held == null ? this : owning(held.bytes().orElseThrow());
+    }
+
+    /** The header of the message that they are, see {@link Spool#header}. */
+    public HeaderBlock header() {
+        Spool held = spool;
+        return held == null ? HeaderBlock.of(MessageBytes.of(bytes)) : held.header();
     }
 
     /** The spool they are in, or one from {@code spools} that they are put into. */

@@ -55,6 +55,11 @@ public final class FetchWriter {
         }
     }
 
+    /** Whether an item is sent as a literal. */
+    public static boolean isSection(FetchItem item) {
+        return need(item).compareTo(Need.HEADER) >= 0;
+    }
+
     /** What all of the items need. */
     public static Need need(List<FetchItem> items) {
         Need most = Need.ROW;
@@ -162,7 +167,7 @@ public final class FetchWriter {
 
     private void section(Optional<Slice> octets) {
         if (octets.isPresent()) {
-            out.nstring(octets.get());
+            out.literal(octets.get()); // Also when it is empty: curl takes nothing else.
         } else {
             out.raw("NIL");
         }

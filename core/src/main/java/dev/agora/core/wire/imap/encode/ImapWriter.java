@@ -206,11 +206,6 @@ public final class ImapWriter {
         return octets.isPresent() ? string(octets.get()) : raw("NIL");
     }
 
-    /** Octets of a section, empty as an empty string. */
-    public ImapWriter nstring(Slice octets) {
-        return octets.size() == 0 ? raw("\"\"") : literal(octets);
-    }
-
     /** Octets that may hold NUL, as a literal8; empty as an empty string (RFC 3516 §4.3). */
     public ImapWriter binary(Slice octets) {
         return octets.size() == 0 ? raw("\"\"") : raw("~").literal(octets, true);

@@ -10,6 +10,7 @@ import dev.agora.core.model.Position;
 import dev.agora.core.model.Reason;
 import dev.agora.core.runtime.Workspace;
 import dev.agora.core.session.Sessions;
+import dev.agora.core.wire.imap.command.ImapCommand;
 import dev.agora.core.wire.imap.encode.ImapWriter;
 import dev.agora.core.wire.imap.index.MailboxIndexes;
 import dev.agora.core.wire.net.ClosingLog;
@@ -49,6 +50,8 @@ public final class Client {
     private @Nullable Workspace workspace;
     private int badCommands;
     private boolean isToldOld;
+
+    private boolean isMbsync;
 
     /** Whether this node has caught up with the cluster since the present commands came. */
     private boolean isConfirmed;
@@ -116,6 +119,26 @@ public final class Client {
         out.untagged("BYE " + text);
         drain();
         connection.close();
+    }
+
+    /** Notes whether the client is mbsync, which gives each message that it appends this field. */
+    void recognize(ImapCommand.Append append) {
+        isMbsync = isMbsync
+                || append.messages()
+                        .getFirst()
+                        .octets()
+                        .header()
+                        .value("X-TUID")
+                        .isPresent();
+    }
+
+    /** Refuses a command for now. After a NO, mbsync would never send that message again, and still delete the one it was moved from (ADR 109). */
+    private void unavailable(String tag, String reason) {
+        if (isMbsync) {
+            bye("[UNAVAILABLE] " + reason);
+        } else {
+            out.tagged(tag, "NO [UNAVAILABLE] " + reason);
+        }
     }
 
     /** Says BYE when the session was ended, as by a change of its password. */
@@ -298,7 +321,7 @@ public final class Client {
      */
     private boolean mayRead(String tag, Optional<String> doubt) {
         if (doubt.isPresent() && !services.readsWhenIsolated()) {
-            out.tagged(tag, "NO [UNAVAILABLE] " + doubt.get());
+            unavailable(tag, doubt.get());
             return false;
         }
         tellDoubt(doubt);
@@ -327,7 +350,7 @@ public final class Client {
         }
         boolean isNewest = freshness == Freshness.NEWEST;
         if (!isNewest) {
-            out.tagged(tag, "NO [UNAVAILABLE] this node may lack the latest changes: try again, or on another node");
+            unavailable(tag, "this node may lack the latest changes: try again, or on another node");
         }
         return isNewest;
     }
@@ -352,7 +375,7 @@ public final class Client {
             case UNCONFIRMED ->
                 mayRead(tag, Optional.of(services.isolation().get().orElse(UNCONFIRMED)));
             case BEHIND -> {
-                out.tagged(tag, "NO [UNAVAILABLE] " + BEHIND);
+                unavailable(tag, BEHIND);
                 yield false;
             }
         };
@@ -400,9 +423,11 @@ public final class Client {
                 done.accept(success.value());
                 return true;
             }
+            case WriteResult.Refused<T> refused
+            when refused.reason() == Reason.NO_SPACE -> unavailable(tag, refused.text());
             case WriteResult.Refused<T> refused ->
                 out.tagged(tag, "NO [" + code(refused.reason(), absent) + "] " + refused.text());
-            case WriteResult.Unavailable<T> unavailable -> out.tagged(tag, "NO [UNAVAILABLE] " + unavailable.text());
+            case WriteResult.Unavailable<T> unavailable -> unavailable(tag, unavailable.text());
             // It may have happened: NO would be a lie, so the connection ends without a reply.
             case WriteResult.Unknown<T> unknown -> bye("[UNAVAILABLE] Outcome unknown: " + unknown.text());
         }

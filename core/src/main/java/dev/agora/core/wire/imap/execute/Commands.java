@@ -86,6 +86,9 @@ public final class Commands {
     }
 
     private void perform(ImapCommand command) {
+        if (command instanceof ImapCommand.Append append && client.isLoggedIn()) {
+            client.recognize(append);
+        }
         switch (command) {
             case ImapCommand.OfAnybody anybody -> ofAnybody(anybody);
             case ImapCommand.Select select -> {

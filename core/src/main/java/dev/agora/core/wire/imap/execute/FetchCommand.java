@@ -68,7 +68,7 @@ final class FetchCommand {
         if (fetch.changedSince().isPresent() || !FlagFetch.tell(client, fetch.items(), wanted)) {
             readAndTell(wanted);
         }
-        client.news.tellAfter(fetch.uid());
+        client.news.tellAfter(fetch);
         client.out.tagged(fetch.tag(), telling.reply());
     }
 

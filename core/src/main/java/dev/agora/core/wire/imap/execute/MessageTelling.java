@@ -7,6 +7,7 @@ import dev.agora.core.wire.imap.command.FetchItem;
 import dev.agora.core.wire.imap.content.MessageContent;
 import dev.agora.core.wire.imap.encode.FetchWriter;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -34,6 +35,8 @@ final class MessageTelling {
                 && !items.contains(FetchItem.Simple.MODSEQ)) {
             items.add(FetchItem.Simple.MODSEQ);
         }
+        // Programs upon Python's imaplib look for UID and flags before the first literal.
+        items.sort(Comparator.comparing(FetchWriter::isSection));
         FetchWriter.Need need = FetchWriter.need(items);
         Optional<MessageContent> content = content(message, need);
         if (content.isEmpty() && need != FetchWriter.Need.ROW) {

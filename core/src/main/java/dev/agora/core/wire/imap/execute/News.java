@@ -12,6 +12,9 @@ import dev.agora.core.wire.imap.command.EventGroup;
 import dev.agora.core.wire.imap.command.FetchItem;
 import dev.agora.core.wire.imap.command.ImapCommand;
 import dev.agora.core.wire.imap.command.MailEvent;
+import dev.agora.core.wire.imap.command.MessageSet;
+import dev.agora.core.wire.imap.command.SequenceSet;
+import dev.agora.core.wire.imap.encode.FetchWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -90,7 +93,7 @@ final class News {
             boolean isDelayed = ofSelected()
                     .filter(group -> group.scope() instanceof EventGroup.Scope.Selected(boolean waits) && waits)
                     .isPresent();
-            tellOrOwe(() -> tell(arrived(), isIdling || !isDelayed, false));
+            tellOrOwe(() -> tell(arrived(), isIdling || !isDelayed, false, wantsFlags()));
             client.rest();
         }
     }
@@ -151,7 +154,7 @@ final class News {
             if (!client.mayRead(command.tag(), freshness)) {
                 return false;
             }
-            awaited = freshness == Freshness.NEWEST ? heard : awaited;
+            awaited = freshness == Freshness.NEWEST && !isAnsweredFirst(command) ? heard : awaited;
         }
         if (!wantsMessages()
                 && !client.mail.exists(
@@ -160,18 +163,48 @@ final class News {
             return false;
         }
         client.selected().beginCommand();
-        tell(arrived() || isHeard, !command.usesNumbers(), command.uid());
+        if (!isAnsweredFirst(command)) {
+            tell(arrived() || isHeard, !command.usesNumbers(), command.uid(), mayTellFlags(command));
+        }
         if (!wantsMessages() && command instanceof ImapCommand.Fetch fetch && fetch.vanished()) {
             tellAll(true); // RFC 7162 §3.2.6: it asks for expunges, whatever NOTIFY says.
         }
         return !client.connection.isClosing();
     }
 
+    /**
+     * Whether flags that others changed may go with the reply. getmail and mutt take them for the content that they asked for. Those that waited for this reason
+     * also let a search pass: Python's imaplib would keep them for the next FETCH (ADR 109).
+     */
+    private boolean mayTellFlags(ImapCommand command) {
+        return wantsFlags()
+                && !asksForContent(command)
+                && !(command instanceof ImapCommand.Searching
+                        && client.selected().updates().owesFlags());
+    }
+
+    private boolean asksForContent(ImapCommand command) {
+        return notifications == null
+                && command instanceof ImapCommand.Fetch fetch
+                && FetchWriter.need(fetch.items()) != FetchWriter.Need.ROW;
+    }
+
+    /** Whether no new message can be among those whose content is asked for. fetchmail takes any line before that content for an error, or drops it. */
+    private boolean isAnsweredFirst(ImapCommand command) {
+        return asksForContent(command)
+                && command instanceof ImapCommand.Fetch fetch
+                && !fetch.uid()
+                && fetch.changedSince().isEmpty()
+                && fetch.set() instanceof MessageSet.Named(SequenceSet numbers)
+                && !numbers.hasLargest()
+                && !numbers.exceeds(client.selected().uids().size());
+    }
+
     /** Ends a FETCH or STORE. If it showed a MODSEQ beyond what the client was told, the client gets the changes up to it, or a lower HIGHESTMODSEQ. */
-    void tellAfter(boolean byUid) {
+    void tellAfter(ImapCommand.OfMessages command) {
         Updates updates = client.selected().updates();
-        if (updates.hasShownTooMuch()) {
-            tell(true, byUid, byUid);
+        if (updates.hasShownTooMuch() || (isAnsweredFirst(command) && arrived())) {
+            tell(true, command.uid(), command.uid(), mayTellFlags(command));
             updates.holdBack();
         }
     }
@@ -181,14 +214,16 @@ final class News {
      *
      * @param mayExpunge false during FETCH, STORE and SEARCH by number (RFC 9051 §7.5.1)
      * @param withUid whether messages are named by UID too, as a UID command wants it
+     * @param withFlags whether flags are told that others changed
      */
-    private void tell(boolean isNews, boolean mayExpunge, boolean withUid) {
+    private void tell(boolean isNews, boolean mayExpunge, boolean withUid, boolean withFlags) {
         if (client.hasSelected() && wantsMessages()) {
             SelectedMailbox mailbox = client.selected();
             if (isNews
                     || mailbox.view().isAhead()
+                    || (withFlags && mailbox.updates().owesFlags())
                     || (mayExpunge && mailbox.view().owesExpunges())) {
-                mailbox.updates().tell(new Updates.Manner(mayExpunge, withUid || notifications != null, wantsFlags()));
+                mailbox.updates().tell(new Updates.Manner(mayExpunge, withUid || notifications != null, withFlags));
             }
         }
     }
@@ -224,7 +259,7 @@ final class News {
         if (waits && wantsMessages()) {
             tellOrOwe(() -> {
                 var _ = arrived();
-                tell(true, true, false);
+                tell(true, true, false, wantsFlags());
             });
         }
     }

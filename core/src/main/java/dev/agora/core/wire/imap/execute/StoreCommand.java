@@ -77,7 +77,7 @@ final class StoreCommand {
             if (client.enabled.isCondstore) {
                 tell(silent, mailbox.updates().flagItems(store.uid(), true));
             }
-            client.news.tellAfter(store.uid());
+            client.news.tellAfter(store);
             // RFC 2180 §4.2.2, §4.2.3. A UID that no message has is no fault (RFC 9051 §6.4.9).
             if (present.size() < uids.size() && !store.silent() && !store.uid()) {
                 String code = stored.modified().isEmpty() ? "[EXPUNGEISSUED] " : "";

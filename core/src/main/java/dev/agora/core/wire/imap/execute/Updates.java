@@ -46,7 +46,7 @@ final class Updates {
     /** Messages whose flags the client was told without asking, since its last command ended. After NOTIFY they may cross its next one on the wire. */
     private UidSet toldFlags = UidSet.EMPTY;
 
-    /** Messages whose flags changed while the client did not want to hear of that (RFC 5465 §5.1). It hears of them when it asks. */
+    /** Messages whose flags changed while the client fetched content, or did not want to hear of that (RFC 5465 §5.1). */
     private UidSet withheld = UidSet.EMPTY;
 
     /** What {@link #toldModSeq} was before the first of those changes. */
@@ -124,6 +124,10 @@ final class Updates {
             withheld = UidSet.EMPTY;
         }
         holdBack();
+    }
+
+    boolean owesFlags() {
+        return !withheld.isEmpty();
     }
 
     /** The MODSEQ up to which the client knows each change. */

@@ -126,12 +126,12 @@ class FetchWriterTest {
     void writesMessagesWithoutBodyOrLineEnd() {
         assertThat(fetch("Subject: x\r\n\r\n", "(BODY[TEXT] BODY[1] RFC822.TEXT BODY)"))
                 .isEqualTo(
-                        "BODY[TEXT] \"\" BODY[1] \"\" RFC822.TEXT \"\" BODY (\"TEXT\" \"PLAIN\" (\"CHARSET\" \"US-ASCII\") NIL NIL \"7BIT\" 0 0)");
+                        "BODY[TEXT] {0}\r\n BODY[1] {0}\r\n RFC822.TEXT {0}\r\n BODY (\"TEXT\" \"PLAIN\" (\"CHARSET\" \"US-ASCII\") NIL NIL \"7BIT\" 0 0)");
         assertThat(fetch("Subject: x", "(RFC822.HEADER BODY[TEXT] BODY[HEADER.FIELDS (SUBJECT)])"))
                 .isEqualTo(
-                        "RFC822.HEADER {10}\r\nSubject: x BODY[TEXT] \"\" BODY[HEADER.FIELDS (SUBJECT)] {12}\r\nSubject: x\r\n");
+                        "RFC822.HEADER {10}\r\nSubject: x BODY[TEXT] {0}\r\n BODY[HEADER.FIELDS (SUBJECT)] {12}\r\nSubject: x\r\n");
         assertThat(fetch("", "(RFC822 ENVELOPE BODY[HEADER])"))
-                .isEqualTo("RFC822 \"\" ENVELOPE (NIL NIL NIL NIL NIL NIL NIL NIL NIL NIL) BODY[HEADER] \"\"");
+                .isEqualTo("RFC822 {0}\r\n ENVELOPE (NIL NIL NIL NIL NIL NIL NIL NIL NIL NIL) BODY[HEADER] {0}\r\n");
         assertThat(fetch("A: b\n\nline\nlast", "(BODY[HEADER] BODY[TEXT] BODY)"))
                 .isEqualTo(
                         "BODY[HEADER] {6}\r\nA: b\n\n BODY[TEXT] {9}\r\nline\nlast BODY (\"TEXT\" \"PLAIN\" (\"CHARSET\" \"US-ASCII\") NIL NIL \"7BIT\" 9 2)");
