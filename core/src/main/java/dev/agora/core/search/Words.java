@@ -3,6 +3,8 @@ package dev.agora.core.search;
 import dev.agora.core.model.LinearText;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Text to look for in a field of messages: words that must all be there, and phrases in quotes (RFC 8621 §4.4.1). */
 public record Words(Field field, String text) {
@@ -37,6 +39,20 @@ public record Words(Field field, String text) {
     /** Whether the text has more than {@value #MOST} words and phrases. */
     public boolean areTooMany() {
         return phrases().size() > MOST;
+    }
+
+    /** Each word and phrase in the form in which {@link #spaced(String)} of a text that has it contains it. */
+    public List<String> spaced() {
+        return phrases().stream().map(terms -> spaced(terms.stream())).toList();
+    }
+
+    /** The terms of a text, each between blanks. */
+    public static String spaced(String text) {
+        return spaced(Terms.stream(LinearText.composed(text)).map(Terms.Term::text));
+    }
+
+    private static String spaced(Stream<String> terms) {
+        return terms.collect(Collectors.joining(" ", " ", " "));
     }
 
     /** The words and phrases apart, each as the terms that must follow one another; none for a text without letters and digits. It ends once they are too many. */

@@ -49,15 +49,31 @@ public sealed interface EmailFilter {
      * @param folded the text as a search compares it; empty for any value
      * @param text as the client wrote it, for the search index
      * @param hint words that each message with the field has; whether it has the field is seen in the message
+     * @param phrases those of a text with blanks or quotes. Any other text, such as an id, is looked for as it is
      */
-    record HasHeader(String name, String folded, String text, Words hint) implements EmailFilter {
+    record HasHeader(String name, String folded, String text, Words hint, List<String> phrases) implements EmailFilter {
         /** For a name and a text as the client wrote them. */
         public HasHeader(String name, String text) {
             this(
                     name,
                     LinearText.folded(text),
                     text,
-                    new Words(Words.Field.HEADERS, "\"" + name.replace("\"", "") + "\""));
+                    new Words(Words.Field.HEADERS, "\"" + name.replace("\"", "") + "\""),
+                    text.contains(" ") || text.contains("\"")
+                            ? new Words(Words.Field.HEADERS, text).spaced()
+                            : List.of());
+        }
+
+        /** Whether a decoded value has the text, or all its words and phrases (RFC 8621 §4.4.1). */
+        boolean fits(String value) {
+            if (LinearText.contains(LinearText.folded(value), folded)) {
+                return true;
+            }
+            if (phrases.isEmpty() || phrases.size() > Words.MOST) {
+                return false;
+            }
+            String terms = Words.spaced(value);
+            return phrases.stream().allMatch(phrase -> LinearText.contains(terms, phrase));
         }
     }
 

@@ -15,7 +15,6 @@ import dev.agora.core.mime.HeaderBlock;
 import dev.agora.core.mime.HeaderField;
 import dev.agora.core.model.ChangeType;
 import dev.agora.core.model.EmailId;
-import dev.agora.core.model.LinearText;
 import dev.agora.core.model.MailboxId;
 import dev.agora.core.model.Position;
 import dev.agora.core.model.ThreadId;
@@ -322,7 +321,7 @@ public final class QueryRun {
                 .filter(field -> field.name().equalsIgnoreCase(wanted.name()))
                 .map(HeaderField::value)
                 .map(DecodedText::ofHeader)
-                .anyMatch(value -> LinearText.contains(LinearText.folded(value), wanted.folded()));
+                .anyMatch(wanted::fits);
     }
 
     /** Takes one message; returns whether to go on. */

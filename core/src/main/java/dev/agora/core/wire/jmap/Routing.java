@@ -115,9 +115,10 @@ final class Routing {
         }
     }
 
-    /** Whether a program is made with a library that follows no redirected POST, as those of Perl and Python's httpx are. */
+    /** Whether a program is made with a library that follows no redirected POST (ADR 38). */
     private static boolean stays(String agent) {
-        return Stream.of("libwww-perl/", "HTTP-Tiny/", "python-httpx/").anyMatch(agent::contains);
+        return Stream.of("libwww-perl/", "HTTP-Tiny/", "python-httpx/", "(dart:io)", "jmap-client/")
+                .anyMatch(agent::contains);
     }
 
     /** Whether the client reaches this node as the others do, so that it can reach them too. */

@@ -50,7 +50,7 @@ final class UploadRequest implements HttpBody {
     }
 
     private static RequestError tooLarge(long mostOctets) {
-        return RequestError.http(413, "an upload has at most " + mostOctets + " octets");
+        return RequestError.limit(413, "maxSizeUpload", "an upload has at most " + mostOctets + " octets");
     }
 
     @Override
@@ -68,7 +68,7 @@ final class UploadRequest implements HttpBody {
             BlobId blob = stored(mail.upload(target.account(), content));
             Replies.json(
                     exchange,
-                    201,
+                    200, // The library of aerc takes 201 for a failure.
                     Json.object()
                             .put("accountId", Ids.of(account))
                             .put("blobId", BlobAccess.idOf(blob))

@@ -163,8 +163,9 @@ final class JmapServiceTest extends OnJmapNode {
 
         assertThat(Json.read(many.body()).path("limit").asText()).isEqualTo("maxCallsInRequest");
         assertThat(Json.read(large.body()).path("limit").asText()).isEqualTo("maxSizeRequest");
-        assertThat(upload("x".repeat((int) JmapNode.MOST_OCTETS + 1)).statusCode())
-                .isEqualTo(413);
+        HttpResponse<byte[]> upload = upload("x".repeat((int) JmapNode.MOST_OCTETS + 1));
+        assertThat(upload.statusCode()).isEqualTo(413);
+        assertThat(Json.read(upload.body()).path("limit").asText()).isEqualTo("maxSizeUpload");
     }
 
     private HttpResponse<byte[]> upload(String text) throws IOException {
@@ -207,7 +208,9 @@ final class JmapServiceTest extends OnJmapNode {
     @Test
     void givesBackWhatWasUploadedWholeAndInRanges() throws IOException {
         String text = "0123456789".repeat(50_000);
-        JsonNode blob = Json.read(upload(text).body());
+        HttpResponse<byte[]> uploaded = upload(text);
+        assertThat(uploaded.statusCode()).isEqualTo(200);
+        JsonNode blob = Json.read(uploaded.body());
         String path =
                 "/jmap/download/a1/" + blob.path("blobId").asText() + "/my%20r%C3%A9sum%C3%A9.txt?type=text/plain";
 

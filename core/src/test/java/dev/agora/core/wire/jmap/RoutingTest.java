@@ -150,6 +150,8 @@ final class RoutingTest {
 
         assertThat(read.statusCode()).isEqualTo(200);
         assertThat(browser.body()).contains("\"created\":{\"x\":");
+        assertThat(create("Three", "User-Agent", "Dart/3.5 (dart:io)").statusCode())
+                .isEqualTo(200);
         assertThat(perl.body()).contains("\"created\":{\"x\":");
     }
 

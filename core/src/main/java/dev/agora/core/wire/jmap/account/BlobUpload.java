@@ -29,27 +29,46 @@ record BlobUpload(BlobAccess blobs, long mostOctets) {
     /** Pieces of which one blob is made. */
     static final int MOST_SOURCES = 64;
 
+    private static final int LONGEST_REFERENCE = 256;
+
     ObjectNode call(Arguments arguments, CallContext context) {
         AccountId account = arguments.account(context);
         SetMethod.requireFew(arguments.object("create").size());
         ObjectNode created = Json.object();
         ObjectNode notCreated = Json.object();
-        for (Map.Entry<String, JsonNode> blob : arguments.object("create").properties()) {
+        ObjectNode left = Json.object().setAll(arguments.object("create"));
+        while (!left.isEmpty()) {
+            String key = next(left);
             try {
-                ObjectNode made = create(account, blob.getValue(), context);
-                created.set(blob.getKey(), made);
-                context.created(blob.getKey(), made.path("id").asText());
+                ObjectNode made = create(account, left.remove(key), context);
+                created.set(key, made);
+                context.created(key, made.path("id").asText());
             } catch (MethodError error) {
                 if (error.isOfCall()) {
                     throw error;
                 }
-                notCreated.set(blob.getKey(), error.json());
+                notCreated.set(key, error.json());
             }
         }
         ObjectNode response = Json.object().put("accountId", Ids.of(account));
         response.set("created", created.isEmpty() ? null : created);
         response.set("notCreated", notCreated.isEmpty() ? null : notCreated);
         return response;
+    }
+
+    /** One that is made of none of the others that are left, if there is one (RFC 8620 §5.3). */
+    private static String next(ObjectNode left) {
+        return left.propertyStream()
+                .filter(blob -> blob.getValue()
+                        .path("data")
+                        .valueStream()
+                        .limit(MOST_SOURCES)
+                        .map(source -> source.path("blobId").asText())
+                        .noneMatch(id ->
+                                id.startsWith("#") && id.length() <= LONGEST_REFERENCE && left.has(id.substring(1))))
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElse(left.fieldNames().next());
     }
 
     private ObjectNode create(AccountId account, JsonNode blob, CallContext context) {

@@ -32,7 +32,12 @@ public final class RequestError extends Exception {
 
     /** A limit of the session resource is exceeded. */
     public static RequestError limit(String name, String detail) {
-        RequestError error = of("limit", detail);
+        return limit(400, name, detail);
+    }
+
+    /** The same with another status. */
+    public static RequestError limit(int status, String name, String detail) {
+        RequestError error = new RequestError(status, PREFIX + "limit", detail);
         error.json.put("limit", name);
         return error;
     }

@@ -117,7 +117,11 @@ record SubmissionSet(Outgoing outgoing, WallClock clock, JmapMethod emailSet) {
         }
         for (String property :
                 List.copyOf(object.propertyStream().map(Map.Entry::getKey).toList())) {
-            if (!List.of("identityId", "emailId", "envelope").contains(property)) {
+            // meli always names this one, and takes a refusal for success.
+            boolean isAsTheServerSets = property.equals("undoStatus")
+                    && object.path(property).asText().equals("final");
+            if (!isAsTheServerSets
+                    && !List.of("identityId", "emailId", "envelope").contains(property)) {
                 throw MethodError.invalidProperties("'" + property + "' is no property that a client sets", property);
             }
         }
