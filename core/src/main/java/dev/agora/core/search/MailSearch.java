@@ -215,7 +215,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
             if (open.has(account, email.id())) {
                 continue;
             }
-            if (mustPause.getAsBoolean()) {
+            if (mustPause.getAsBoolean() || Thread.currentThread().isInterrupted()) {
                 return new Portion(from, false, Set.of(), List.of());
             }
             Optional<MessageBytes> bytes = source.read(email);
@@ -397,7 +397,7 @@ public final class MailSearch implements WordSearch, ChangeListener, AutoCloseab
         if (open != null) {
             try {
                 open.close();
-            } catch (IOException failed) {
+            } catch (IOException | IllegalStateException failed) { // A lane that ends late may break the writer.
                 log.warn("the search index is not saved and reads some mail again: {}", failed.toString());
             }
         }

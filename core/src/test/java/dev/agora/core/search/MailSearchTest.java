@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -343,6 +345,29 @@ final class MailSearchTest extends OnSearchIndex {
         assertThat(MailSearch.restAfter(portion, 0, 2)).hasMillis(180);
         assertThat(MailSearch.restAfter(portion, -1, 8)).hasMillis(180);
         assertThat(MailSearch.restAfter(portion, 0.8, 64)).hasSeconds(15);
+    }
+
+    @Test
+    void readsNoFurtherMessageOnceItIsClosed() {
+        store("Subject: one\n\none");
+        store("Subject: two\n\ntwo");
+        AtomicInteger reads = new AtomicInteger();
+        MailSearch slow = new MailSearch(
+                folder.resolve("slow"),
+                node.store,
+                _ -> {
+                    reads.incrementAndGet();
+                    while (!Thread.currentThread().isInterrupted()) {
+                        LockSupport.park();
+                    }
+                    return Optional.empty();
+                },
+                Duration.ZERO);
+        await().atMost(Duration.ofMinutes(1)).until(() -> reads.get() > 0);
+
+        slow.close();
+
+        assertThat(reads).hasValue(1);
     }
 
     private Path onlyPart() throws IOException {
